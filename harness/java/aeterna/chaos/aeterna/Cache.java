@@ -168,7 +168,8 @@ public class Cache
 
     @Override
     public void tellWaits(Consumer<Wait> told) {
-        if (!roles().containsValue("primary")) {
+        // Without an operator no pod ever has a role, and each serves by itself.
+        if (operator != By.NONE && !roles().containsValue("primary")) {
             told.accept(Wait.cause("no pod of the cache is its primary"));
         }
     }

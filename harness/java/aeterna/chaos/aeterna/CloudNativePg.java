@@ -11,11 +11,10 @@ import aeterna.chaos.stack.Profile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -26,7 +25,7 @@ record CloudNativePg(Cluster cluster, String namespace) {
     private static final JsonMapper JSON = JsonMapper.shared();
     static final String API = "postgresql.cnpg.io/v1";
     private static final String NAME = "aeterna-postgres";
-    private static final String HEALTHY = "Cluster in healthy state";
+    static final String HEALTHY = "Cluster in healthy state";
 
     /** Asks for a file that no archive has, without a trace: the first timeline has no history. Prints how many nanoseconds that took. */
     private static final String ASK_ARCHIVE = "began=$(date +%s%N); "
@@ -64,30 +63,15 @@ record CloudNativePg(Cluster cluster, String namespace) {
         });
     }
 
-    /** What it waits for before there can be another primary. The lease that only a primary may hold has the name of the Cluster. */
-    void tellWaits(Consumer<Wait> told) {
-        status().ifPresent(status -> waits(
-                        status, object("coordination.k8s.io/v1", "Lease", NAME).map(lease -> lease.path("spec")))
-                .forEach(told));
-    }
-
-    static List<Wait> waits(JsonNode status, Optional<JsonNode> lease) {
-        var target = status.path("targetPrimary").asString("");
-        var holder = lease.map(spec -> spec.path("holderIdentity").asString("")).orElse("");
-        var waits = new ArrayList<Wait>();
-        if (target.equals("pending")) {
-            waits.add(Wait.cause("the operator has not chosen another primary yet"));
-        } else if (!target.isEmpty() && !holder.isEmpty() && !holder.equals(target)) {
-            waits.add(
-                    Wait.cause(target + " may not take over while " + holder + " holds the primary's lease, renewed at "
-                            + lease.orElseThrow().path("renewTime").asString("an unknown time")));
-        }
-        var phase = status.path("phase").asString("");
-        if (!phase.isEmpty() && !phase.equals(HEALTHY)) {
-            var reason = status.path("phaseReason").asString("");
-            waits.add(Wait.symptom("the operator says: " + phase + (reason.isEmpty() ? "" : " (" + reason + ")")));
-        }
-        return waits;
+    /**
+     * What it waits for before there can be another primary. The lease that only a primary may hold has the name of the Cluster.
+     *
+     * @param ready the names of the instances that are Ready
+     */
+    List<Wait> waits(Set<String> ready, boolean operatorReady) {
+        var lease = object("coordination.k8s.io/v1", "Lease", NAME).orElseGet(JSON::missingNode);
+        return status().map(status -> new FailoverWaits(status, lease.path("spec"), ready, operatorReady).all())
+                .orElse(List.of());
     }
 
     /** The fastest that the loss of the primary can be made good. */

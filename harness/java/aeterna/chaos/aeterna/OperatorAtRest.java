@@ -6,7 +6,6 @@ import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -14,8 +13,6 @@ import java.util.Optional;
  * silent it waits for thirty seconds, on a new one for two: without this, chance decides which of the two a fault meets. Thread-safe.
  */
 final class OperatorAtRest implements SteadyCheck {
-    private static final String NAMESPACE = "cnpg-system";
-    private static final Map<String, String> LABELS = Map.of("app.kubernetes.io/name", "cloudnative-pg");
     private static final int METRICS_PORT = 8080;
 
     /** How often it has looked at a Cluster, which is when it asks all its instances. */
@@ -36,9 +33,7 @@ final class OperatorAtRest implements SteadyCheck {
 
     @Override
     public synchronized Look look() {
-        var operators = cluster.pods(NAMESPACE, LABELS).stream()
-                .filter(PodStatus::ready)
-                .toList();
+        var operators = new PostgresOperator(cluster).ready();
         if (operators.isEmpty()) {
             return new Look(false, "it is not Ready");
         }
@@ -53,7 +48,7 @@ final class OperatorAtRest implements SteadyCheck {
 
     /** Only the one that leads has any. */
     private double looks(PodStatus operator) {
-        return cluster.httpGet(NAMESPACE, operator.name(), METRICS_PORT, "/metrics")
+        return cluster.httpGet(operator.namespace(), operator.name(), METRICS_PORT, "/metrics")
                 .lines()
                 .filter(line -> line.startsWith(LOOKS))
                 .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))

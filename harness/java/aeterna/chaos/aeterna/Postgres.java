@@ -38,8 +38,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -85,9 +83,6 @@ public class Postgres
             "select application_name || ' ' || state || ' ' || coalesce(sync_state, '-') from pg_stat_replication"
                     + " where not pg_is_in_recovery() and application_name like 'aeterna-postgres-%' order by 1";
 
-    /** How many standbys a commit waits for, such as {@code ANY 1 (…)} or {@code 1 (…)}. */
-    private static final Pattern SYNCHRONOUS = Pattern.compile("(?i)^(?:ANY |FIRST )?(\\d+) *\\(");
-
     private final Cluster cluster;
     private final String namespace;
     private final Selection pods;
@@ -95,6 +90,7 @@ public class Postgres
     private final SqlEndpoint primary;
     private final SqlEndpoint replicas;
     private final CloudNativePg cloudNativePg;
+    private final PostgresOperator operator;
     private final SteadyCheck operatorAtRest;
     private final LostInstances lostInstances;
 
@@ -120,6 +116,7 @@ public class Postgres
         pods = new Selection(cluster, namespace, LABELS);
         led = new LedPods(pods, "standby of PostgreSQL", this::leader);
         cloudNativePg = new CloudNativePg(cluster, namespace);
+        operator = new PostgresOperator(cluster);
         operatorAtRest = new OperatorAtRest(cluster, time);
         lostInstances = new LostInstances(cluster, pods, this::well, () -> askPrimary("select pg_current_xact_id()"));
     }
@@ -164,7 +161,7 @@ public class Postgres
     @Override
     public List<Flaw> flaws() {
         var leader = leader().name();
-        var waitedFor = waitedFor(synchronousStandbys(leader)).orElse(0);
+        var waitedFor = PostgresWaits.waitedFor(synchronousStandbys(leader)).orElse(0);
         var standbys = asSuperuser(leader, STANDBYS)
                 .lines()
                 .filter(line -> !line.isBlank())
@@ -180,22 +177,29 @@ public class Postgres
 
     @Override
     public void tellWaits(Consumer<Wait> told) {
-        cloudNativePg.tellWaits(told);
+        var failover = cloudNativePg.waits(ready(), !operator.ready().isEmpty());
+        failover.forEach(told);
+        operator.lastError().map(Wait::circumstance).ifPresent(told);
+        // While nobody may lead, nothing that an instance waits for is what keeps the clients away.
+        var leaderless = failover.stream().anyMatch(Wait::isCause);
+        Consumer<Wait> ofInstance =
+                wait -> told.accept(leaderless && wait.isCause() ? Wait.symptom(wait.what()) : wait);
         pods.pods().stream()
                 .filter(pod -> !pod.terminating())
                 .sorted(Comparator.comparing(pod -> !pod.ready()))
-                .forEach(pod -> waits(pod.name()).forEach(told));
+                .forEach(pod -> waits(pod.name()).forEach(ofInstance));
         lostInstances
                 .ahead()
-                .ifPresent(pod -> told.accept(Wait.cause(pod.name()
-                        + " has replayed more of the old timeline than the new primary had, and can never follow it")));
+                .map(pod -> Wait.cause(pod.name()
+                        + " has replayed more of the old timeline than the new primary had, and can never follow it"))
+                .ifPresent(ofInstance);
     }
 
     private List<Wait> waits(String pod) {
         try {
             return PostgresWaits.read(pod, asSuperuser(pod, PostgresWaits.QUESTION));
         } catch (Problem silent) {
-            return List.of(Wait.circumstance(pod + " does not say what it waits for: " + Words.of(silent)));
+            return List.of(PostgresWaits.unanswered(pod, Words.of(silent)));
         }
     }
 
@@ -322,11 +326,15 @@ public class Postgres
                                     .map(line -> line.split(" ", -1)[0]))
                     .collect(Collectors.toSet());
         } catch (Problem leaderless) {
-            return pods.pods().stream()
-                    .filter(PodStatus::ready)
-                    .map(PodStatus::name)
-                    .collect(Collectors.toSet());
+            return ready();
         }
+    }
+
+    private Set<String> ready() {
+        return pods.pods().stream()
+                .filter(PodStatus::ready)
+                .map(PodStatus::name)
+                .collect(Collectors.toSet());
     }
 
     /** Commits wait for as many standbys as the profile says: a setting that has not reached PostgreSQL yet proves nothing. */
@@ -338,7 +346,7 @@ public class Postgres
             var names = synchronousStandbys(leader);
             var live = asSuperuser(leader, "show synchronous_commit").strip();
             return new Look(
-                    waitedFor(names).equals(Optional.of(wanted)) && live.equals(commit),
+                    PostgresWaits.waitedFor(names).equals(Optional.of(wanted)) && live.equals(commit),
                     (names.isEmpty() ? "commits wait for no standby" : "commits wait for " + names)
                             + ", synchronous_commit is " + live);
         });
@@ -346,12 +354,6 @@ public class Postgres
 
     private String synchronousStandbys(String leader) {
         return asSuperuser(leader, "show synchronous_standby_names").strip();
-    }
-
-    private static Optional<Integer> waitedFor(String standbys) {
-        return Optional.of(SYNCHRONOUS.matcher(standbys))
-                .filter(Matcher::find)
-                .map(found -> Integer.valueOf(found.group(1)));
     }
 
     /** What the primary answers its superuser. */
@@ -388,7 +390,9 @@ public class Postgres
 
     @Override
     public List<Evidence> evidence() {
-        return List.of(Evidence.named("what decides which instance is the PostgreSQL primary", cloudNativePg::record));
+        return List.of(
+                Evidence.named("what decides which instance is the PostgreSQL primary", cloudNativePg::record),
+                Evidence.named("the logs of PostgreSQL's operator", operator::keepLogs));
     }
 
     @Override

@@ -3,15 +3,28 @@ package aeterna.chaos.aeterna;
 import aeterna.chaos.model.Wait;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** What an instance of PostgreSQL says that it waits for. */
 final class PostgresWaits {
     private static final String RECEIVER_CONNECTS = "LibPQWalReceiverConnect";
     private static final String CONFIRMATION = "SyncRep";
 
-    /** Its role and how many standbys stream from it; then who waits for what, and how many of them. */
-    static final String QUESTION = "select case when pg_is_in_recovery() then 'standby' else 'primary' end, '',"
+    /** How many standbys a commit waits for, such as {@code ANY 1 (…)} or {@code 1 (…)}. */
+    private static final Pattern SYNCHRONOUS = Pattern.compile("(?i)^(?:ANY |FIRST )?(\\d+) *\\(");
+
+    /**
+     * Its role, whom commits wait for and how many standbys stream from it; whether sessions have taken every connection; then who waits for
+     * what, and how many of them.
+     */
+    static final String QUESTION = "select case when pg_is_in_recovery() then 'standby' else 'primary' end,"
+            + " current_setting('synchronous_standby_names'),"
             + " (select count(*) from pg_stat_replication where state = 'streaming')"
+            + " union all select 'full', '', current_setting('max_connections')::int from pg_stat_activity"
+            + " where backend_type = 'client backend' having count(*) > current_setting('max_connections')::int"
+            + " - current_setting('superuser_reserved_connections')::int"
             + " union all select 'waiting', wait_event, count(*) from pg_stat_activity"
             + " where backend_type = 'client backend' and state = 'active' and wait_event_type in ('IPC', 'Lock')"
             + " or wait_event = '" + RECEIVER_CONNECTS + "' group by wait_event";
@@ -24,10 +37,14 @@ final class PostgresWaits {
                 .map(line -> line.split("\\|", -1))
                 .filter(row -> row.length == 3)
                 .toList();
-        var streaming = rows.stream()
-                .filter(row -> row[0].equals("primary"))
-                .map(row -> row[2])
-                .findFirst();
+        var primary = rows.stream().filter(row -> row[0].equals("primary")).findFirst();
+        var streaming = primary.map(row -> Integer.valueOf(row[2]));
+        int needed = primary.flatMap(row -> waitedFor(row[1])).orElse(0);
+        var full = rows.stream()
+                .filter(row -> row[0].equals("full"))
+                .map(row -> ", and no connection is left (max_connections: " + row[2] + ")")
+                .findFirst()
+                .orElse("");
         var waits = new ArrayList<Wait>();
         for (var row : rows) {
             if (!row[0].equals("waiting")) {
@@ -37,10 +54,9 @@ final class PostgresWaits {
                 waits.add(Wait.cause("the WAL receiver of " + pod + " waits for a server that does not answer ("
                         + RECEIVER_CONNECTS + ")"));
             } else if (row[1].equals(CONFIRMATION)) {
-                waits.add(Wait.symptom(row[2] + " sessions of " + pod + " wait for a standby to confirm their commits ("
-                        + CONFIRMATION + "), and " + streaming.orElse("0") + " standbys stream from it"));
+                waits.add(unconfirmed(row[2] + " sessions of " + pod, needed, streaming.orElse(0), full));
             } else {
-                waits.add(Wait.symptom(row[2] + " sessions of " + pod + " wait for " + row[1]));
+                waits.add(Wait.symptom(row[2] + " sessions of " + pod + " wait for " + row[1] + full));
             }
         }
         streaming
@@ -48,5 +64,27 @@ final class PostgresWaits {
                 .ifPresent(number ->
                         waits.add(Wait.circumstance(pod + " is a primary from which " + number + " standbys stream")));
         return waits;
+    }
+
+    /** What it means that the question failed with that error. */
+    static Wait unanswered(String pod, String error) {
+        return error.contains("too many clients")
+                ? Wait.symptom(pod + " has no connection left, not even for its superuser")
+                : Wait.circumstance(pod + " does not say what it waits for: " + error.replace(QUESTION, "…"));
+    }
+
+    /** Where some standbys stream and are too few, the setting is the cause; where none does, the standbys have to say why. */
+    private static Wait unconfirmed(String sessions, int needed, int streaming, String full) {
+        var what = sessions + " wait for " + (needed > 1 ? needed + " standbys" : "a standby")
+                + " to confirm their commits (" + CONFIRMATION + "), and " + streaming
+                + (streaming == 1 ? " standby streams" : " standbys stream") + " from it" + full;
+        return streaming > 0 && streaming < needed ? Wait.cause(what) : Wait.symptom(what);
+    }
+
+    /** How many standbys a commit waits for, by {@code synchronous_standby_names}. */
+    static Optional<Integer> waitedFor(String standbys) {
+        return Optional.of(SYNCHRONOUS.matcher(standbys))
+                .filter(Matcher::find)
+                .map(found -> Integer.valueOf(found.group(1)));
     }
 }

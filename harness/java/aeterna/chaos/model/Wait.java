@@ -31,4 +31,9 @@ public record Wait(Telling telling, String what) {
     public static Wait circumstance(String what) {
         return new Wait(Telling.CIRCUMSTANCE, what);
     }
+
+    /** Whether it says why service does not come back. */
+    public boolean isCause() {
+        return telling == Telling.CAUSE;
+    }
 }

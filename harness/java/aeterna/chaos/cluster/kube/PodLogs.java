@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the containers of pods printed.
@@ -22,7 +23,10 @@ record PodLogs(KubernetesClient client) {
         if (found == null) {
             return "";
         }
-        return found.getStatus().getContainerStatuses().stream()
+        // A sidecar is an init container that goes on running.
+        var sidecars = found.getStatus().getInitContainerStatuses().stream()
+                .filter(container -> Boolean.TRUE.equals(container.getStarted()));
+        return Stream.concat(sidecars, found.getStatus().getContainerStatuses().stream())
                 .filter(container -> !previous || container.getRestartCount() > 0)
                 .map(container -> log(namespace, pod, container.getName(), previous, lines))
                 .collect(Collectors.joining("\n"));

@@ -7,8 +7,10 @@ import aeterna.chaos.client.CacheEndpoint;
 import aeterna.chaos.fakes.FakeCluster;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Wait;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -125,5 +127,15 @@ class CacheTest {
 
         assertThat(Files.readString(folder.resolve("cache.txt")))
                 .isEqualTo("# aeterna-dragonfly-0 master\nredis-cli info\n");
+    }
+
+    @Test
+    void cachesWithoutAnOperatorDoNotWaitForAPrimary() {
+        var told = new ArrayList<Wait>();
+        cluster.pod("aeterna-dragonfly-0", "node-1", Map.of("app", "aeterna-dragonfly"));
+        new Cache(cluster, "aeterna", Cache.By.NONE, new CacheEndpoint("cache", "127.0.0.1:1")).tellWaits(told::add);
+        assertThat(told).isEmpty();
+        cache.tellWaits(told::add);
+        assertThat(told).containsExactly(Wait.cause("no pod of the cache is its primary"));
     }
 }

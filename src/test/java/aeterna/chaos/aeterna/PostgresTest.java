@@ -8,6 +8,7 @@ import aeterna.chaos.fakes.DatabaseCluster;
 import aeterna.chaos.fakes.FakeCluster;
 import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Wait;
 import aeterna.chaos.stack.Profile;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -145,5 +147,48 @@ class PostgresTest {
         var check = postgres.synchronousAs(Profile.read(Path.of("stack"), "recommended"));
 
         assertThat(check.look().steady()).isEqualTo(steady);
+    }
+
+    private List<Wait> waits() {
+        var told = new ArrayList<Wait>();
+        postgres.tellWaits(told::add);
+        return told;
+    }
+
+    @Test
+    void aReceiverThatHangsIsTheCauseOnlyOnceSomebodyLeads() {
+        cluster.exec = command -> "standby||0\nwaiting|LibPQWalReceiverConnect|1\n";
+        assertThat(waits())
+                .filteredOn(Wait::isCause)
+                .isNotEmpty()
+                .allMatch(wait -> wait.what().startsWith("the WAL receiver"));
+
+        cluster.objects.put(
+                DatabaseCluster.NAME, DatabaseCluster.of(2, "aeterna-postgres-2", "pending", "Failing over"));
+        assertThat(waits())
+                .filteredOn(Wait::isCause)
+                .singleElement()
+                .asString()
+                .contains("has not chosen another primary");
+    }
+
+    @Test
+    void theOperatorsLastErrorIsToldAndItsLogKept(@TempDir Path folder) throws Exception {
+        cluster.pod(PostgresOperator.NAMESPACE, "operator", "node-4", PostgresOperator.LABELS);
+        cluster.logs.put("operator", """
+            {"level": "error", "ts": "2026-12-20T10:00:01Z", "msg": "Reconciler error", "error": "no plugin"}
+            http: TLS handshake error
+
+            {"level": "info", "ts": "2026-12-20T10:00:02Z", "msg": "Cannot extract Pod status", "error": "i/o timeout"}
+            {"level": "info", "ts": "2026-12-20T10:00:03Z", "msg": "Failing over"}
+            """);
+        assertThat(waits())
+                .contains(Wait.circumstance(
+                        "the operator's last error, at 2026-12-20T10:00:02Z: Cannot extract Pod status: i/o timeout"));
+
+        for (var evidence : postgres.evidence()) {
+            evidence.collect(folder);
+        }
+        assertThat(folder.resolve("logs/operator.log")).hasContent(cluster.logs.get("operator"));
     }
 }

@@ -3,12 +3,9 @@ package aeterna.chaos.aeterna;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.model.Wait;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
-/** Answers of PostgreSQL and of CloudNativePG's objects, as a hung primary leaves them. */
+/** Answers of PostgreSQL, as a hung primary leaves them. */
 class PostgresWaitsTest {
     @Test
     void commitsThatNoStandbyConfirms() {
@@ -32,27 +29,23 @@ class PostgresWaitsTest {
         assertThat(PostgresWaits.read("pg-2", "standby||0\n")).isEmpty();
     }
 
-    private static JsonNode json(String text) {
-        return JsonMapper.shared().readTree(text.replace('\'', '"'));
-    }
-
     @Test
-    void aLeaseThatAHungPrimaryKeepsForbidsThePromotion() {
-        var status = json("{'currentPrimary': 'pg-1', 'targetPrimary': 'pg-2', 'phase': 'Failing over',"
-                + " 'phaseReason': 'Failing over from pg-1 to pg-2'}");
-        var lease = json("{'holderIdentity': 'pg-1', 'renewTime': '2026-12-20T10:00:00.000000Z'}");
-        assertThat(CloudNativePg.waits(status, Optional.of(lease)))
+    void aSettingThatNeedsMoreStandbysThanAreLeftIsTheCause() {
+        assertThat(PostgresWaits.read("pg-2", "primary|ANY 2 (a,b)|1\nfull||100\nwaiting|SyncRep|96\n"))
                 .containsExactly(
-                        Wait.cause("pg-2 may not take over while pg-1 holds the primary's lease, renewed at"
-                                + " 2026-12-20T10:00:00.000000Z"),
-                        Wait.symptom("the operator says: Failing over (Failing over from pg-1 to pg-2)"));
+                        Wait.cause("96 sessions of pg-2 wait for 2 standbys to confirm their commits (SyncRep),"
+                                + " and 1 standby streams from it, and no connection is left (max_connections: 100)"));
+        assertThat(PostgresWaits.read("pg-2", "primary|ANY 2 (a,b)|2\nwaiting|SyncRep|7\n"))
+                .extracting(Wait::telling)
+                .containsExactly(Wait.Telling.SYMPTOM);
     }
 
     @Test
-    void aHealthyClusterWaitsForNothing() {
-        var status = json("{'currentPrimary': 'pg-1', 'targetPrimary': 'pg-1', 'phase': 'Cluster in healthy state'}");
-        assertThat(CloudNativePg.waits(status, Optional.of(json("{'holderIdentity': 'pg-1'}"))))
-                .isEmpty();
-        assertThat(CloudNativePg.waits(status, Optional.empty())).isEmpty();
+    void aRefusalIsToldWithoutTheQuestion() {
+        var failed = "psql " + PostgresWaits.QUESTION + " ended with 2: ";
+        assertThat(PostgresWaits.unanswered("pg-1", failed + "FATAL:  sorry, too many clients already"))
+                .isEqualTo(Wait.symptom("pg-1 has no connection left, not even for its superuser"));
+        assertThat(PostgresWaits.unanswered("pg-1", failed + "no socket"))
+                .isEqualTo(Wait.circumstance("pg-1 does not say what it waits for: psql … ended with 2: no socket"));
     }
 }

@@ -1,0 +1,83 @@
+package aeterna.chaos.aeterna;
+
+import aeterna.chaos.model.Wait;
+import aeterna.chaos.model.Words;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * What CloudNativePG waits for before there can be another primary.
+ *
+ * @param status of the Cluster
+ * @param lease the spec of the Lease that only a primary may hold; a missing node where there is none
+ * @param ready the names of the instances that are Ready
+ * @param operatorReady whether any pod of the operator is
+ */
+record FailoverWaits(JsonNode status, JsonNode lease, Set<String> ready, boolean operatorReady) {
+    /** The step at which a failover stands, if one is due, and the operator's own word. */
+    List<Wait> all() {
+        return Stream.concat(step().map(Wait::cause).stream(), phase().map(Wait::symptom).stream())
+                .toList();
+    }
+
+    private Optional<String> step() {
+        var current = status.path("currentPrimary").asString("");
+        var target = status.path("targetPrimary").asString("");
+        var holder = lease.path("holderIdentity").asString("");
+        if (target.isEmpty()) {
+            return Optional.empty();
+        }
+        if (target.equals("pending")) {
+            return Optional.of("the operator has not chosen another primary yet" + hindrance());
+        }
+        if (!holder.isEmpty() && !holder.equals(target)) {
+            return Optional.of(leased(target, holder));
+        }
+        return target.equals(current) && !ready.contains(current)
+                ? Optional.of("the primary " + current + " is not Ready, and the operator has not begun a failover"
+                        + hindrance())
+                : Optional.empty();
+    }
+
+    /** It does nothing for a Cluster before it has reached the Cluster's plugins. */
+    private String hindrance() {
+        if (!operatorReady) {
+            return ": none of its pods is Ready";
+        }
+        return status.path("phase").asString("").contains("plugin") ? ": it waits for a plugin" : "";
+    }
+
+    /** A lease that is renewed never runs out; any other does, once the successor has seen it unchanged for its whole length. */
+    private String leased(String target, String holder) {
+        return renewedSinceChoice()
+                .map(since -> target + " may not take over: the instance manager of " + holder
+                        + " still renewed the primary's lease " + Words.of(since) + " after its successor was chosen")
+                .orElseGet(() -> target + " may not take over before it has seen the lease of " + holder
+                        + " unchanged for " + lease.path("leaseDurationSeconds").asInt(0) + " s");
+    }
+
+    private Optional<Duration> renewedSinceChoice() {
+        try {
+            return Optional.of(Duration.between(
+                            OffsetDateTime.parse(
+                                    status.path("targetPrimaryTimestamp").asString("")),
+                            OffsetDateTime.parse(lease.path("renewTime").asString(""))))
+                    .filter(since -> !since.isNegative());
+        } catch (DateTimeParseException notSaid) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<String> phase() {
+        var reason = status.path("phaseReason").asString("");
+        return Optional.of(status.path("phase").asString(""))
+                .filter(phase -> !phase.isEmpty() && !phase.equals(CloudNativePg.HEALTHY))
+                .map(phase -> "the operator says: " + phase + (reason.isEmpty() ? "" : " (" + reason + ")"));
+    }
+}

@@ -1,0 +1,60 @@
+package aeterna.chaos.aeterna;
+
+import aeterna.chaos.cluster.Cluster;
+import aeterna.chaos.cluster.PodStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The pods of CloudNativePG's operator, which run outside the stack's namespace, and what they log. */
+record PostgresOperator(Cluster cluster) {
+    static final String NAMESPACE = "cnpg-system";
+    static final Map<String, String> LABELS = Map.of("app.kubernetes.io/name", "cloudnative-pg");
+
+    /** It logs a line or two a second during a failover. */
+    private static final int LATEST_LINES = 60;
+
+    private static final int KEPT_LINES = 1000;
+
+    /** Those that work, or could take over. */
+    List<PodStatus> ready() {
+        return cluster.pods(NAMESPACE, LABELS).stream().filter(PodStatus::ready).toList();
+    }
+
+    /** The last error of its latest lines, whatever their level: an instance that does not answer is only "info". */
+    Optional<String> lastError() {
+        return ready().stream()
+                .flatMap(pod ->
+                        cluster.log(NAMESPACE, pod.name(), false, LATEST_LINES).lines())
+                .flatMap(PostgresOperator::parsed)
+                .filter(line -> line.path("error").isString())
+                .max(Comparator.comparing(line -> line.path("ts").asString("")))
+                .map(line -> "the operator's last error, at " + line.path("ts").asString("an unknown time") + ": "
+                        + line.path("msg").asString("") + ": "
+                        + line.path("error").asString().strip());
+    }
+
+    private static Stream<JsonNode> parsed(String line) {
+        try {
+            return Stream.of(JsonMapper.shared().readTree(line));
+        } catch (JacksonException plainText) {
+            return Stream.empty();
+        }
+    }
+
+    /** Keeps its logs and its plugins' beside those of the stack's pods. */
+    void keepLogs(Path folder) throws IOException {
+        var logs = Files.createDirectories(folder.resolve("logs"));
+        for (var pod : cluster.pods(NAMESPACE, Map.of())) {
+            Files.writeString(logs.resolve(pod.name() + ".log"), cluster.log(NAMESPACE, pod.name(), false, KEPT_LINES));
+        }
+    }
+}
