@@ -114,7 +114,7 @@ public record Attribution(Outage outage, List<Share> shares) {
         return shares.stream().max(Comparator.comparing(Share::took)).orElseThrow();
     }
 
-    /** The dominant share in one line, such as {@code 31.2 s of it to detect (patroni ttl 30 s)}. */
+    /** The dominant share in one line, such as {@code 31.2 s of it to detect (node declared silent)}. */
     @Override
     public String toString() {
         if (shares.size() == 1) {

@@ -100,7 +100,10 @@ final class Marks {
         return history.all(kind).filter(entry -> entry.at() >= act && entry.at() <= outage.to());
     }
 
-    /** A victim was no longer called Ready, or a lock ran out, whichever came first. */
+    /**
+     * A victim was no longer called Ready, or gave up its lease, whichever came first. A lease that ran out counts only where neither
+     * came before the next stage: under an operator, nobody looks at it before the victim is known to have failed.
+     */
     private Optional<StageMark> detected(long before) {
         var unready = within(Entry.PodSeen.class)
                 .filter(pod -> victims.contains(name(pod.pod())) && (!pod.ready() || pod.gone()))
@@ -109,10 +112,10 @@ final class Marks {
                         pod.at(), name(pod.pod()) + (pod.gone() ? " was known to be gone" : " was not Ready")));
         return Stream.concat(unready.stream(), expired().stream())
                 .filter(stageMark -> stageMark.at() <= before)
-                .min((one, other) -> Long.compare(one.at(), other.at()));
+                .min(Comparator.comparing(StageMark::timer).thenComparingLong(StageMark::at));
     }
 
-    /** A victim's lock that was neither renewed nor given up is known to be stale when its time is over. */
+    /** A victim's lease that was neither renewed nor given up is known to be stale when its time is over. */
     private Optional<StageMark> expired() {
         Map<String, Entry.LockSeen> last = new HashMap<>();
         for (var lock : history.all(Entry.LockSeen.class).toList()) {
@@ -125,8 +128,8 @@ final class Marks {
                 return Optional.of(
                         over <= lock.at() && !earlier.ttl().isZero()
                                 ? new StageMark(
-                                        Math.max(act, over), "the lock of " + earlier.holder() + " had run out", true)
-                                : new StageMark(lock.at(), earlier.holder() + " gave up its lock"));
+                                        Math.max(act, over), "the lease of " + earlier.holder() + " had run out", true)
+                                : new StageMark(lock.at(), earlier.holder() + " gave up its lease"));
             }
         }
         return Optional.empty();
@@ -141,7 +144,7 @@ final class Marks {
                     && !lock.holder().isEmpty()
                     && failed.concern(lock.holder())
                     && !lock.holder().equals(earlier)) {
-                return Optional.of(new StageMark(lock.at(), lock.holder() + " holds the lock"));
+                return Optional.of(new StageMark(lock.at(), lock.holder() + " holds the lease"));
             }
             if (!lock.holder().isEmpty()) {
                 holders.put(lock.lock(), lock.holder());

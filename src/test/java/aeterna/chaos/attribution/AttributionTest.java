@@ -70,7 +70,7 @@ class AttributionTest {
         var split = split(33.4);
         assertThat(words(split))
                 .containsExactly("detect 18100", "decide 3000", "promote 1500", "publish endpoints 0", "reconnect 900");
-        assertThat(split.dominant().end()).isEqualTo("the lock of postgres-1 had run out");
+        assertThat(split.dominant().end()).isEqualTo("the lease of postgres-1 had run out");
         assertThat(split).hasToString("18.1 s of it to detect (patroni ttl 20 s)");
     }
 
@@ -162,5 +162,14 @@ class AttributionTest {
                         "qdrant-2 is qdrant: leader, was follower",
                         "postgres-2 is postgres: primary, was replica",
                         "postgres-2 is postgres: primary, was replica");
+    }
+
+    @Test
+    void aLeaseThatRanOutUnnoticedEndsNoStage() {
+        before();
+        histories.pod(35_000, "aeterna/postgres-1", "u1", 0, "StatefulSet/x", false, false);
+        lock(56, "postgres-2");
+        assertThat(words(split(60))).startsWith("detect 25100", "decide 21000");
+        assertThat(split(60).dominant().end()).isEqualTo("postgres-1 was not Ready");
     }
 }
