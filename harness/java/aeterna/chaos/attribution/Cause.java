@@ -20,21 +20,26 @@ public final class Cause {
         return of(history, outage).map(cause -> cause + "; ").orElse("");
     }
 
-    /** The most telling of what was waited for during an outage, the latest of several; empty when nothing explains it. */
+    /**
+     * The most telling of what was waited for during an outage, the latest of several; empty when nothing explains it. What was said
+     * while the fault was in place goes first: healing brings waits of its own.
+     */
     public static Optional<String> of(History history, Outage outage) {
         if (history.injectedAt().isEmpty()) {
             return Optional.empty();
         }
         var failed = FailedComponents.of(history, outage, Marks.victims(history));
+        var healed = history.healedAt().orElse(Long.MAX_VALUE);
         return telling(history, outage.from(), outage.to())
                 .min(Comparator.<Entry.Waiting, Boolean>comparing(waiting -> !failed.include(waiting.component()))
+                        .thenComparing(waiting -> waiting.at() > healed)
                         .thenComparing(MOST_TELLING))
                 .map(Entry.Waiting::what);
     }
 
-    /** Why the stack was not whole again, as {@link #lead(History, Outage)}: by what was waited for since its healing. */
-    public static String lead(History history, long healed) {
-        return telling(history, healed, Long.MAX_VALUE)
+    /** Why the stack was not whole again, as {@link #lead(History, Outage)}: by what was waited for since that moment. */
+    public static String lead(History history, long since) {
+        return telling(history, since, Long.MAX_VALUE)
                 .min(MOST_TELLING)
                 .map(waiting -> waiting.what() + "; ")
                 .orElse("");

@@ -93,8 +93,8 @@ record RedundantAgainWithin(Duration within) implements Promise {
         return Finding.of(
                 this,
                 broken ? Verdict.BROKEN : Verdict.VOID,
-                (broken ? Cause.lead(history, from) : "") + "not whole again at the last look, after "
-                        + Words.of(looked) + ": " + said(last));
+                (broken ? Cause.lead(history, from + within.toNanos()) : "")
+                        + "not whole again at the last look, after " + Words.of(looked) + ": " + said(last));
     }
 
     private static String said(Entry.Looked look) {

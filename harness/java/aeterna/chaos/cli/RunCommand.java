@@ -142,8 +142,8 @@ final class RunCommand implements Callable<Integer> {
             defaultValue = "${sys:chaos.healAfter:-}",
             description =
                     "Heal a fault that stays after that time, 60s or more, when clients are still not served, and give"
-                            + " the stack as long to come back (default: 5m). What is known to be BROKEN takes less of a"
-                            + " night then.")
+                            + " the stack as long to come back, or as long as it promises (default: 5m). What is known"
+                            + " to be BROKEN takes less of a night then.")
     private String healAfter;
 
     @Option(names = "--gate", description = "Compare the run with the baseline when it is over: what got worse fails.")

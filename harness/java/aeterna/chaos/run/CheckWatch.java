@@ -19,6 +19,7 @@ final class CheckWatch {
 
     private volatile Timekeeper.Repeating looking = () -> {};
     private volatile Entry.Looked last;
+    private volatile Duration rest = Duration.ZERO;
 
     /**
      * @param interval the pause between two looks
@@ -36,11 +37,18 @@ final class CheckWatch {
         end();
         looking = time.every(Duration.ZERO, interval, () -> {
             try {
-                last = look();
+                if (last == null || time.since(last.at()).compareTo(rest) >= 0) {
+                    last = look();
+                }
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
             }
         });
+    }
+
+    /** Leaves out the looks beside the run that would come sooner than that after the one before; zero for none. */
+    void rest(Duration atLeast) {
+        rest = atLeast;
     }
 
     /** No look is begun any more; one may still be under way. */

@@ -13,6 +13,7 @@ import aeterna.chaos.workload.Workload;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A hypothesis and everything it takes to test it: a value. Every method returns a new one; what is said last counts. */
 public final class Experiment {
@@ -144,7 +145,8 @@ public final class Experiment {
      * healAfter  act |------- healAfter -------| healed |---- as long again ----| given up
      * </pre>
      *
-     * It never shortens the shortest hold and never lengthens a wait. It says nothing where a surge would leave with the fault: how
+     * It never shortens the shortest hold and never lengthens a wait. A stack is not given up before the longest limit of a promise is
+     * over: that promise could not be judged, nor the writes read back. It says nothing where a surge would leave with the fault: how
      * the stack bears a load shows only while the load is there.
      */
     public Experiment healAfter(Duration unserved) {
@@ -264,7 +266,10 @@ public final class Experiment {
      * @param served whether clients were served before it was healed; then only the stack has to come back
      */
     Duration patienceOnceHealed(boolean served) {
-        return served ? patience : Collections.min(List.of(patience, longestHold()));
+        var needed = Stream.concat(
+                        Stream.of(longestHold()), promises.stream().flatMap(promise -> promise.limit().stream()))
+                .toList();
+        return served ? patience : Collections.min(List.of(patience, Collections.max(needed)));
     }
 
     Duration linger() {

@@ -48,14 +48,8 @@ final class Inquiry {
         }
     }
 
-    /** Asks after all when the stack does not become whole: what is waited for then explains that. */
-    void askWhyNotWhole() throws InterruptedException {
-        over = false;
-        ask();
-        over = true;
-    }
-
-    private void ask() throws InterruptedException {
+    /** Asks now, and waits for the answers. */
+    void ask() throws InterruptedException {
         asked = true;
         var unanswered = new AtomicInteger(components.size());
         var late = new AtomicBoolean();
@@ -78,7 +72,7 @@ final class Inquiry {
         late.set(true);
     }
 
-    /** No more questions: what the components wait for after healing does not explain why nobody was served. */
+    /** No more questions: the clients stop. */
     void end() {
         over = true;
     }

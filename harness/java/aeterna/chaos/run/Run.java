@@ -26,6 +26,9 @@ final class Run {
     /** Between two looks at all of the stack, or of the damage: each costs the machine that is being measured a tenth of a second. */
     private static final Duration WATCH = Duration.ofSeconds(1);
 
+    /** The same while a fault is held: no promise counts these looks, and a failover needs the processors. */
+    private static final Duration WHILE_HELD = Duration.ofSeconds(10);
+
     /** Between two looks at whether a fault stays, each of which goes through all processes of the machine. */
     private static final Duration STAYS = Duration.ofSeconds(3);
 
@@ -176,6 +179,9 @@ final class Run {
         fault.prepare();
         guard.watchTestbed();
         fault.inject();
+        if (experiment.hold().kind() != Hold.Kind.ONE_SHOT) {
+            steadiness.rest(WHILE_HELD);
+        }
         steadiness.begin();
         var injectedAt = time.nanos();
         experiment.promises().stream()
@@ -231,7 +237,7 @@ final class Run {
 
     // 8
     void heal() throws Exception {
-        inquiry.end();
+        steadiness.rest(Duration.ZERO);
         clients.endSurge();
         try {
             fault.heal();
@@ -252,7 +258,7 @@ final class Run {
         if (guard.until(experiment.patienceOnceHealed(notes.servedAgain()), () -> steadiness.steadySince(healed))) {
             notes.record(new Entry.Redundant(time.nanos()));
         } else {
-            inquiry.askWhyNotWhole();
+            inquiry.ask();
         }
         var left = experiment.patienceOnceHealed(notes.servedAgain()).minus(time.since(healed));
         if (!notes.servedAgain() && guard.until(left, () -> clients.served(healed))) {
@@ -268,6 +274,7 @@ final class Run {
 
     // 11
     void readBack() throws Exception {
+        inquiry.end();
         if (steps.whyVoid().isEmpty()) {
             seeToItsEnd();
         }

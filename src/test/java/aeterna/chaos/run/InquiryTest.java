@@ -103,4 +103,24 @@ class InquiryTest {
         assertThat(result.history().all(Entry.Trouble.class).map(Entry.Trouble::what))
                 .containsExactly("no API server");
     }
+
+    @Test
+    void anOutageThatOutlastsAShortFaultHasItsCauseToo() {
+        rig.fault.freezing(rig.machines, "node-1").doing(() -> rig.service.fail(Duration.ofSeconds(50)));
+        var result = rig.runner().run(rig.experiment().inject(rig.fault.holdFor(Duration.ofSeconds(10))));
+        assertThat(result.findings().get(0).because()).startsWith("91 sessions wait for SyncRep; write ");
+    }
+
+    @Test
+    void whatWasSaidUnderTheFaultGoesBeforeWhatHealingBrought() {
+        rig.unserved.add(recorder -> rig.machines.acts().contains("thaw [node-1]")
+                ? saying("postgres", Wait.Telling.CAUSE, "the old primary stops")
+                        .watch(recorder)
+                : () -> {});
+        rig.fault.freezing(rig.machines, "node-1").doing(() -> rig.service.fail(Duration.ofSeconds(80)));
+        var result = rig.runner().run(rig.experiment().inject(rig.fault.holdFor(Duration.ofSeconds(40))));
+        assertThat(result.history().all(Entry.Waiting.class).map(Entry.Waiting::what))
+                .contains("the old primary stops");
+        assertThat(result.findings().get(0).because()).startsWith("91 sessions wait for SyncRep; write ");
+    }
 }

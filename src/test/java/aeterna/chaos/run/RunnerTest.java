@@ -2,6 +2,7 @@ package aeterna.chaos.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import aeterna.chaos.check.Promises;
 import aeterna.chaos.fakes.FakeService;
 import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.fakes.Rig;
@@ -148,6 +149,34 @@ class RunnerTest extends RunnerRig {
                             - history.injectedAt().orElseThrow()))
                     .isBetween(Duration.ofSeconds(60), Duration.ofMillis(60_500));
             assertThat(result.because()).contains("was served again after 100 s");
+        }
+
+        @Test
+        void healingEarlyLeavesTheStackAllTheTimeItPromises() {
+            rig.fault.freezing(rig.machines, "node-1").doing(() -> rig.service.fail(Duration.ofMinutes(4)));
+            var result = run(rig.experiment()
+                    .inject(rig.fault.untilServed())
+                    .promise(Promises.redundantAgainWithin(Duration.ofMinutes(4)), Promises.noAcknowledgedWriteLost())
+                    .patience(Duration.ofMinutes(5))
+                    .healAfter(Duration.ofSeconds(60)));
+
+            assertThat(result.history().first(Entry.Served.class)).isPresent();
+            assertThat(result.verdict()).as(result.because()).isEqualTo(Verdict.HELD);
+        }
+
+        @Test
+        void theStackIsLookedAtSeldomUnderAHeldFaultAndEverySecondOnceHealed() {
+            rig.fault.freezing(rig.machines, "node-1");
+            var history = run(rig.experiment().inject(rig.fault.holdFor(Duration.ofSeconds(45))))
+                    .history();
+            var healed = history.healedAt().orElseThrow();
+            var looks = history.all(Entry.Looked.class)
+                    .map(Entry.Looked::at)
+                    .filter(at -> at >= history.injectedAt().orElseThrow())
+                    .toList();
+
+            assertThat(looks).filteredOn(at -> at < healed).hasSize(5);
+            assertThat(looks).filteredOn(at -> at >= healed).hasSizeGreaterThanOrEqualTo(5);
         }
 
         @Test
