@@ -385,7 +385,11 @@ public class Postgres
 
     @Override
     public Optional<String> help() {
-        return lostInstances.help();
+        return cloudNativePg
+                .holder()
+                .filter(holder -> waits(holder).stream().anyMatch(PostgresWaits::isOutOfConnections))
+                .flatMap(new AbandonedCommits(cluster, namespace)::end)
+                .or(lostInstances::help);
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 final class PostgresWaits {
     private static final String RECEIVER_CONNECTS = "LibPQWalReceiverConnect";
     private static final String CONFIRMATION = "SyncRep";
+    private static final String FULL = "no connection is left";
 
     /** How many standbys a commit waits for, such as {@code ANY 1 (…)} or {@code 1 (…)}. */
     private static final Pattern SYNCHRONOUS = Pattern.compile("(?i)^(?:ANY |FIRST )?(\\d+) *\\(");
@@ -42,7 +43,7 @@ final class PostgresWaits {
         int needed = primary.flatMap(row -> waitedFor(row[1])).orElse(0);
         var full = rows.stream()
                 .filter(row -> row[0].equals("full"))
-                .map(row -> ", and no connection is left (max_connections: " + row[2] + ")")
+                .map(row -> ", and " + FULL + " (max_connections: " + row[2] + ")")
                 .findFirst()
                 .orElse("");
         var waits = new ArrayList<Wait>();
@@ -69,8 +70,13 @@ final class PostgresWaits {
     /** What it means that the question failed with that error. */
     static Wait unanswered(String pod, String error) {
         return error.contains("too many clients")
-                ? Wait.symptom(pod + " has no connection left, not even for its superuser")
+                ? Wait.symptom(FULL + " at " + pod + ", not even for its superuser")
                 : Wait.circumstance(pod + " does not say what it waits for: " + error.replace(QUESTION, "…"));
+    }
+
+    /** Whether it tells of an instance that lets nobody else log in. */
+    static boolean isOutOfConnections(Wait wait) {
+        return wait.what().contains(FULL);
     }
 
     /** Where some standbys stream and are too few, the setting is the cause; where none does, the standbys have to say why. */

@@ -279,9 +279,17 @@ final class Run {
             seeToItsEnd();
         }
         steadiness.end();
-        // Clients that were not served in all that time will not have their writes read back either.
-        var patient = steps.whyVoid().isEmpty() && notes.servedAgain();
-        clients.stop(patient ? experiment.patience() : RunNotes.TIDYING);
+        clients.stop();
+        // Clients that were not served in all that time will not have their writes read back either, without help.
+        var patient = steps.whyVoid().isEmpty() && (notes.servedAgain() || helped());
+        clients.readBack(patient ? experiment.patience() : RunNotes.TIDYING);
+    }
+
+    /** Only when clients and steady checks have ended: no recovery that is measured owes anything to it. */
+    private boolean helped() throws InterruptedException {
+        var done = notes.attempt("help", RunNotes.TIDYING, runContext.help()).orElse(List.of());
+        done.forEach(what -> notes.trouble("help before reading back", what));
+        return !done.isEmpty();
     }
 
     /**

@@ -74,12 +74,8 @@ final class RunningClients {
         return health.decided(moment, time.nanos());
     }
 
-    /**
-     * Stops them, and reads their writes back.
-     *
-     * @param patience for reading back
-     */
-    void stop(Duration patience) throws InterruptedException {
+    /** Stops them, and waits for the requests that are under way. */
+    void stop() throws InterruptedException {
         if (workload == null) {
             return;
         }
@@ -89,6 +85,13 @@ final class RunningClients {
                 .reduce(RunNotes.LOOK, (one, other) -> one.compareTo(other) > 0 ? one : other);
         if (!notes.insist("workload", longest, workload::idle)) {
             notes.trouble("workload", "requests were still in flight " + Words.of(longest) + " after the end");
+        }
+    }
+
+    /** Reads their writes back, once they have stopped. */
+    void readBack(Duration patience) throws InterruptedException {
+        if (workload == null) {
+            return;
         }
         if (!notes.insist("workload", patience, () -> {
             workload.readBack().forEach(notes::record);

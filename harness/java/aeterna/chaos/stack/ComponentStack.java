@@ -250,6 +250,11 @@ public class ComponentStack {
                 .toList();
     }
 
+    /** Does what an administrator would for a stack that does not come back; what was done, a line for each. */
+    public final List<String> help() {
+        return NeedsHelp.helpAll(components);
+    }
+
     /** Deletes what clients of earlier experiments wrote: each begins with stores as small as the first one found. */
     public final void deleteEarlierWrites() {
         having(KeepsWrites.class).forEach(KeepsWrites::deleteEarlierWrites);

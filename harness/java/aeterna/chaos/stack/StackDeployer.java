@@ -109,15 +109,7 @@ final class StackDeployer {
     }
 
     private void help(List<Component> components) {
-        for (var component : components) {
-            if (component instanceof NeedsHelp helpless) {
-                try {
-                    helpless.help().ifPresent(done -> progress.tell("stack: " + component.id() + ": " + done));
-                } catch (RuntimeException notYet) {
-                    // The checks say why.
-                }
-            }
-        }
+        NeedsHelp.helpAll(components).forEach(done -> progress.tell("stack: " + done));
     }
 
     /**

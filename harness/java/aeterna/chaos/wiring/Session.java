@@ -290,7 +290,12 @@ public final class Session {
         runProgress.at(setting);
         var watch = StackObservers.of(testbed(), stack, time);
         return new RunContext(
-                setting, watch.observers(), stack.waits(time), watch.evidence(), folder().evidence(setting));
+                setting,
+                watch.observers(),
+                stack.waits(time),
+                testbed().disposable() ? stack::help : List::of,
+                watch.evidence(),
+                folder().evidence(setting));
     }
 
     /** Ends the run: writes the report, and leaves the testbed warm. */

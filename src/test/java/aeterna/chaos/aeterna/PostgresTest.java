@@ -191,4 +191,16 @@ class PostgresTest {
         }
         assertThat(folder.resolve("logs/operator.log")).hasContent(cluster.logs.get("operator"));
     }
+
+    @Test
+    void commitsThatWaitAreEndedOnlyOnceTheyHaveEveryConnection() {
+        var waiting = "primary|ANY 2 (a,b)|1\nwaiting|SyncRep|97\n";
+        cluster.exec = command -> command.contains("kill -TERM") ? "97\n" : waiting;
+        assertThat(postgres.help()).isEmpty();
+        assertThat(cluster.acts).noneMatch(act -> act.contains("kill"));
+
+        cluster.exec = command -> command.contains("kill -TERM") ? "97\n" : waiting + "full||100\n";
+        assertThat(postgres.help())
+                .hasValue("97 sessions of aeterna-postgres-2 still waited for a standby, and were ended");
+    }
 }

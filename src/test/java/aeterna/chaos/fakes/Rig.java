@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 
 /** A runner with everything around it faked but the files. */
@@ -40,6 +41,8 @@ public final class Rig {
     public final List<Observer> observers = new ArrayList<>();
     /** Asked while clients are not served. */
     public final List<Observer> unserved = new ArrayList<>();
+
+    public Callable<List<String>> help = List::of;
 
     public final List<String> progress = new ArrayList<>();
     public String strange = "";
@@ -87,7 +90,7 @@ public final class Rig {
                 journal,
                 histories,
                 trial -> new RunContext(
-                        setting.with(trial, seed), observers, unserved, evidence, folder.resolve("evidence")),
+                        setting.with(trial, seed), observers, unserved, help, evidence, folder.resolve("evidence")),
                 progress(),
                 repetition);
     }

@@ -275,6 +275,22 @@ class RunnerTest extends RunnerRig {
             assertThat(Duration.ofNanos(waited)).isBetween(patience, patience.plusSeconds(2));
         }
 
+        @ParameterizedTest
+        @ValueSource(ints = {50, 5000})
+        void onlyAStackThatNeverServesIsHelpedAndNotBeforeItsClientsHaveEnded(int seconds) {
+            rig.help = () -> List.of("sessions were ended");
+            rig.fault.doing(() -> rig.service.fail(Duration.ofSeconds(seconds)));
+            var result = run(rig.experiment().inject(rig.fault));
+            var ended =
+                    result.history().all(Op.class).mapToLong(Op::ended).max().orElseThrow();
+
+            assertThat(result.verdict()).isEqualTo(Verdict.BROKEN);
+            assertThat(result.history().all(Entry.Trouble.class))
+                    .filteredOn(trouble -> trouble.what().equals("sessions were ended"))
+                    .hasSize(seconds == 50 ? 0 : 1)
+                    .allMatch(trouble -> trouble.at() >= ended);
+        }
+
         @Test
         void clientsThatHangForEverDoNotHangTheRun() {
             rig.service.whenDown(FakeService.Dark.HANGING);
