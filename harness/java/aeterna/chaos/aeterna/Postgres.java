@@ -12,7 +12,6 @@ import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.SteadyCheck.Look;
 import aeterna.chaos.model.Target;
 import aeterna.chaos.model.Wait;
-import aeterna.chaos.model.Words;
 import aeterna.chaos.observe.ZoneView.ProbedService;
 import aeterna.chaos.stack.Component;
 import aeterna.chaos.stack.ComponentSpec;
@@ -32,7 +31,6 @@ import aeterna.chaos.stack.Selection;
 import aeterna.chaos.stack.StackContext;
 import aeterna.chaos.time.Timekeeper;
 import java.sql.SQLException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,6 +91,7 @@ public class Postgres
     private final PostgresOperator operator;
     private final SteadyCheck operatorAtRest;
     private final LostInstances lostInstances;
+    private final PostgresDiagnosis diagnosis;
 
     /** The database of a stack. */
     public Postgres(StackContext context) {
@@ -119,6 +118,7 @@ public class Postgres
         operator = new PostgresOperator(cluster);
         operatorAtRest = new OperatorAtRest(cluster, time);
         lostInstances = new LostInstances(cluster, pods, this::well, () -> askPrimary("select pg_current_xact_id()"));
+        diagnosis = new PostgresDiagnosis(cloudNativePg, operator, pods, lostInstances, this::asSuperuser);
     }
 
     @Override
@@ -177,30 +177,7 @@ public class Postgres
 
     @Override
     public void tellWaits(Consumer<Wait> told) {
-        var failover = cloudNativePg.waits(ready(), !operator.ready().isEmpty());
-        failover.forEach(told);
-        operator.lastError().map(Wait::circumstance).ifPresent(told);
-        // While nobody may lead, nothing that an instance waits for is what keeps the clients away.
-        var leaderless = failover.stream().anyMatch(Wait::isCause);
-        Consumer<Wait> ofInstance =
-                wait -> told.accept(leaderless && wait.isCause() ? Wait.symptom(wait.what()) : wait);
-        pods.pods().stream()
-                .filter(pod -> !pod.terminating())
-                .sorted(Comparator.comparing(pod -> !pod.ready()))
-                .forEach(pod -> waits(pod.name()).forEach(ofInstance));
-        lostInstances
-                .ahead()
-                .map(pod -> Wait.cause(pod.name()
-                        + " has replayed more of the old timeline than the new primary had, and can never follow it"))
-                .ifPresent(ofInstance);
-    }
-
-    private List<Wait> waits(String pod) {
-        try {
-            return PostgresWaits.read(pod, asSuperuser(pod, PostgresWaits.QUESTION));
-        } catch (Problem silent) {
-            return List.of(PostgresWaits.unanswered(pod, Words.of(silent)));
-        }
+        diagnosis.tell(ready(), told);
     }
 
     @Override
@@ -387,7 +364,7 @@ public class Postgres
     public Optional<String> help() {
         return cloudNativePg
                 .holder()
-                .filter(holder -> waits(holder).stream().anyMatch(PostgresWaits::isOutOfConnections))
+                .filter(diagnosis::isOutOfConnections)
                 .flatMap(new AbandonedCommits(cluster, namespace)::end)
                 .or(lostInstances::help);
     }
