@@ -37,6 +37,15 @@ HpaUnderLoadScenario:
 PostgresStandbyLossScenario.theOtherStandbyConfirmsWhenAStandbysNodeFreezes:
   as-documented:
     any: "BROKEN: every commit waits for both standbys, and one of them is gone (3.2)"
+PostgresStandbyLossScenario.theOtherStandbyConfirmsWhenOneDies:
+  as-documented:
+    any: "BROKEN: every commit waits for both standbys, and so until the dead one has started again (3.2)"
+PostgresPrimaryLossScenario.aStandbyTakesOverFromADeletedPrimary:
+  as-documented:
+    any: "BROKEN: the primary waits 180 s for its clients to leave (smartShutdownTimeout, 9.2); then its successor waits for two standbys (3.2)"
+PostgresPrimaryLossScenario.aStandbyTakesOverFromADyingPrimary:
+  as-documented:
+    any: "BROKEN: the new primary waits for two standbys, and its waiting commits take the connection that the old one needs to rejoin (3.2)"
 NoFalseFailoverScenario.aLongerSilencePromotesOneAtMost[20]:
   as-documented:
     any: "BROKEN: the new primary waits for two standbys, and its waiting commits take the connection that the old one needs to rejoin (3.2)"
@@ -54,6 +63,9 @@ PostgresPrimaryNodeLossScenario.aStandbyTakesOverWhenTheNodeFreezes:
 PostgresPrimaryNodeLossScenario:
   as-documented:
     any: "BROKEN: the new primary waits for two standbys, and has one until the lost node is back (3.2)"
+PostgresPrimaryHungScenario.aStandbyTakesOverWhenPostgresAloneHangs:
+  as-documented:
+    any: "BROKEN: the instance manager goes on renewing the lease of a PostgreSQL that hangs (3.5; cloudnative-pg #11265)"
 PostgresPrimaryHungScenario:
   as-documented:
     any: "BROKEN: the new primary waits for two standbys, and has one while the old one hangs (3.2)"
@@ -65,7 +77,7 @@ PostgresPartitionedScenario.nobodyIsPromotedForClientsThatAreCutOff:
     any: "NOT APPLICABLE: the page configures no pooler (3.4)"
 QdrantPeerLossScenario.anotherPeerLeadsWhenTheLeadersNodeFreezes:
   as-documented:
-    any: "BROKEN: a shard has one copy, and whoever is away for long takes it along (4.2)"
+    any: "BROKEN: a shard has one copy, and whoever is away for long takes it along (4.2); the node may have a PostgreSQL instance too (3.2)"
 NetworkPolicyHoldsScenario:
   as-documented:
     any: "BROKEN: the zone takes a standby or the primary along, and commits wait for all (3.2)"
