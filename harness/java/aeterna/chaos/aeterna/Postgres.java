@@ -225,9 +225,10 @@ public class Postgres
         return operatorAtRest;
     }
 
+    /** Not in braces as a whole: Kubernetes' client takes what begins with one for JSON. */
     static String annotated(PodStatus pod, String annotations) {
-        return "{apiVersion: v1, kind: Pod, metadata: {namespace: " + pod.namespace() + ", name: " + pod.name()
-                + ", annotations: " + annotations + "}}";
+        return "apiVersion: v1\nkind: Pod\nmetadata: {namespace: " + pod.namespace() + ", name: " + pod.name()
+                + ", annotations: " + annotations + "}";
     }
 
     /** The pod that the operator has made the primary. */

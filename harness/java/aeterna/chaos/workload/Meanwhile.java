@@ -8,14 +8,16 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What else happens in the cluster while the clients work, again and again. One time that fails changes nothing: the next is due soon.
+ * What else happens in the cluster while the clients work, again and again. The first time has to succeed, or the run would prove another
+ * case than it names. A later one that fails changes nothing: the next is due soon.
  *
  * @param what as in reports
  */
 public record Meanwhile(String what, Duration interval, Runnable act) implements Workload {
     @Override
     public Running start(Timekeeper time, Recorder recorder) {
-        return new Recurring(time.every(Duration.ZERO, interval, this::once));
+        act.run();
+        return new Recurring(time.every(interval, interval, this::once));
     }
 
     private void once() {

@@ -10,6 +10,8 @@ import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Wait;
 import aeterna.chaos.stack.Profile;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -202,5 +204,12 @@ class PostgresTest {
         cluster.exec = command -> command.contains("kill -TERM") ? "97\n" : waiting + "full||100\n";
         assertThat(postgres.help())
                 .hasValue("97 sessions of aeterna-postgres-2 still waited for a standby, and were ended");
+    }
+
+    @Test
+    void anAnnotationIsOneThatKubernetesClientCanRead() {
+        var manifest = Postgres.annotated(cluster.pods.get("aeterna-postgres-1"), "{a/b: c}");
+        var pod = new KubernetesSerialization().unmarshal(manifest, Pod.class);
+        assertThat(pod.getMetadata().getAnnotations()).isEqualTo(Map.of("a/b", "c"));
     }
 }

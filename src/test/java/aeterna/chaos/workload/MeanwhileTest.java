@@ -1,6 +1,7 @@
 package aeterna.chaos.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.model.Problem;
@@ -27,8 +28,9 @@ class MeanwhileTest {
     @Test
     void goesOnAfterATimeThatFailed() {
         Runnable refused = () -> {
-            times.incrementAndGet();
-            throw new Problem("the pod is gone", "");
+            if (times.incrementAndGet() > 1) {
+                throw new Problem("the pod is gone", "");
+            }
         };
         try (var running =
                 new Meanwhile("something changes", Duration.ofSeconds(5), refused).start(time, entry -> {})) {
@@ -36,5 +38,13 @@ class MeanwhileTest {
             assertThat(running.idle()).isTrue();
             assertThat(times).hasValue(3);
         }
+    }
+
+    @Test
+    void whatCannotHappenAtAllDoesNotStart() {
+        var never = new Meanwhile("something changes", Duration.ofSeconds(5), () -> {
+            throw new Problem("the manifest is malformed", "");
+        });
+        assertThatThrownBy(() -> never.start(time, entry -> {})).hasMessage("the manifest is malformed");
     }
 }
