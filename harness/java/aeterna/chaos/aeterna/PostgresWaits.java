@@ -17,8 +17,8 @@ final class PostgresWaits {
     private static final Pattern SYNCHRONOUS = Pattern.compile("(?i)^(?:ANY |FIRST )?(\\d+) *\\(");
 
     /**
-     * Its role, whom commits wait for and how many standbys stream from it; whether sessions have taken every connection; then who waits for
-     * what, and how many of them.
+     * Its role, whom commits wait for and how many standbys stream from it; whether sessions have taken every connection; then who
+     * waits for what, and how many of them.
      */
     static final String QUESTION = "select case when pg_is_in_recovery() then 'standby' else 'primary' end,"
             + " current_setting('synchronous_standby_names'),"

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.fakes.FakeCluster;
 import aeterna.chaos.stack.Selection;
+import java.util.ArrayList;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -33,13 +34,15 @@ class LostInstancesTest {
                 "new timeline 7 forked off current database system timeline 6 before current recovery point 0/2F000028"
             })
     void oneThatIsAheadOfThePrimaryIsClonedAnew(String said) {
+        var applied = new ArrayList<String>();
+        cluster.applied = applied::add;
         cluster.logs.put(
                 "aeterna-postgres-3", "{\"message\":\"entering standby mode\"}\n{\"message\":\"" + said + "\"}");
 
         assertThat(lostInstances.help())
                 .hasValue("aeterna-postgres-3 is ahead of the primary since an earlier failover, and is cloned anew");
-        assertThat(cluster.acts)
-                .last()
+        assertThat(applied)
+                .singleElement()
                 .asString()
                 .contains("name: aeterna-postgres-3")
                 .contains("alpha.cnpg.io/unrecoverable: \"true\"");
