@@ -16,6 +16,7 @@ final class RunProgress implements Progress {
     private long began;
     private int number;
     private Duration past = Duration.ZERO;
+    private Duration skipped = Duration.ZERO;
     private Duration current = Duration.ZERO;
     private volatile String where = "";
 
@@ -32,7 +33,7 @@ final class RunProgress implements Progress {
 
     /** The next scenario begins; what to say of it. */
     String next(String scenario, Duration usually) {
-        if (number == 0) {
+        if (past.isZero() && current.isZero()) {
             // Images, testbed and stack were made before: they say nothing about the scenarios' pace.
             began = clock.nanos();
         }
@@ -43,13 +44,22 @@ final class RunProgress implements Progress {
         return "scenario " + number() + ": " + scenario + remaining();
     }
 
+    /** An earlier part of the run has proven it: that it takes no time says nothing about the pace. */
+    void skip() {
+        skipped = skipped.plus(current);
+        current = Duration.ZERO;
+    }
+
     private String number() {
         return planned.isEmpty() ? String.valueOf(number) : number + "/" + planned.size();
     }
 
     /** As long as the others usually take, at the pace of those that are over. */
     private String remaining() {
-        var left = planned.stream().reduce(Duration.ZERO, Duration::plus).minus(past);
+        var left = planned.stream()
+                .reduce(Duration.ZERO, Duration::plus)
+                .minus(past)
+                .minus(skipped);
         if (left.isNegative() || left.isZero()) {
             return "";
         }

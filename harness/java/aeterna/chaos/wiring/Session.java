@@ -250,14 +250,12 @@ public final class Session {
     public Runner runner(String scenario, String... sources) {
         var setting = setting(scenario, sources);
         var trials = request.trials();
+        var missing = earlier.missing(scenario, trials.number(), trials.repeatVoid());
+        if (missing.trials().isEmpty()) {
+            runProgress.skip();
+        }
         var runner = new Runner(
-                        testbed(),
-                        time,
-                        journal,
-                        histories,
-                        trial -> context(setting, trial),
-                        runProgress,
-                        earlier.missing(scenario, trials.number(), trials.repeatVoid()))
+                        testbed(), time, journal, histories, trial -> context(setting, trial), runProgress, missing)
                 .stoppedBy(stops);
         var patient = trials.healAfter()
                 .map(time -> runner.changing(experiment -> experiment.healAfter(time)))

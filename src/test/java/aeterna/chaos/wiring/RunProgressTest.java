@@ -59,4 +59,13 @@ class RunProgressTest {
         runProgress.begin("5 inject", Duration.ZERO);
         assertThat(begun).containsExactly("1/3 5 inject", "2/3, trial 2 of 5: 5 inject");
     }
+
+    @Test
+    void whatAnEarlierPartHasProvenSetsNoPace() {
+        var runProgress = new RunProgress(Progress.none(), time, List.of(MINUTE, Duration.ofMinutes(8)), 1);
+        assertThat(runProgress.next("A.a", MINUTE)).endsWith("(9 min left)");
+        runProgress.skip();
+        time.pass(Duration.ofSeconds(2));
+        assertThat(runProgress.next("B.b", Duration.ofMinutes(8))).endsWith("(8 min left)");
+    }
 }
