@@ -33,6 +33,9 @@ spec:
       tcp_keepintvl: "1"
       tcp_keepcnt: "3"
       tcp_user_timeout: "5000"
+      # Clients that connect for each request would crowd its errors out of the log.
+      log_connections: "0"
+      log_disconnections: "0"
       max_prepared_statements: "100"
       ignore_startup_parameters: extra_float_digits,options,search_path
   template:

@@ -45,9 +45,12 @@ public class Pooler extends ReplicatedComponent implements ReachedFromZones {
         return there ? List.of(NAME) : List.of();
     }
 
-    /** Whether it speaks TLS, which PostgreSQL's protocol lets one ask before anything else: S is yes. */
+    /**
+     * Whether it speaks GSSAPI, which PostgreSQL's protocol lets one ask before anything else: N is no. Asked for TLS it would begin a
+     * handshake, and log an error each time.
+     */
     @Override
     public List<AskedService> askedFromZones() {
-        return List.of(new AskedService("pooler answer", NAME, 5432, "\0\0\0\b\u0004\u00d2\u0016/", "S"));
+        return List.of(new AskedService("pooler answer", NAME, 5432, "\0\0\0\b\u0004\u00d2\u00160", "N"));
     }
 }
