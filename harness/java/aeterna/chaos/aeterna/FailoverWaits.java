@@ -20,10 +20,12 @@ import tools.jackson.databind.JsonNode;
  * @param operatorReady whether any pod of the operator is
  */
 record FailoverWaits(JsonNode status, JsonNode lease, Set<String> ready, boolean operatorReady) {
+    /** Phases that last until the lost instance is back, also when clients have long been served: they explain no outage. */
+    private static final Set<String> ROUTINE = Set.of("Failing over", "Waiting for the instances to become active");
+
     /** The step at which a failover stands, if one is due, and the operator's own word. */
     List<Wait> all() {
-        return Stream.concat(step().map(Wait::cause).stream(), phase().map(Wait::symptom).stream())
-                .toList();
+        return Stream.concat(step().map(Wait::cause).stream(), phase().stream()).toList();
     }
 
     private Optional<String> step() {
@@ -38,6 +40,9 @@ record FailoverWaits(JsonNode status, JsonNode lease, Set<String> ready, boolean
         }
         if (!holder.isEmpty() && !holder.equals(target)) {
             return Optional.of(leased(target, holder));
+        }
+        if (holder.equals(target) && !target.equals(current)) {
+            return Optional.of(target + " holds the primary's lease, and its promotion is not over yet");
         }
         return target.equals(current) && !ready.contains(current)
                 ? Optional.of("the primary " + current + " is not Ready, and the operator has not begun a failover"
@@ -74,10 +79,13 @@ record FailoverWaits(JsonNode status, JsonNode lease, Set<String> ready, boolean
         }
     }
 
-    private Optional<String> phase() {
+    private Optional<Wait> phase() {
         var reason = status.path("phaseReason").asString("");
         return Optional.of(status.path("phase").asString(""))
                 .filter(phase -> !phase.isEmpty() && !phase.equals(CloudNativePg.HEALTHY))
-                .map(phase -> "the operator says: " + phase + (reason.isEmpty() ? "" : " (" + reason + ")"));
+                .map(phase -> {
+                    var said = "the operator says: " + phase + (reason.isEmpty() ? "" : " (" + reason + ")");
+                    return ROUTINE.contains(phase) ? Wait.circumstance(said) : Wait.symptom(said);
+                });
     }
 }

@@ -62,8 +62,8 @@ final class PostgresWaits {
         }
         streaming
                 .filter(number -> waits.isEmpty())
-                .ifPresent(number ->
-                        waits.add(Wait.circumstance(pod + " is a primary from which " + number + " standbys stream")));
+                .ifPresent(
+                        number -> waits.add(Wait.circumstance(pod + " is a primary from which " + streaming(number))));
         return waits;
     }
 
@@ -82,9 +82,12 @@ final class PostgresWaits {
     /** Where some standbys stream and are too few, the setting is the cause; where none does, the standbys have to say why. */
     private static Wait unconfirmed(String sessions, int needed, int streaming, String full) {
         var what = sessions + " wait for " + (needed > 1 ? needed + " standbys" : "a standby")
-                + " to confirm their commits (" + CONFIRMATION + "), and " + streaming
-                + (streaming == 1 ? " standby streams" : " standbys stream") + " from it" + full;
+                + " to confirm their commits (" + CONFIRMATION + "), and " + streaming(streaming) + " from it" + full;
         return streaming > 0 && streaming < needed ? Wait.cause(what) : Wait.symptom(what);
+    }
+
+    private static String streaming(int standbys) {
+        return standbys + (standbys == 1 ? " standby streams" : " standbys stream");
     }
 
     /** How many standbys a commit waits for, by {@code synchronous_standby_names}. */

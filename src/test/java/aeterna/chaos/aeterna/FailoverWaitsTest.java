@@ -39,7 +39,7 @@ class FailoverWaitsTest {
                         Wait.cause(
                                 "pg-2 may not take over: the instance manager of pg-1 still renewed the primary's lease"
                                         + " 45 s after its successor was chosen"),
-                        Wait.symptom("the operator says: Failing over (Failing over from pg-1 to pg-2)"));
+                        Wait.circumstance("the operator says: Failing over (Failing over from pg-1 to pg-2)"));
     }
 
     @Test
@@ -67,5 +67,17 @@ class FailoverWaitsTest {
                 .isEmpty();
         assertThat(new FailoverWaits(healthy, json("{}"), Set.of("pg-1"), true).all())
                 .isEmpty();
+    }
+
+    @Test
+    void aSuccessorWithTheLeaseIsStillToBePromoted() {
+        assertThat(new FailoverWaits(CHOSEN, json("{'holderIdentity': 'pg-2'}"), Set.of("pg-2"), true).all())
+                .startsWith(Wait.cause("pg-2 holds the primary's lease, and its promotion is not over yet"));
+    }
+
+    @Test
+    void aPhaseThatNotEveryFailoverHasIsASymptom() {
+        assertThat(withoutThePrimary(status("pg-1", "Not enough disk space"), true))
+                .endsWith(Wait.symptom("the operator says: Not enough disk space"));
     }
 }
