@@ -23,6 +23,9 @@ import java.util.stream.Collectors;
  * @param shares in order; together they are the whole outage
  */
 public record Attribution(Outage outage, List<Share> shares) {
+    /** An outage counts from the last answer before it, and neither an act nor its undoing takes effect in an instant. */
+    private static final Duration BLUR = Duration.ofSeconds(2);
+
     public Attribution {
         shares = List.copyOf(shares);
     }
@@ -61,7 +64,7 @@ public record Attribution(Outage outage, List<Share> shares) {
     /** An outage, split; empty when it has nothing to do with an act. */
     public static Optional<Attribution> of(History history, Outage outage) {
         var act = history.injectedAt();
-        if (act.isEmpty() || outage.open() || outage.to() <= act.getAsLong()) {
+        if (act.isEmpty() || outage.open() || outage.to() <= act.getAsLong() || cameWithHealing(history, outage)) {
             return Optional.empty();
         }
         var floor = history.first(Entry.FloorComputed.class)
@@ -78,9 +81,10 @@ public record Attribution(Outage outage, List<Share> shares) {
             var stageMark = stageMarks.get(stage);
             if (stageMark != null) {
                 var took = Duration.ofNanos(stageMark.at() - from);
-                var waited = pendingTimers.pass(open, took, stageMark.timer());
+                var timers = pendingTimers.enter(open);
+                var waited = pendingTimers.pass(took, stageMark.timer());
                 var starved = shorter(starvedTime.between(from, stageMark.at()), took.minus(waited));
-                shares.add(new Share(open, took, stageMark.what(), timers(floor, open), waited, starved));
+                shares.add(new Share(open, took, stageMark.what(), timers, waited, starved));
                 from = stageMark.at();
                 open = EnumSet.noneOf(Stage.class);
             }
@@ -88,14 +92,14 @@ public record Attribution(Outage outage, List<Share> shares) {
         return Optional.of(new Attribution(outage, shares));
     }
 
-    private static String timers(Floor floor, Set<Stage> stages) {
-        return floor.parts().stream()
-                .filter(part -> stages.contains(part.stage()))
-                .map(Floor.Part::name)
-                .collect(Collectors.joining(", "));
+    /** Whether the client was served until the fault was undone: the stages of the recovery from that fault are not its. */
+    public static boolean cameWithHealing(History history, Outage outage) {
+        var healing = history.healedAt().orElse(Long.MAX_VALUE) - BLUR.toNanos();
+        var act = history.injectedAt().orElse(Long.MAX_VALUE);
+        return healing - BLUR.toNanos() > act && outage.from() > healing;
     }
 
-    static Duration shorter(Duration one, Duration other) {
+    private static Duration shorter(Duration one, Duration other) {
         return one.compareTo(other) < 0 ? one : other;
     }
 

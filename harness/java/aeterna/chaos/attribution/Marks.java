@@ -73,7 +73,7 @@ final class Marks {
             case DETECT -> detected(before);
             case DECIDE -> decided();
             case PROMOTE -> promoted();
-            case PUBLISH -> published();
+            case PUBLISH -> returned().or(this::published);
             case RECONNECT -> throw new IllegalArgumentException("it ends with the outage");
         };
     }
@@ -135,7 +135,9 @@ final class Marks {
         return Optional.empty();
     }
 
+    /** Of several leases that were lost together, the last to have another holder is what was waited for. */
     private Optional<StageMark> decided() {
+        Map<String, StageMark> first = new HashMap<>();
         Map<String, String> holders = new HashMap<>();
         for (var lock : history.all(Entry.LockSeen.class).toList()) {
             var earlier = holders.getOrDefault(lock.lock(), "");
@@ -144,13 +146,13 @@ final class Marks {
                     && !lock.holder().isEmpty()
                     && failed.concern(lock.holder())
                     && !lock.holder().equals(earlier)) {
-                return Optional.of(new StageMark(lock.at(), lock.holder() + " holds the lease"));
+                first.putIfAbsent(lock.lock(), new StageMark(lock.at(), lock.holder() + " holds the lease"));
             }
             if (!lock.holder().isEmpty()) {
                 holders.put(lock.lock(), lock.holder());
             }
         }
-        return Optional.empty();
+        return first.values().stream().max(Comparator.comparingLong(StageMark::at));
     }
 
     /** Of several components that failed together, the one that was last to have another leader is what was waited for. */
@@ -163,6 +165,24 @@ final class Marks {
         return first.values().stream()
                 .max(Comparator.comparingLong(Entry.RoleChanged::at))
                 .map(change -> new StageMark(change.at(), change.pod() + " is " + change.what()));
+    }
+
+    /** Nobody took over: a service that had nobody left is routed to the victim again, as after a restart. */
+    private Optional<StageMark> returned() {
+        if (promoted().isPresent()) {
+            return Optional.empty();
+        }
+        var empty = new HashSet<String>();
+        for (var route : within(Entry.RouteSeen.class).toList()) {
+            if (route.ready().isEmpty()) {
+                empty.add(route.service());
+            } else if (empty.contains(route.service()) && victims.containsAll(route.ready())) {
+                return Optional.of(new StageMark(
+                        route.at(),
+                        route.service() + " goes to " + String.join(", ", route.ready()) + " again: nobody took over"));
+            }
+        }
+        return Optional.empty();
     }
 
     /** Every service that a victim served is routed to other pods, none of them a victim. */

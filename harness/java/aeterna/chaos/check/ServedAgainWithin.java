@@ -113,9 +113,12 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Pro
 
     /** Of a broken promise also what ate the time. */
     private String stages(History history, Outage outage) {
-        return verdict(outage) == Verdict.BROKEN
-                ? Attribution.of(history, outage).map(split -> "; " + split).orElse("")
-                : "";
+        if (verdict(outage) != Verdict.BROKEN) {
+            return "";
+        }
+        return Attribution.cameWithHealing(history, outage)
+                ? "; that outage began only when the fault was over"
+                : Attribution.of(history, outage).map(split -> "; " + split).orElse("");
     }
 
     /** Why the clients cannot say anything, if so: each has to be at work from the act to the end, or until it was told to leave. */

@@ -16,9 +16,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Where targets are: the node of the primary, the zone with most replicas, the replica in zone b. Resolved at the last
@@ -43,6 +45,22 @@ public record Targets(Testbed testbed) {
             public Optional<Floor> floor(FailureMode failureMode) {
                 var timers = new NodeTimersInForce(testbed.cluster()).read();
                 return Optional.of(LostZone.after(failureMode, timers).least());
+            }
+        };
+    }
+
+    /** As {@link #zone(String)}; while that leader runs there, the zone's floor is at least that of its failover. */
+    public Target zone(String name, Target leader) {
+        var zone = zone(name);
+        return new Where(zone.toString(), Optional.empty(), (pods, chance) -> zone.resolve(chance)) {
+            @Override
+            public Optional<Floor> floor(FailureMode failureMode) {
+                // Neither a leader nor a named zone is chosen by chance.
+                var chance = new SplittableRandom(0);
+                var there = zoneOf(leader).resolve(chance).equals(zone.resolve(chance));
+                return (there ? Stream.of(zone, leader) : Stream.of(zone))
+                        .flatMap(lost -> lost.floor(failureMode).stream())
+                        .max(Comparator.comparing(Floor::total));
             }
         };
     }

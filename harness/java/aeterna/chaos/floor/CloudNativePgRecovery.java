@@ -89,9 +89,9 @@ record CloudNativePgRecovery(ClusterTimers timers, NodeSilence node, RecoveryTim
     private RecoveryTime succeeded(FailureMode failureMode) {
         return switch (failureMode) {
             case DRAINED -> handedOver();
-            case ANNOUNCED -> stopped().then(handedOver());
-            case ABRUPT -> failedOver(false);
-            case RESTARTED -> restarted().or(failedOver(false));
+            case ANNOUNCED -> stopped().beside(delayed()).then(handedOver());
+            case ABRUPT -> delayed().then(failedOver(false));
+            case RESTARTED -> restarted().or(succeeded(FailureMode.ABRUPT));
             case SILENT -> asked(node.declared(), listed(ZERO)).beside(cutOff()).then(failedOver(listed(LATER)));
             case FROZEN ->
                 asked(node.declared(), listed(ZERO))
@@ -127,6 +127,12 @@ record CloudNativePgRecovery(ClusterTimers timers, NodeSilence node, RecoveryTim
                 .then(takes("primary stops", ZERO, ofSeconds(3), Stage.DETECT, ""));
     }
 
+    /** It runs from when the operator first misses the primary, while the standbys may still hold on to that. */
+    private RecoveryTime delayed() {
+        var delay = timers.failoverDelay();
+        return takes("failoverDelay", delay, delay, Stage.DECIDE, "failoverDelay: " + delay.toSeconds());
+    }
+
     /** The old primary gives its lease up. */
     private RecoveryTime handedOver() {
         return takes(
@@ -144,15 +150,13 @@ record CloudNativePgRecovery(ClusterTimers timers, NodeSilence node, RecoveryTim
      * @param listed whether the operator still asks the old primary after that
      */
     private RecoveryTime failedOver(boolean listed) {
-        var delay = timers.failoverDelay();
         var lease = timers.lease();
-        return takes("failoverDelay", delay, delay, Stage.DECIDE, "failoverDelay: " + delay.toSeconds())
-                .then(takes(
+        return takes(
                         "primary lease",
                         lease,
                         lease.plus(timers.retry()),
                         Stage.DECIDE,
-                        "leaseDurationSeconds: " + timers.lease().toSeconds()))
+                        "leaseDurationSeconds: " + timers.lease().toSeconds())
                 .then(promoted(listed));
     }
 
@@ -186,9 +190,10 @@ record CloudNativePgRecovery(ClusterTimers timers, NodeSilence node, RecoveryTim
                 : RecoveryTime.AT_ONCE;
     }
 
-    /** Once the pod is not Ready, the operator asks every instance on its list. */
-    private static RecoveryTime asked(RecoveryTime unready, boolean listed) {
-        return unready.then(takes("one status round", listed ? NO_CONNECTION : ZERO, NO_ANSWER, Stage.DETECT, ""));
+    /** Once the pod is not Ready, the operator asks every instance on its list, and then begins the failover. */
+    private RecoveryTime asked(RecoveryTime unready, boolean listed) {
+        return unready.then(takes("one status round", listed ? NO_CONNECTION : ZERO, NO_ANSWER, Stage.DETECT, ""))
+                .then(delayed());
     }
 
     /** Whether the pod of a silent node is on the operator's list so long after that was declared gone: one that is deleted is not. */
@@ -213,12 +218,13 @@ record CloudNativePgRecovery(ClusterTimers timers, NodeSilence node, RecoveryTim
                 receiver.compareTo(spoken) > 0 ? receiver.minus(spoken) : ZERO, hangs ? Floor.NEVER : receiver);
     }
 
+    /** It begins with the fault, and so in the first stage, though it is the decision that waits for its end. */
     private RecoveryTime receiversGone(Duration least, Duration most) {
         return takes(
                 "standbys let go",
                 least,
                 most.plusSeconds(1),
-                Stage.DECIDE,
+                Stage.DETECT,
                 "wal_receiver_timeout: " + Words.of(timers.receiver()));
     }
 
@@ -237,7 +243,7 @@ record CloudNativePgRecovery(ClusterTimers timers, NodeSilence node, RecoveryTim
                         Stage.DETECT,
                         "liveness terminationGracePeriodSeconds: "
                                 + timers.stop().toSeconds()))
-                .then(restarted().or(failedOver(false)));
+                .then(succeeded(FailureMode.RESTARTED));
     }
 
     /** The same instance starts again and recovers from its own log. */

@@ -50,11 +50,12 @@ record QdrantRecovery(ServedPods pods, Duration tick) implements Formula {
 
     @Override
     public RecoveryTime after(FailureMode failureMode) {
+        // The followers count from the last heartbeat, whether or not Kubernetes has noticed anything.
         var elected = RecoveryTime.takes(
                 "Raft election",
                 tick.multipliedBy(ELECTION - HEARTBEAT),
                 tick.multipliedBy(2 * ELECTION),
-                Stage.DECIDE,
+                Stage.DETECT,
                 TICK + ": " + tick.toMillis());
         return pods.after(failureMode).beside(elected);
     }

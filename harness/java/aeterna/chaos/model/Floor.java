@@ -24,7 +24,7 @@ public record Floor(List<Part> parts) {
      *
      * @param name what is waited for, such as {@code primary lease}
      * @param duration how long at least
-     * @param stage which stage of the recovery it is a part of
+     * @param stage the stage of the recovery in which it begins; it may last into later ones
      * @param setting what decides how long, such as {@code leaseDurationSeconds: 15}; empty where no setting does
      */
     public record Part(String name, Duration duration, Stage stage, String setting) {

@@ -31,15 +31,19 @@ record CpuStarvation(History history, StarvedTime starvedTime) {
                 .filter(delay -> delay.measured().compareTo(limit) > 0)
                 .toList();
         var worst = late.stream().max(Comparator.comparing(Delay::certain));
-        if (worst.isEmpty() || worst.get().starved().isZero()) {
+        if (worst.isEmpty()) {
             return finding;
         }
         var broken = worst.get().certain().compareTo(limit) > 0;
-        // When all are excused, the sum is that of the outage which the finding speaks of.
+        // The sum is that of the outage which the finding speaks of, if it leads to the same verdict.
         var delay = late.stream()
-                .filter(one -> !broken && finding.measured().equals(Optional.of(one.measured())))
+                .filter(one -> !broken || one.certain().compareTo(limit) > 0)
+                .filter(one -> finding.measured().equals(Optional.of(one.measured())))
                 .findFirst()
                 .orElse(worst.get());
+        if (delay.starved().isZero()) {
+            return finding;
+        }
         var sum = " (measured " + Words.of(delay.measured()) + ": timers " + Words.of(delay.timers())
                 + ", shortage at most " + Words.of(delay.starved()) + "; promised " + Words.of(limit) + ")";
         if (broken) {

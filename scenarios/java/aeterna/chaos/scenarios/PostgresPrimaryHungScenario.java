@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Hypothesis: a primary that hangs without dying, as a whole or PostgreSQL alone, is noticed and replaced within 30 s; thawed, it does
- * not believe that it leads (HA page, "Failover Behavior", 3.5).
+ * Hypothesis: a primary that hangs without dying, as a whole or PostgreSQL alone, is noticed, and writes resume within 30 s: a standby
+ * takes over, or the kubelet starts it again first. There are never two primaries (HA page, "Failover Behavior", 3.5).
  */
 @ChaosScenario(topology = "three-zones", usually = "55s")
 @FromPage({"3.5", "3.3"})
@@ -33,7 +33,7 @@ class PostgresPrimaryHungScenario {
     @Test
     void aStandbyTakesOverFromAHangingPrimary(AeternaStack stack, Runner runner) {
         var fault = FreezePod.of(stack.postgres().primary());
-        assertHeld(runner.run(aStandbyTakesOver("writes resume while the primary hangs", stack, fault)));
+        assertHeld(runner.run(aStandbyTakesOver("writes resume when the primary hangs", stack, fault)));
     }
 
     /** What supervises it in the same pod lives on, and may go on saying that all is well. */
@@ -41,7 +41,7 @@ class PostgresPrimaryHungScenario {
     void aStandbyTakesOverWhenPostgresAloneHangs(AeternaStack stack, Runner runner) {
         var fault = FreezeProcess.of(stack.postgres().primary(), "postgres");
         assertHeld(runner.run(
-                aStandbyTakesOver("writes resume while PostgreSQL hangs and its supervisor lives", stack, fault)));
+                aStandbyTakesOver("writes resume when PostgreSQL hangs and its supervisor lives", stack, fault)));
     }
 
     private static Experiment aStandbyTakesOver(String hypothesis, AeternaStack stack, HeldFault fault) {

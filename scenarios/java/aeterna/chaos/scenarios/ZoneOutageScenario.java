@@ -33,19 +33,19 @@ import aeterna.chaos.workload.Reads;
 class ZoneOutageScenario {
     @EachOf({"zone-a", "zone-b", "zone-c"})
     void losesItsPower(String zone, AeternaStack stack, Targets targets, Runner runner) {
-        var fault = PowerOffNode.of(targets.zone(zone));
+        var fault = PowerOffNode.of(targets.zone(zone, stack.postgres().primary()));
         assertHeld(runner.run(theOtherZonesServeOn("the others serve while " + zone + " is off", stack, fault)));
     }
 
     @EachOf({"zone-a", "zone-b", "zone-c"})
     void freezes(String zone, AeternaStack stack, Targets targets, Runner runner) {
-        var fault = FreezeNode.of(targets.zone(zone));
+        var fault = FreezeNode.of(targets.zone(zone, stack.postgres().primary()));
         assertHeld(runner.run(theOtherZonesServeOn("the others serve while " + zone + " is frozen", stack, fault)));
     }
 
     @EachOf({"zone-a", "zone-b", "zone-c"})
     void isCutOff(String zone, AeternaStack stack, Targets targets, Runner runner) {
-        var fault = IsolateNode.of(targets.zone(zone));
+        var fault = IsolateNode.of(targets.zone(zone, stack.postgres().primary()));
         assertHeld(runner.run(theOtherZonesServeOn("the others serve while " + zone + " is cut off", stack, fault)));
     }
 

@@ -86,6 +86,16 @@ class AttributionTest {
     }
 
     @Test
+    void aPrimaryThatStartsAgainIsPublishedWhenItsServiceHasItBack() {
+        route(1, "postgres-r", "postgres-1", "postgres-2").before();
+        histories.pod(20_000, "aeterna/postgres-1", "u1", 0, "StatefulSet/x", false, false);
+        route(20.1, "postgres-rw").route(20.1, "postgres-r", "postgres-2").route(25, "postgres-rw", "postgres-1");
+        assertThat(words(split(28)))
+                .containsExactly("detect 10100", "decide + promote + publish endpoints 5000", "reconnect 3000");
+        assertThat(split(28).shares().get(1).end()).isEqualTo("postgres-rw goes to postgres-1 again: nobody took over");
+    }
+
+    @Test
     void whatNobodySawIsSaidTogetherWithWhatFollows() {
         before();
         assertThat(words(split(16))).containsExactly("detect + decide + promote + publish endpoints + reconnect 6100");
@@ -171,5 +181,23 @@ class AttributionTest {
         lock(56, "postgres-2");
         assertThat(words(split(60))).startsWith("detect 25100", "decide 21000");
         assertThat(split(60).dominant().end()).isEqualTo("postgres-1 was not Ready");
+    }
+
+    @Test
+    void ofTwoLeasesThatWereLostTheLaterOneDecides() {
+        histories.add(new Entry.LockSeen(at(1), "operator", "operator-1", TTL));
+        before();
+        histories.add(new Entry.LockSeen(at(25), "operator", "operator-2", TTL));
+        lock(31, "postgres-2");
+        assertThat(split(35).shares()).extracting(Share::end).contains("postgres-2 holds the lease");
+    }
+
+    @Test
+    void anOutageThatCameWithHealingHasNoStagesOfTheFault() {
+        before();
+        histories.add(new Entry.Healed(at(55.6)));
+        var second = new Outage("api write", at(55.4), at(99), Duration.ofMillis(43_600), Duration.ZERO, false, false);
+        assertThat(Attribution.of(histories.history(), second)).isEmpty();
+        assertThat(Attribution.of(histories.history(), dark(99))).isPresent();
     }
 }

@@ -2,8 +2,12 @@ package aeterna.chaos.floor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import aeterna.chaos.attribution.Attribution;
+import aeterna.chaos.fakes.Histories;
+import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.Floor;
+import aeterna.chaos.model.Outage;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -54,6 +58,13 @@ class CloudNativePgRecoveryTest {
     void eachKindOfFailureWaitsForItsOwnTimers(FailureMode failureMode, double asShipped, double fast) {
         assertThat(seconds(floor(AS_SHIPPED, failureMode))).isEqualTo(asShipped);
         assertThat(seconds(floor(FAST, failureMode))).isEqualTo(fast);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DRAINED, 1.6", "ANNOUNCED, 4.6", "ABRUPT, 8.6", "SILENT, 15.6", "FROZEN, 19.1"})
+    void theFailoverDelayRunsWhileStandbysHoldOnAndSparesOnlyASwitchover(FailureMode failureMode, double least) {
+        var delayed = FAST.replace("instances: 3", "instances: 3\n  failoverDelay: 3");
+        assertThat(seconds(floor(delayed, failureMode))).isEqualTo(least);
     }
 
     private static double seconds(Floor floor) {
@@ -129,5 +140,24 @@ class CloudNativePgRecoveryTest {
         var single = AS_SHIPPED.replace("instances: 3", "instances: 1");
         assertThat(floor(single, FailureMode.ABRUPT).total()).isEqualTo(Duration.ofSeconds(2));
         assertThat(floor(single, FailureMode.SILENT).never()).isTrue();
+    }
+
+    /** Counted from the detection on, they would seem to run while the standby works, and a starved failover would be BROKEN. */
+    @Test
+    void standbysHoldOnFromTheFaultOn() {
+        var history = new Histories()
+                .add(new Entry.FloorComputed(0, floor(FAST, FailureMode.FROZEN)))
+                .act(10_000)
+                .pod(20_000, "aeterna/postgres-1", "u1", 0, "", false, true)
+                .add(new Entry.LockSeen(31_000_000_000L, "postgres", "postgres-2", Duration.ofSeconds(4)))
+                .history();
+        var outage = new Outage(
+                "api write", 10_000_000_000L, 47_000_000_000L, Duration.ofSeconds(37), Duration.ZERO, false, false);
+        assertThat(Attribution.of(history, outage).orElseThrow().shares())
+                .map(share -> share.waited().toMillis() + " " + share.timers())
+                .containsExactly(
+                        "10000 standbys let go",
+                        "7500 standbys let go, primary lease",
+                        "1600 promotion, new primary published");
     }
 }

@@ -226,4 +226,11 @@ class CpuStarvationTest {
                 .map(share -> share.waited().toSeconds());
         assertThat(waited).containsExactly(1L, 12L);
     }
+
+    @Test
+    void aBrokenPromiseHasItsSumAlsoWhenAnotherClientIsHarderToExcuse() {
+        var weighed = busyForFourSeconds().weigh(outages(outage(22, 30), outage(23, 30), outage(30, 37)));
+        assertThat(weighed.verdict()).isEqualTo(Verdict.BROKEN);
+        assertThat(weighed.because()).contains("(measured 8 s: timers 0 s, shortage at most 2 s; promised 5 s)");
+    }
 }

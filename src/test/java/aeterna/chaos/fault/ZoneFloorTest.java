@@ -1,0 +1,44 @@
+package aeterna.chaos.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import aeterna.chaos.fakes.FakeWorld;
+import aeterna.chaos.model.BlastRadius;
+import aeterna.chaos.model.FailureMode;
+import aeterna.chaos.model.Floor;
+import aeterna.chaos.model.Target;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Test;
+
+class ZoneFloorTest {
+    private static final Floor FAILOVER = new Floor(List.of(new Floor.Part("lease", Duration.ofMinutes(2))));
+
+    private final Targets targets = Targets.on(new FakeWorld().testbed());
+
+    private record LeaderInZoneA() implements Target {
+        @Override
+        public BlastRadius resolve(RandomGenerator chance) {
+            return BlastRadius.of(List.of("aeterna/app-1"), List.of(), List.of());
+        }
+
+        @Override
+        public Optional<Floor> floor(FailureMode failureMode) {
+            return Optional.of(FAILOVER);
+        }
+    }
+
+    @Test
+    void theZoneOfTheLeaderWaitsForItsFailover() {
+        assertThat(targets.zone("zone-a", new LeaderInZoneA()).floor(FailureMode.SILENT))
+                .contains(FAILOVER);
+    }
+
+    @Test
+    void anotherOneDoesNot() {
+        assertThat(targets.zone("zone-b", new LeaderInZoneA()).floor(FailureMode.SILENT))
+                .isEqualTo(targets.zone("zone-b").floor(FailureMode.SILENT));
+    }
+}
