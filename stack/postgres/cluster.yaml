@@ -19,12 +19,15 @@ spec:
   smartShutdownTimeout: ${postgres.smartShutdownTimeout}
   stopDelay: ${postgres.stopDelay}
   switchoverDelay: ${postgres.switchoverDelay}
+  failoverDelay: ${postgres.failoverDelay}
   # Who is promoted waits for the lease of the primary before it.
   primaryLease:
     leaseDurationSeconds: ${postgres.leaseSeconds}
     renewDeadlineSeconds: ${postgres.leaseRenewSeconds}
     retryPeriodSeconds: ${postgres.leaseRetrySeconds}
   probes:
+    startup:
+      periodSeconds: ${postgres.probeSeconds}
     readiness:
       periodSeconds: ${postgres.probeSeconds}
       timeoutSeconds: ${postgres.probeTimeout}

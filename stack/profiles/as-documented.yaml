@@ -18,6 +18,7 @@ postgres:
   smartShutdownTimeout: 180
   stopDelay: 1800
   switchoverDelay: 3600
+  failoverDelay: 0
   leaseSeconds: 15
   leaseRenewSeconds: 10
   leaseRetrySeconds: 2
@@ -35,6 +36,7 @@ postgres:
   operatorRenewSeconds: 10
   operatorCpu: 100m
   operatorTcpRetries: 15
+  operatorDnsTimeout: 5
   standbyTcpTimeout: 5000
   tolerationSeconds: 300
 

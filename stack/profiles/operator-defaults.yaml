@@ -6,6 +6,7 @@ postgres:
   smartShutdownTimeout: 180
   stopDelay: 1800
   switchoverDelay: 3600
+  failoverDelay: 0
   leaseSeconds: 15
   leaseRenewSeconds: 10
   leaseRetrySeconds: 2
@@ -23,6 +24,7 @@ postgres:
   operatorRenewSeconds: 10
   operatorCpu: 100m
   operatorTcpRetries: 15
+  operatorDnsTimeout: 5
   standbyTcpTimeout: 5000
   tolerationSeconds: 300
 

@@ -13,12 +13,13 @@ postgres:
   smartShutdownTimeout: 0     # s; a primary that is stopped does not wait for its clients to leave: the poolers' never do
   stopDelay: 30               # s; a stop that hangs becomes a crash recovery; the operator's own 1800 s would be half an hour without a primary
   switchoverDelay: 10         # s; the same for the primary that hands over
-  leaseSeconds: 4             # s; each failover but the announced one waits for the whole of it; the operator's own: 15
-  leaseRenewSeconds: 3        # s; must be less than the lease
+  failoverDelay: 1            # s; the operator looks twice: at once, it stops a primary that the kubelet has just started again
+  leaseSeconds: 3             # s; each failover but the announced one waits for the whole of it; the operator's own: 15
+  leaseRenewSeconds: 2        # s; must be less than the lease
   leaseRetrySeconds: 1        # s; how often the lease is renewed and looked at: an API write a second
-  probeSeconds: 4             # s; how soon a hung instance is noticed: three of them
+  probeSeconds: 4             # s; how soon an instance that hangs, or has started, is noticed; the operator's own: 10
   probeTimeout: 4             # s; a busy machine answers late, and a probe that flaps delays the next failover
-  livenessFailures: 3         # then the kubelet ends an instance that hangs as a whole
+  livenessFailures: 2         # one less than readiness: a hung primary starts again where it is, which is quicker than a failover; so does one that stalls for 8 s
   hungStopSeconds: 1          # s; what hangs does not stop by being asked; the operator's own: stopDelay
   walReceiverTimeout: 16s     # must outlast the old primary's stay in the -rw Service (12 s here): a standby that asks it again hangs with it
   walRetryInterval: 5s        # a standby that was refused tries again; each try asks the archive, by a program that takes half a second of a processor
@@ -30,6 +31,7 @@ postgres:
   operatorRenewSeconds: 4     # s; must be less than the lease
   operatorCpu: "1"            # it works for seconds in a failover; a tenth of a processor, as it comes, makes them tens
   operatorTcpRetries: 3       # a silent machine that it had just asked costs it 3 s and not 30; kubelets must allow net.ipv4.tcp_retries2
+  operatorDnsTimeout: 1       # s; then it asks again, in time to reach its plugin
   standbyTcpTimeout: 3000     # ms; until a standby gives up a silent primary, after asking it at half of walReceiverTimeout; nobody is promoted before
   tolerationSeconds: 0        # s; a silent node's instances leave the operator's list, and it stops asking them
 
@@ -108,7 +110,7 @@ monitoring:
 
 # The API and the pooler, which can run anywhere.
 stateless:
-  evictAfterSeconds: 40       # s on a node that is not ready; sooner, they would start elsewhere amid the failovers that its loss causes, and slow them
+  evictAfterSeconds: 120      # s on a node that is not ready (Kubernetes' own: 300); sooner, they all start elsewhere amid its failovers or its reboot, and starve the replicas that serve
 
 backup:
   schedule: "0 2 * * *"       # the page's: 2 AM UTC, every day

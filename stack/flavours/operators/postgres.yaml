@@ -12,6 +12,9 @@ changes:
           spec:
             securityContext:
               sysctls: [{name: net.ipv4.tcp_retries2, value: "${postgres.operatorTcpRetries}"}]
+            # It looks its plugin up by name, and a lost node may have had a name server: the resolver's own 5 s are all that it waits.
+            dnsConfig:
+              options: [{name: timeout, value: "${postgres.operatorDnsTimeout}"}]
             affinity:
               podAntiAffinity:
                 preferredDuringSchedulingIgnoredDuringExecution:

@@ -6,6 +6,7 @@ since:
   postgres.smartShutdownTimeout: 0
   postgres.stopDelay: 30
   postgres.switchoverDelay: 10
+  postgres.failoverDelay: 0
   postgres.leaseSeconds: 4
   postgres.leaseRenewSeconds: 3
   postgres.leaseRetrySeconds: 1
@@ -23,6 +24,7 @@ since:
   postgres.operatorRenewSeconds: 4
   postgres.operatorCpu: "1"
   postgres.operatorTcpRetries: 15
+  postgres.operatorDnsTimeout: 5
   postgres.standbyTcpTimeout: 5000
   postgres.tolerationSeconds: 0
   cache.tolerationSeconds: 0

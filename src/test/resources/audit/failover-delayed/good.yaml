@@ -5,7 +5,7 @@ metadata:
 spec:
   instances: 3
   storage: {size: 1Gi}
-  failoverDelay: 0
+  failoverDelay: 1
   topologySpreadConstraints:
     - maxSkew: 1
       topologyKey: topology.kubernetes.io/zone

@@ -12,9 +12,12 @@ record FailoverDelayed() implements Rule {
             "failover-delayed",
             Severity.WARNING,
             "Each loss of the primary takes that much longer, whatever else is tuned.",
-            "Leave failoverDelay at 0 unless short losses of the network are more frequent than real ones.",
+            "Leave failoverDelay at 0 or 1 unless short losses of the network are more frequent than real ones.",
             PostgresCluster.DOCS + "failover/#delayed-failover",
             "PostgresPrimaryLossScenario");
+
+    /** In seconds. So little pays: the operator does not stop a primary that the kubelet has just started again. */
+    private static final int SECOND_LOOK = 1;
 
     @Override
     public About about() {
@@ -25,7 +28,7 @@ record FailoverDelayed() implements Rule {
     public void look(Manifests manifests, Findings findings) {
         for (var cluster : PostgresCluster.of(manifests)) {
             var delay = cluster.seconds(0, "failoverDelay");
-            if (delay > 0) {
+            if (delay > SECOND_LOOK) {
                 findings.at(
                         cluster.place("failoverDelay"),
                         cluster.id(),

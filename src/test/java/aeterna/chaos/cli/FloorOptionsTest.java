@@ -41,7 +41,7 @@ class FloorOptionsTest {
     void theTableTellsOfTheWholeStack() {
         assertThat(printed("recommended", "--floors"))
                 .contains("OBJECT FAULT FLOOR AT MOST GUILTY TIMER")
-                .containsPattern("Cluster/aeterna-postgres pod killed 7\\.4 s .*leaseDurationSeconds: 4")
+                .containsPattern("Cluster/aeterna-postgres pod killed 7\\.4 s .*leaseDurationSeconds: 3")
                 .contains("StatefulSet/aeterna-qdrant machine off or cut off", "node timers: tuned");
     }
 
