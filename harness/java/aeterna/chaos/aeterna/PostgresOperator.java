@@ -24,6 +24,9 @@ record PostgresOperator(Cluster cluster) {
 
     private static final int KEPT_LINES = 1000;
 
+    /** What went wrong before it said so is over. */
+    private static final String RECOVERED = "Cluster has become healthy";
+
     /** Those that work, or could take over. */
     List<PodStatus> ready() {
         return cluster.pods(NAMESPACE, LABELS).stream().filter(PodStatus::ready).toList();
@@ -35,11 +38,16 @@ record PostgresOperator(Cluster cluster) {
                 .flatMap(pod ->
                         cluster.log(NAMESPACE, pod.name(), false, LATEST_LINES).lines())
                 .flatMap(PostgresOperator::parsed)
-                .filter(line -> line.path("error").isString())
+                .filter(line -> isError(line) || line.path("msg").asString("").equals(RECOVERED))
                 .max(Comparator.comparing(line -> line.path("ts").asString("")))
+                .filter(PostgresOperator::isError)
                 .map(line -> "the operator's last error, at " + line.path("ts").asString("an unknown time") + ": "
                         + line.path("msg").asString("") + ": "
                         + line.path("error").asString().strip());
+    }
+
+    private static boolean isError(JsonNode line) {
+        return line.path("error").isString();
     }
 
     private static Stream<JsonNode> parsed(String line) {

@@ -55,9 +55,9 @@ final class PostgresWaits {
                 waits.add(Wait.cause("the WAL receiver of " + pod + " waits for a server that does not answer ("
                         + RECEIVER_CONNECTS + ")"));
             } else if (row[1].equals(CONFIRMATION)) {
-                waits.add(unconfirmed(row[2] + " sessions of " + pod, needed, streaming.orElse(0), full));
+                waits.add(unconfirmed(waiting(row[2], pod), needed, streaming.orElse(0), full));
             } else {
-                waits.add(Wait.symptom(row[2] + " sessions of " + pod + " wait for " + row[1] + full));
+                waits.add(Wait.symptom(waiting(row[2], pod) + row[1] + full));
             }
         }
         streaming
@@ -80,10 +80,16 @@ final class PostgresWaits {
     }
 
     /** Where some standbys stream and are too few, the setting is the cause; where none does, the standbys have to say why. */
-    private static Wait unconfirmed(String sessions, int needed, int streaming, String full) {
-        var what = sessions + " wait for " + (needed > 1 ? needed + " standbys" : "a standby")
-                + " to confirm their commits (" + CONFIRMATION + "), and " + streaming(streaming) + " from it" + full;
+    private static Wait unconfirmed(String waiting, int needed, int streaming, String full) {
+        var what = waiting + (needed > 1 ? needed + " standbys" : "a standby") + " to confirm commits (" + CONFIRMATION
+                + "), and " + streaming(streaming) + " from it" + full;
         return streaming > 0 && streaming < needed ? Wait.cause(what) : Wait.symptom(what);
+    }
+
+    private static String waiting(String sessions, String pod) {
+        return sessions.equals("1")
+                ? "1 session of " + pod + " waits for "
+                : sessions + " sessions of " + pod + " wait for ";
     }
 
     private static String streaming(int standbys) {

@@ -175,6 +175,16 @@ class PostgresTest {
     }
 
     @Test
+    void anErrorOfAnEarlierFailoverIsNotTold() {
+        cluster.pod(PostgresOperator.NAMESPACE, "operator", "node-4", PostgresOperator.LABELS);
+        cluster.logs.put("operator", """
+            {"ts": "2026-12-20T10:00:01Z", "msg": "Reconciler error", "error": "no plugin"}
+            {"ts": "2026-12-20T10:00:03Z", "msg": "Cluster has become healthy"}
+            """);
+        assertThat(new PostgresOperator(cluster).lastError()).isEmpty();
+    }
+
+    @Test
     void theOperatorsLastErrorIsToldAndItsLogKept(@TempDir Path folder) throws Exception {
         cluster.pod(PostgresOperator.NAMESPACE, "operator", "node-4", PostgresOperator.LABELS);
         cluster.logs.put("operator", """

@@ -10,9 +10,8 @@ class PostgresWaitsTest {
     @Test
     void commitsThatNoStandbyConfirms() {
         assertThat(PostgresWaits.read("pg-2", "primary||0\nwaiting|SyncRep|91\n"))
-                .containsExactly(
-                        Wait.symptom("91 sessions of pg-2 wait for a standby to confirm their commits (SyncRep),"
-                                + " and 0 standbys stream from it"));
+                .containsExactly(Wait.symptom("91 sessions of pg-2 wait for a standby to confirm commits (SyncRep),"
+                        + " and 0 standbys stream from it"));
     }
 
     @Test
@@ -32,9 +31,8 @@ class PostgresWaitsTest {
     @Test
     void aSettingThatNeedsMoreStandbysThanAreLeftIsTheCause() {
         assertThat(PostgresWaits.read("pg-2", "primary|ANY 2 (a,b)|1\nfull||100\nwaiting|SyncRep|96\n"))
-                .containsExactly(
-                        Wait.cause("96 sessions of pg-2 wait for 2 standbys to confirm their commits (SyncRep),"
-                                + " and 1 standby streams from it, and no connection is left (max_connections: 100)"));
+                .containsExactly(Wait.cause("96 sessions of pg-2 wait for 2 standbys to confirm commits (SyncRep),"
+                        + " and 1 standby streams from it, and no connection is left (max_connections: 100)"));
         assertThat(PostgresWaits.read("pg-2", "primary|ANY 2 (a,b)|2\nwaiting|SyncRep|7\n"))
                 .extracting(Wait::telling)
                 .containsExactly(Wait.Telling.SYMPTOM);
@@ -47,5 +45,11 @@ class PostgresWaitsTest {
                 .isEqualTo(Wait.symptom("no connection is left at pg-1, not even for its superuser"));
         assertThat(PostgresWaits.unanswered("pg-1", failed + "no socket"))
                 .isEqualTo(Wait.circumstance("pg-1 does not say what it waits for: psql … ended with 2: no socket"));
+    }
+
+    @Test
+    void oneSessionIsToldAsOne() {
+        assertThat(PostgresWaits.read("pg-1", "primary||2\nwaiting|tuple|1\n"))
+                .containsExactly(Wait.symptom("1 session of pg-1 waits for tuple"));
     }
 }
