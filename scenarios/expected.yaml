@@ -46,6 +46,9 @@ PostgresPrimaryLossScenario.aStandbyTakesOverFromADeletedPrimary:
 PostgresPrimaryLossScenario.aStandbyTakesOverFromADyingPrimary:
   as-documented:
     any: "BROKEN: the new primary waits for two standbys, and its waiting commits take the connection that the old one needs to rejoin (3.2)"
+NoFalseFailoverScenario.aLongerSilencePromotesOneAtMost[15]:
+  any:
+    any: "HELD or BROKEN: a primary that returns amid the promotion can put a standby ahead of its successor for good (cloudnative-pg #4990; docs/findings.md)"
 NoFalseFailoverScenario.aLongerSilencePromotesOneAtMost[20]:
   as-documented:
     any: "BROKEN: the new primary waits for two standbys, and its waiting commits take the connection that the old one needs to rejoin (3.2)"
