@@ -36,7 +36,7 @@ public record Attribution(Outage outage, List<Share> shares) {
      * @param stages which stages: several where nothing was seen of the border between them
      * @param took how long
      * @param end what was seen at its end
-     * @param timers the timers of ours that it had to wait for at least, in words; empty when there are none
+     * @param timers the timers of ours that begin in it, in words; empty when there are none
      * @param waited how much of it was certainly spent waiting for timers
      * @param starved how much of it a shortage of processors can have cost at most
      */
@@ -81,10 +81,9 @@ public record Attribution(Outage outage, List<Share> shares) {
             var stageMark = stageMarks.get(stage);
             if (stageMark != null) {
                 var took = Duration.ofNanos(stageMark.at() - from);
-                var timers = pendingTimers.enter(open);
-                var waited = pendingTimers.pass(took, stageMark.timer());
+                var waited = pendingTimers.pass(open, took, stageMark.timer());
                 var starved = shorter(starvedTime.between(from, stageMark.at()), took.minus(waited));
-                shares.add(new Share(open, took, stageMark.what(), timers, waited, starved));
+                shares.add(new Share(open, took, stageMark.what(), timers(floor, open), waited, starved));
                 from = stageMark.at();
                 open = EnumSet.noneOf(Stage.class);
             }
@@ -99,7 +98,14 @@ public record Attribution(Outage outage, List<Share> shares) {
         return healing - BLUR.toNanos() > act && outage.from() > healing;
     }
 
-    private static Duration shorter(Duration one, Duration other) {
+    private static String timers(Floor floor, Set<Stage> stages) {
+        return floor.parts().stream()
+                .filter(part -> stages.contains(part.stage()))
+                .map(Floor.Part::name)
+                .collect(Collectors.joining(", "));
+    }
+
+    static Duration shorter(Duration one, Duration other) {
         return one.compareTo(other) < 0 ? one : other;
     }
 

@@ -156,8 +156,6 @@ class CloudNativePgRecoveryTest {
         assertThat(Attribution.of(history, outage).orElseThrow().shares())
                 .map(share -> share.waited().toMillis() + " " + share.timers())
                 .containsExactly(
-                        "10000 standbys let go",
-                        "7500 standbys let go, primary lease",
-                        "1600 promotion, new primary published");
+                        "10000 standbys let go", "7500 primary lease", "1600 promotion, new primary published");
     }
 }
