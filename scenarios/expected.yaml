@@ -62,7 +62,7 @@ PostgresPrimaryNodeLossScenario.aStandbyTakesOverWhenTheNodeFreezes:
   as-documented:
     any: "BROKEN: the new primary waits for two standbys, and has one until the lost node is back (3.2)"
   any:
-    any: "HELD or BROKEN: timers alone take 22 s of the 30, and a busy machine needs more than the rest to ask the archive (docs/measured.md)"
+    any: "HELD or BROKEN: the floor is 22 s of the 30, and a standby that was refused waits for up to 5 s more (docs/measured.md)"
 PostgresPrimaryNodeLossScenario:
   as-documented:
     any: "BROKEN: the new primary waits for two standbys, and has one until the lost node is back (3.2)"
