@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,6 +28,10 @@ import java.util.stream.Stream;
  */
 public final class Expectations {
     private static final String ANY = "any";
+
+    /** The word, the promises that may break, the reason; any text matches, so that what is wrong with it can be said. */
+    private static final Pattern OUTCOME =
+            Pattern.compile("([^:]*?)(?:\\(([^()]*)\\)\\s*)?(?::(.*))?\\z", Pattern.DOTALL);
 
     private final Map<List<String>, Expectation> expected;
 
@@ -105,12 +110,12 @@ public final class Expectations {
                 .toList();
     }
 
-    /** One outcome, as a file has it: {@code HELD}, or another with its reason. */
+    /** One outcome, as a file has it: {@code HELD}, or another with its reason, as in {@code BROKEN (served again): reason}. */
     public static Expectation expectation(Yaml value) {
         var text = value.isMapping() ? pair(value) : value.text();
-        var colon = text.indexOf(':');
-        var word = (colon < 0 ? text : text.substring(0, colon)).strip();
-        var reason = colon < 0 ? "" : text.substring(colon + 1).strip();
+        var parts = OUTCOME.matcher(text).results().findFirst().orElseThrow();
+        var word = parts.group(1).strip();
+        var reason = parts.group(3) == null ? "" : parts.group(3).strip();
         for (var known : Word.values()) {
             if (known.toString().equals(word)) {
                 if (reason.isEmpty() != (known == Word.HELD)) {
@@ -118,12 +123,28 @@ public final class Expectations {
                             known == Word.HELD ? "HELD needs no reason" : word + " without a reason",
                             "Write 'HELD', 'BROKEN: reason', 'HELD or BROKEN: reason' or 'NOT APPLICABLE: reason'.");
                 }
-                return new Expectation(known, reason);
+                return new Expectation(known, reason, mayBreak(value, known, parts.group(2)));
             }
         }
         throw value.problem(
                 "'" + word + "' is nothing that a run can be expected to end with",
                 "Write " + Stream.of(Word.values()).map(Word::toString).collect(Collectors.joining(", ")) + ".");
+    }
+
+    private static List<String> mayBreak(Yaml value, Word word, String listed) {
+        if (listed == null) {
+            return List.of();
+        }
+        var promises = Stream.of(listed.split(",", -1)).map(String::strip).toList();
+        if (word != Word.BROKEN && word != Word.EITHER) {
+            throw value.problem(word + " breaks no promise", "Leave out '(" + listed + ")'.");
+        }
+        if (promises.contains("")) {
+            throw value.problem(
+                    "a promise is missing in '(" + listed + ")'",
+                    "Write words from each that may break, as in 'BROKEN (served again, redundant again): reason'.");
+        }
+        return promises;
     }
 
     private static String pair(Yaml value) {

@@ -32,7 +32,7 @@ public record Tally(List<String> asExpected, List<String> deviated, List<String>
             var judged = history.judged();
             var line = setting.scenario() + " is " + judged.verdict() + " (" + judged.because() + "), expected "
                     + setting.expected();
-            if (setting.expected().metBy(judged.verdict())) {
+            if (setting.expected().metBy(history)) {
                 asExpected.add(line);
             } else if (judged.verdict() == Verdict.VOID) {
                 unproven.add(line);

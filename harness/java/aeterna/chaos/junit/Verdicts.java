@@ -16,7 +16,8 @@ public final class Verdicts {
      */
     public static void assertHeld(Result result) {
         var expected = result.history().began().setting().expected();
-        if (expected.metBy(result.verdict())) {
+        if (expected.metBy(result.verdict())
+                && expected.brokenBesides(result.history()).isEmpty()) {
             return;
         }
         if (result.verdict() == Verdict.VOID) {

@@ -77,7 +77,7 @@ public record Series(List<History> histories) {
 
     /** True when all that counts ended as expected. */
     public boolean asExpected() {
-        return expected().metBy(verdict());
+        return expected().metBy(decisive());
     }
 
     /** What was measured of each promise that has a number, trial by trial; those that could not be measured are left out. */
@@ -94,7 +94,7 @@ public record Series(List<History> histories) {
 
     private int weight(History history) {
         var verdict = history.judged().verdict();
-        return expected().metBy(verdict) ? 0 : verdict == Verdict.VOID ? 1 : 2;
+        return expected().metBy(history) ? 0 : verdict == Verdict.VOID ? 1 : 2;
     }
 
     private static Duration slowest(History history) {

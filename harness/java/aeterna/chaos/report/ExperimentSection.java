@@ -49,7 +49,7 @@ final class ExperimentSection {
         page.raw("</p>\n")
                 .element("p", "class=\"because\"", VerdictLine.because(history))
                 .raw("</summary>\n<p class=\"expected\">");
-        var asExpected = setting.expected().metBy(history.judged().verdict());
+        var asExpected = setting.expected().metBy(history);
         page.text("Expected " + setting.expected() + (asExpected ? ", and so it is." : "; "));
         page.raw(asExpected ? "" : "<strong class=\"deviation\">this is not what was expected.</strong>");
         page.raw("</p>\n<p class=\"again\">Run it again: ");

@@ -70,6 +70,9 @@ final class Overview {
                 page.element(
                         "p", "class=\"soft\"", "Known: " + series.expected().reason());
             }
+            series.expected()
+                    .brokenBesides(history)
+                    .forEach(promise -> page.element("p", "class=\"deviation\"", "Not known to break: " + promise));
             page.element("code", "", VerdictLine.again(history.began().setting()));
             series.histories().stream().filter(series::repeated).forEach(this::repeated);
             page.raw("</div></li>\n");
@@ -114,7 +117,7 @@ final class Overview {
         for (var history : series.histories()) {
             if (history.judged().verdict() == verdict) {
                 var repeated = series.repeated(history);
-                var known = repeated || series.expected().metBy(verdict);
+                var known = repeated || series.expected().metBy(history);
                 var trial = history.began().setting().trial().toString();
                 var title = series.scenario().replaceFirst("^[^.]*\\.", "") + (trial.isEmpty() ? "" : ", " + trial)
                         + ": " + (repeated ? "repeated, for " : "") + VerdictLine.because(history);

@@ -99,7 +99,7 @@ final class Page {
     }
 
     private static boolean asExpected(History history) {
-        return history.began().setting().expected().metBy(history.judged().verdict());
+        return history.began().setting().expected().metBy(history);
     }
 
     /** Such as {@code As expected: 2 HELD, 1 BROKEN}. */

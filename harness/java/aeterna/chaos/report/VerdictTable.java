@@ -43,7 +43,7 @@ public final class VerdictTable {
                     text,
                     name(setting),
                     judged.verdict().toString(),
-                    setting.expected().word() + (setting.expected().metBy(judged.verdict()) ? "" : "\n<- UNEXPECTED"),
+                    setting.expected().word() + (setting.expected().metBy(history) ? "" : "\n<- UNEXPECTED"),
                     String.join("\n", numbers),
                     Html.shorten(because, BECAUSE));
         }

@@ -4,15 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.fakes.Histories;
+import aeterna.chaos.junit.Verdicts;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Expectation.Word;
+import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Series;
 import aeterna.chaos.model.Verdict;
+import aeterna.chaos.run.Result;
 import aeterna.chaos.yaml.Yaml;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +81,11 @@ class ExpectationsTest {
                 "A: {p: {k: HELD or BROKEN}}    | expected.yaml:1: HELD or BROKEN without a reason",
                 "A: {p: {k: 'HELD: luckily'}}   | expected.yaml:1: HELD needs no reason",
                 "A: {p: {k: {BROKEN: x, HELD: y}}} | expected.yaml:1: one outcome is expected here, not 2",
+                "A: {p: {k: HELD (served)}}     | expected.yaml:1: HELD breaks no promise",
+                "A: {p: {k: 'BROKEN (a,): x'}}  | expected.yaml:1: a promise is missing in '(a,)'",
+                "A: {p: {k: 'BROKEN (): x'}}    | expected.yaml:1: a promise is missing in '()'",
+                "A: {p: {k: 'BROKEN (a: x'}}    | expected.yaml:1: 'BROKEN (a' is nothing that",
+                "A: {p: {k: BROKEN (served)}}   | expected.yaml:1: BROKEN without a reason",
                 "A: {p: HELD}                   | expected.yaml:1: a mapping (key: value) is expected here",
                 "A: {p: {k: [HELD]}}            | expected.yaml:1: a single value is expected here",
                 "A: {p: {k: HELD, k: HELD}}     | expected.yaml:1: ",
@@ -106,6 +117,48 @@ class ExpectationsTest {
     })
     void theExitCodeIsTheDeviation(Word expected, Verdict verdict, int exitCode) {
         assertThat(Tally.of(List.of(ended(verdict, expected))).exitCode()).isEqualTo(exitCode);
+    }
+
+    private static History late(String expected, Verdict writes) {
+        return new History(List.of(
+                Histories.began("S.m", of("S: {any: {any: '" + expected + "'}}").of("S.m", "recommended")),
+                finding("writes served again within 30 s", Verdict.BROKEN),
+                finding("no acknowledged write lost", writes),
+                new Entry.Judged(9, Verdict.BROKEN, "because")));
+    }
+
+    private static Finding finding(String promise, Verdict verdict) {
+        return new Finding(promise, verdict, Optional.empty(), Optional.empty(), Duration.ZERO, "because", List.of());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "BROKEN (served again): slow (3.2): very | HELD | 0",
+                "BROKEN (served again): slow | BROKEN | 1",
+                "HELD or BROKEN (served again): slow | BROKEN | 1",
+                "BROKEN (served again, write lost): both | BROKEN | 0",
+                "BROKEN (served again, write lost): both | HELD | 0",
+                "BROKEN (sevred again): mistyped | HELD | 1",
+                "BROKEN: anything (3.2) | BROKEN | 0",
+            })
+    void aKnownDelayCoversNoLostWrite(String expected, Verdict writes, int exitCode) {
+        var history = late(expected, writes);
+
+        assertThat(history.began().setting().expected()).hasToString(expected);
+        assertThat(Tally.of(List.of(history)).exitCode()).isEqualTo(exitCode);
+        assertThat(new Series(List.of(late(expected, Verdict.HELD), history)).asExpected())
+                .isEqualTo(exitCode == 0);
+    }
+
+    @Test
+    void anotherPromiseThanTheKnownOneFailsTheTest() {
+        var history = late("BROKEN (served again): slow", Verdict.BROKEN);
+        var result = new Result(Verdict.BROKEN, "a write is lost", List.of(), history, Optional.empty());
+
+        assertThatThrownBy(() -> Verdicts.assertHeld(result))
+                .hasMessage("BROKEN: a write is lost (expected: BROKEN (served again): slow)");
     }
 
     @Test

@@ -35,10 +35,7 @@ class PageInBrowserTest {
         var histories = CatalogueRun.histories();
         assertThat(histories).hasSizeGreaterThan(74);
         var unexpected = histories.stream()
-                .filter(history -> !history.began()
-                        .setting()
-                        .expected()
-                        .metBy(history.judged().verdict()))
+                .filter(history -> !history.began().setting().expected().metBy(history))
                 .count();
         assertThat(unexpected).isBetween(1L, 5L);
 
