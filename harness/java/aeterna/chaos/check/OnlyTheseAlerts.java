@@ -7,6 +7,8 @@ import aeterna.chaos.model.Verdict;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
@@ -30,14 +32,24 @@ record OnlyTheseAlerts(List<String> expected) implements Promise {
         if (!Alerts.watched(history)) {
             return Finding.of(this, Verdict.VOID, "Alertmanager never answered");
         }
-        var others = Alerts.of(history).all().stream()
+        var labels = Alerts.of(history).all().stream()
                 .filter(firing -> !expected.contains(firing.name()))
-                .map(firing -> firing.name() + " " + firing.labels())
-                .collect(Collectors.toCollection(TreeSet::new));
+                .collect(Collectors.groupingBy(
+                        Alerts.Firing::name,
+                        TreeMap::new,
+                        Collectors.mapping(Alerts.Firing::labels, Collectors.toCollection(TreeSet::new))));
+        var others = labels.entrySet().stream()
+                .map(alert -> alert.getKey() + " " + oneOf(alert.getValue()))
+                .toList();
         return Finding.of(
                 this,
                 others.isEmpty() ? Verdict.HELD : Verdict.BROKEN,
                 others.isEmpty() ? "no other fired" : "fired as well: " + String.join("; ", others));
+    }
+
+    /** A rule that fires for every volume would hide the other rules; the timeline has them all. */
+    private static String oneOf(SortedSet<String> labels) {
+        return labels.first() + (labels.size() == 1 ? "" : " and " + (labels.size() - 1) + " more of that name");
     }
 
     @Override

@@ -84,4 +84,14 @@ class AlertPromisesTest {
         assertThatIs(fires(60), Verdict.VOID, "Alertmanager never answered");
         assertThatIs(Promises.onlyTheseAlerts(), Verdict.VOID, "Alertmanager never answered");
     }
+
+    @Test
+    void aRuleThatFiresForManyIsNamedOnce() {
+        watched().fired(50, "NodeGone").fired(51, "Other");
+        histories.add(new Entry.AlertFired(nanos(52), "NodeGone", "{node=node-2}"));
+        assertThatIs(
+                Promises.onlyTheseAlerts(),
+                Verdict.BROKEN,
+                "NodeGone {node=node-1} and 1 more of that name; Other {node=node-1}");
+    }
 }
