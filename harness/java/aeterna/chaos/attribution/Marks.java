@@ -21,6 +21,7 @@ final class Marks {
     private final History history;
     private final Outage outage;
     private final long act;
+    private final long healed;
     /** The pods of the failed components that were hit, by their names without namespaces. */
     private final Set<String> victims;
 
@@ -30,6 +31,7 @@ final class Marks {
         this.history = history;
         this.outage = outage;
         act = history.injectedAt().orElseThrow();
+        healed = history.healedAt().orElse(Long.MAX_VALUE);
         var hit = victims(history);
         failed = FailedComponents.of(history, outage, hit);
         victims = hit.stream().filter(failed::concern).collect(Collectors.toSet());
@@ -73,7 +75,7 @@ final class Marks {
             case DETECT -> detected(before);
             case DECIDE -> decided();
             case PROMOTE -> promoted();
-            case PUBLISH -> returned().or(this::published);
+            case PUBLISH -> promoted().isPresent() ? published() : returned().or(this::published);
             case RECONNECT -> throw new IllegalArgumentException("it ends with the outage");
         };
     }
@@ -167,13 +169,11 @@ final class Marks {
                 .map(change -> new StageMark(change.at(), change.pod() + " is " + change.what()));
     }
 
-    /** Nobody took over: a service that had nobody left is routed to the victim again, as after a restart. */
+    /** Nobody took over: a service that had nobody left is routed to the victim again, as after a restart and unaided. */
     private Optional<StageMark> returned() {
-        if (promoted().isPresent()) {
-            return Optional.empty();
-        }
         var empty = new HashSet<String>();
-        for (var route : within(Entry.RouteSeen.class).toList()) {
+        for (var route :
+                within(Entry.RouteSeen.class).filter(seen -> seen.at() < healed).toList()) {
             if (route.ready().isEmpty()) {
                 empty.add(route.service());
             } else if (empty.contains(route.service()) && victims.containsAll(route.ready())) {
@@ -185,19 +185,23 @@ final class Marks {
         return Optional.empty();
     }
 
-    /** Every service that a victim served is routed to other pods, none of them a victim. */
+    /**
+     * Every service that a victim served is routed to other pods, none of them a victim. After healing only a successor counts: a
+     * headless service loses its victims just when their node is back, and nobody waited for that.
+     */
     private Optional<StageMark> published() {
         var elsewhere = new HashSet<String>();
-        var concerned = new HashSet<String>();
+        Map<String, List<String>> concerned = new HashMap<>();
         StageMark last = null;
         for (var route : history.all(Entry.RouteSeen.class).toList()) {
             var victim = route.ready().stream().anyMatch(victims::contains);
             if (route.at() < act && victim) {
-                concerned.add(route.service());
+                concerned.put(route.service(), route.ready());
             }
             if (route.at() >= act
                     && route.at() <= outage.to()
-                    && concerned.contains(route.service())
+                    && concerned.containsKey(route.service())
+                    && (route.at() < healed || !concerned.get(route.service()).containsAll(route.ready()))
                     && !route.ready().isEmpty()
                     && !victim
                     && elsewhere.add(route.service())) {

@@ -118,7 +118,17 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Pro
         }
         return Attribution.cameWithHealing(history, outage)
                 ? "; that outage began only when the fault was over"
-                : Attribution.of(history, outage).map(split -> "; " + split).orElse("");
+                : Attribution.of(history, outage)
+                        .map(split -> "; " + split + outlasted(history, outage))
+                        .orElse("");
+    }
+
+    /** Then the figure says how long the fault was held, more than how fast the stack is. */
+    private static String outlasted(History history, Outage outage) {
+        var healed = history.healedAt().orElse(Long.MAX_VALUE);
+        return outage.to() > healed
+                ? "; it ended only " + Words.of(Duration.ofNanos(outage.to() - healed)) + " after the fault was undone"
+                : "";
     }
 
     /** Why the clients cannot say anything, if so: each has to be at work from the act to the end, or until it was told to leave. */

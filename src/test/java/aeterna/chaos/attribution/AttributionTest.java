@@ -200,4 +200,25 @@ class AttributionTest {
         assertThat(Attribution.of(histories.history(), second)).isEmpty();
         assertThat(Attribution.of(histories.history(), dark(99))).isPresent();
     }
+
+    @Test
+    void whatServicesDoWhenTheNodeIsBackEndsNoStage() {
+        route(1, "postgres-r", "postgres-1", "postgres-2")
+                .route(1, "headless", "postgres-1", "postgres-2")
+                .before();
+        route(20, "postgres-r", "postgres-2").route(20, "postgres-rw");
+        histories.add(new Entry.Healed(at(70)));
+        route(72, "headless", "postgres-2").route(75, "postgres-rw", "postgres-1");
+        assertThat(split(99).shares())
+                .extracting(Share::end)
+                .containsExactly("postgres-r goes to postgres-2", "api write was answered");
+    }
+
+    @Test
+    void aSuccessorIsPublishedAfterHealingToo() {
+        before();
+        histories.add(new Entry.Healed(at(30)));
+        route(35, "postgres-rw", "postgres-2");
+        assertThat(split(40).shares()).extracting(Share::end).contains("postgres-rw goes to postgres-2");
+    }
 }

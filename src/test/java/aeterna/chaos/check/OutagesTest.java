@@ -378,4 +378,21 @@ class OutagesTest {
     private static Finding judge(History history) {
         return Promises.servedAgainWithin(LIMIT).judge(history);
     }
+
+    @Test
+    void anOutageThatOutlastsItsFaultSaysSo() {
+        var histories = new Histories()
+                .client(FakeService.client("one", Duration.ofMillis(20)))
+                .act(990)
+                .ok(0, 50)
+                .ops(50, 450, Op.Outcome.UNKNOWN, Duration.ofMillis(5))
+                .ok(450, 900)
+                .end();
+        var promise = Promises.servedAgainWithin(LIMIT);
+        assertThat(promise.judge(histories.history()).because()).doesNotContain("undone");
+
+        histories.add(new Entry.Healed(Duration.ofSeconds(7).toNanos()));
+        assertThat(promise.judge(histories.history()).because())
+                .containsPattern("it ended only 2[.0-9]* s after the fault was undone");
+    }
 }
