@@ -4,6 +4,7 @@ import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.model.Evidence;
 import aeterna.chaos.model.Observer;
 import aeterna.chaos.observe.ClusterEvidence;
+import aeterna.chaos.observe.EventWatch;
 import aeterna.chaos.observe.LastWords;
 import aeterna.chaos.observe.LeaderWatch;
 import aeterna.chaos.observe.PodWatch;
@@ -33,6 +34,7 @@ record StackObservers(List<Observer> observers, List<Evidence> evidence) {
                 new PodWatch(cluster, stack.namespace(), time),
                 new RouteWatch(cluster, stack.namespace(), time),
                 new LeaderWatch(cluster, stack.namespace(), time),
+                new EventWatch(cluster, stack.namespace(), time),
                 lastWords));
         if (testbed.disposable()) {
             // Elsewhere this machine runs neither the stack nor its clients: its processors excuse nothing.
