@@ -57,7 +57,7 @@ record NeverTwoPrimaries(String endpoint) implements Promise {
         return Finding.of(
                 this,
                 Verdict.HELD,
-                "one after the other: "
+                (primaries.size() == 1 ? "only " : "one after the other: ")
                         + primaries.stream().map(Primary::toString).collect(Collectors.joining(", ")));
     }
 

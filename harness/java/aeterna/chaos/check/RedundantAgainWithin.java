@@ -56,7 +56,7 @@ record RedundantAgainWithin(Duration within) implements Promise {
                         measured.compareTo(within) > 0 ? Verdict.BROKEN : Verdict.HELD,
                         measured,
                         "whole again after " + Words.of(measured) + " (±" + Words.of(error) + "), promised "
-                                + Words.of(within)
+                                + Words.of(within) + (history.healedAt().isPresent() ? " from healing" : "")
                                 + (relapsed(history, from, looks.subList(0, lastBad))
                                         ? ", having relapsed: " + said(looks.get(lastBad))
                                         : ""))

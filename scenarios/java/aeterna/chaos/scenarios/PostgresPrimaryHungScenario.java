@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
  * takes over, or the kubelet starts it again first. There are never two primaries (HA page, "Failover Behavior", 3.5).
  */
 @ChaosScenario(topology = "three-zones", usually = "55s")
-@FromPage({"3.5", "3.3"})
+@FromPage("3.5")
 @Tag("gate")
 class PostgresPrimaryHungScenario {
     @Test

@@ -116,7 +116,19 @@ public final class HangingProcesses {
 
     /** What was started in them meanwhile, such as a probe. */
     private void stopAgain() {
-        parts.stream().filter(part -> !ended.contains(part)).forEach(this::hold);
+        parts.stream().filter(part -> !ended.contains(part)).forEach(this::holdAgain);
+    }
+
+    /** Its kubelet may have killed it since the last look, which is no trouble. */
+    private void holdAgain(HangingPart part) {
+        try {
+            hold(part);
+        } catch (Problem refused) {
+            var node = testbed.podProcesses().look().get(part.pod().node());
+            if (counts(node, part.id(), program).processes() > 0) {
+                throw refused;
+            }
+        }
     }
 
     /** By the state of every process in every container, as the host's kernel has it. */
@@ -166,6 +178,6 @@ public final class HangingProcesses {
         var chosen = counts(node, part.id(), program);
         return all.processes() == chosen.processes()
                 ? ""
-                : " called " + program + ", beside " + (all.processes() - chosen.processes()) + " others";
+                : " called " + program + ", beside " + (all.processes() - chosen.processes()) + " more";
     }
 }

@@ -77,7 +77,7 @@ class NeverTwoPrimariesTest {
 
         var behindOne = Promises.neverTwoPrimariesBehind("orders");
         assertThat(behindOne).hasToString("never two primaries behind orders");
-        assertThat(behindOne.judge(histories.history()).because()).isEqualTo("one after the other: pg-o (timeline 1)");
+        assertThat(behindOne.judge(histories.history()).because()).isEqualTo("only pg-o (timeline 1)");
         assertThat(Promises.neverTwoPrimariesBehind("order")
                         .judge(histories.history())
                         .verdict())

@@ -223,9 +223,7 @@ class FaultContractTest {
                             .all(Entry.Sighted.class)
                             .map(sighted -> sighted.sighting().seen()))
                     .contains(Extent.LANDED, Extent.REMEDIED);
-            assertThat(result.history().all(Entry.Trouble.class))
-                    .as("it is tried again once at the most")
-                    .hasSizeLessThan(2);
+            assertThat(result.history().all(Entry.Trouble.class)).isEmpty();
             assertThat(world.state()).isEqualTo(before);
         }
     }
