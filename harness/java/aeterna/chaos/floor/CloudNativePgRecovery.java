@@ -111,7 +111,7 @@ record CloudNativePgRecovery(ClusterTimers timers, NodeSilence node, RecoveryTim
 
     /** Where no other will do, the lost instance has to come back by itself. */
     private RecoveryTime alone(FailureMode failureMode, String setting) {
-        var never = RecoveryTime.never("the same instance", setting);
+        var never = RecoveryTime.never("lost instance returns", setting);
         return switch (failureMode) {
             case DRAINED, SILENT, FROZEN -> never;
             case ANNOUNCED, ABRUPT, RESTARTED -> restarted();

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * Makes testbed and stack whole between two scenarios: waits, then undoes what is left and deploys anew, then replaces the
+ * Makes testbed and stack whole between two scenarios: helps and waits, then undoes what is left and deploys anew, then replaces the
  * testbed.
  */
 final class TestbedRepair {
@@ -46,6 +46,9 @@ final class TestbedRepair {
      */
     ComponentStack mend(ComponentStack stack) {
         var gone = gone(setup.testbed());
+        if (gone.isEmpty() && setup.testbed().disposable() && unsteadyNow(stack).isPresent()) {
+            help(stack);
+        }
         var unsteady = gone.isPresent() ? gone : unsteady(stack);
         if (unsteady.isEmpty()) {
             empty(stack);
@@ -80,6 +83,15 @@ final class TestbedRepair {
             var unused = unsteady(stack);
         }
         return stack;
+    }
+
+    /** Before any waiting, which mends no standby that is ahead of its primary. */
+    private void help(ComponentStack stack) {
+        failure(() -> {
+                    stack.help().forEach(tell);
+                    return Optional.empty();
+                })
+                .ifPresent(why -> tell.accept("the stack could not be helped: " + why));
     }
 
     /** What cannot be deleted makes the next scenario slower, and is no reason to give it up. */
