@@ -98,6 +98,10 @@ record GoCompiler(Programs programs, BuildCache cache, GoToolchain toolchain, Co
         if (!binary.ldflags().isEmpty()) {
             flags.add("-ldflags=" + binary.ldflags());
         }
+        if (List.of(binary.ldflags().split(" ")).contains("-w")) {
+            // The linker would throw the debugger's tables away.
+            flags.add("-gcflags=all=-dwarf=false");
+        }
         try (var step = new LoggedStep(
                 programs,
                 progress,
@@ -121,7 +125,9 @@ record GoCompiler(Programs programs, BuildCache cache, GoToolchain toolchain, Co
             build.addAll(List.of("-o", draft.resolve(binary.output()).toString(), binary.pkg()));
             var compiled = new AtomicLong();
             step.step().at(0, stale.get(), stale.get() == 0 ? "linking" : "starting the compiler");
-            step.run(go.with(build).in(module), (line, shown) -> {
+            // Each compiler lives for seconds, and would spend much of them collecting garbage.
+            var building = go.with(build).in(module).with("GOGC", "400").with("GOMEMLIMIT", "1536MiB");
+            step.run(building, (line, shown) -> {
                 if (line.startsWith("go: ")) {
                     shown.at(compiled.get(), stale.get(), line.substring("go: ".length()));
                 } else {

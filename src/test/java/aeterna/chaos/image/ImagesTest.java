@@ -88,7 +88,8 @@ class ImagesTest {
                 .orElseThrow();
         assertThat(compiling.environment()).containsEntry("CGO_ENABLED", "0");
         assertThat(compiling.command())
-                .contains("-trimpath", "-buildvcs=false", "-tags=small", "-ldflags=-s -w", "./cmd");
+                .contains("-trimpath", "-buildvcs=false", "-tags=small", "-ldflags=-s -w", "./cmd")
+                .contains("-gcflags=all=-dwarf=false");
         assertThat(compiling.directory()).contains(recipes.resolve("server/big"));
     }
 
