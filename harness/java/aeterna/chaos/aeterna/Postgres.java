@@ -238,7 +238,7 @@ public class Postgres
 
     /** Every pod that could take over. */
     public Target standbys() {
-        return led.followers("the PostgreSQL standbys", failureMode -> Optional.empty());
+        return led.followers("the PostgreSQL standbys", cloudNativePg::standbyFloor);
     }
 
     /** One of the pods that could take over. */

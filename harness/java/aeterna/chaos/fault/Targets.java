@@ -49,16 +49,18 @@ public record Targets(Testbed testbed) {
         };
     }
 
-    /** As {@link #zone(String)}; while that leader runs there, the zone's floor is at least that of its failover. */
-    public Target zone(String name, Target leader) {
+    /** As {@link #zone(String)}; its floor is at least that of each of those, such as a leader, who has a pod there. */
+    public Target zone(String name, Target... residents) {
         var zone = zone(name);
         return new Where(zone.toString(), Optional.empty(), (pods, chance) -> zone.resolve(chance)) {
             @Override
             public Optional<Floor> floor(FailureMode failureMode) {
-                // Neither a leader nor a named zone is chosen by chance.
+                // Neither roles nor a named zone is chosen by chance.
                 var chance = new SplittableRandom(0);
-                var there = zoneOf(leader).resolve(chance).equals(zone.resolve(chance));
-                return (there ? Stream.of(zone, leader) : Stream.of(zone))
+                var zones = zone.resolve(chance).zones();
+                var there = Stream.of(residents)
+                        .filter(who -> zoneOf(who).resolve(chance).zones().containsAll(zones));
+                return Stream.concat(Stream.of(zone), there)
                         .flatMap(lost -> lost.floor(failureMode).stream())
                         .max(Comparator.comparing(Floor::total));
             }

@@ -34,7 +34,10 @@ class NetworkPolicyHoldsScenario {
                 .steadyWhen(stack.everythingReady(), stack.steady(stack.api()))
                 .under(Reads.through(stack.api()), AckedWrites.through(stack.api(), ofMillis(200)))
                 .watchedBy(stack.api().networkPolicyProbe(time))
-                .inject(PowerOffNode.of(targets.zone(zone, stack.postgres().primary()))
+                .inject(PowerOffNode.of(targets.zone(
+                                zone,
+                                stack.postgres().primary(),
+                                stack.postgres().standbys()))
                         .untilServed(ofSeconds(45)))
                 .promise(
                         policyEnforced(),

@@ -18,6 +18,7 @@ import aeterna.chaos.fault.Targets;
 import aeterna.chaos.junit.ChaosScenario;
 import aeterna.chaos.junit.EachOf;
 import aeterna.chaos.junit.FromPage;
+import aeterna.chaos.model.Target;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.workload.AckedWrites;
@@ -33,20 +34,24 @@ import aeterna.chaos.workload.Reads;
 class ZoneOutageScenario {
     @EachOf({"zone-a", "zone-b", "zone-c"})
     void losesItsPower(String zone, AeternaStack stack, Targets targets, Runner runner) {
-        var fault = PowerOffNode.of(targets.zone(zone, stack.postgres().primary()));
+        var fault = PowerOffNode.of(lost(zone, stack, targets));
         assertHeld(runner.run(theOtherZonesServeOn("the others serve while " + zone + " is off", stack, fault)));
     }
 
     @EachOf({"zone-a", "zone-b", "zone-c"})
     void freezes(String zone, AeternaStack stack, Targets targets, Runner runner) {
-        var fault = FreezeNode.of(targets.zone(zone, stack.postgres().primary()));
+        var fault = FreezeNode.of(lost(zone, stack, targets));
         assertHeld(runner.run(theOtherZonesServeOn("the others serve while " + zone + " is frozen", stack, fault)));
     }
 
     @EachOf({"zone-a", "zone-b", "zone-c"})
     void isCutOff(String zone, AeternaStack stack, Targets targets, Runner runner) {
-        var fault = IsolateNode.of(targets.zone(zone, stack.postgres().primary()));
+        var fault = IsolateNode.of(lost(zone, stack, targets));
         assertHeld(runner.run(theOtherZonesServeOn("the others serve while " + zone + " is cut off", stack, fault)));
+    }
+
+    private static Target lost(String zone, AeternaStack stack, Targets targets) {
+        return targets.zone(zone, stack.postgres().primary(), stack.postgres().standbys());
     }
 
     /** The cache and the policy servers are only read: what they replicate asynchronously has scenarios of its own. */

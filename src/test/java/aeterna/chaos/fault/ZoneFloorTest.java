@@ -41,4 +41,27 @@ class ZoneFloorTest {
         assertThat(targets.zone("zone-b", new LeaderInZoneA()).floor(FailureMode.SILENT))
                 .isEqualTo(targets.zone("zone-b").floor(FailureMode.SILENT));
     }
+
+    /** In zone-a and others; no commit does without any of them. */
+    private record NeededStandbys() implements Target {
+        @Override
+        public BlastRadius resolve(RandomGenerator chance) {
+            return BlastRadius.of(List.of("aeterna/app-1", "aeterna/app-2", "aeterna/app-3"), List.of(), List.of());
+        }
+
+        @Override
+        public Optional<Floor> floor(FailureMode failureMode) {
+            return Optional.of(new Floor(List.of(new Floor.Part("lost instance returns", Floor.NEVER))));
+        }
+    }
+
+    @Test
+    void aZoneWaitsForTheSlowestOfThoseWhoHaveAPodThere() {
+        for (var zone : List.of("zone-a", "zone-b")) {
+            assertThat(targets.zone(zone, new LeaderInZoneA(), new NeededStandbys())
+                            .floor(FailureMode.SILENT)
+                            .map(Floor::never))
+                    .contains(true);
+        }
+    }
 }
