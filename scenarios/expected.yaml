@@ -46,7 +46,12 @@ PostgresPrimaryLossScenario.aStandbyTakesOverFromADeletedPrimary:
 PostgresPrimaryLossScenario.aStandbyTakesOverFromADyingPrimary:
   as-documented:
     any: "BROKEN (served again, redundant again): the new primary waits for two standbys, and its waiting commits take the connection that the old one needs to rejoin (3.2)"
+NoFalseFailoverScenario.aLongerSilencePromotesOneAtMost[10]:
+  as-documented:
+    any: "HELD or BROKEN (served again, redundant again): the silence may be long enough for a failover, and a new primary waits for two standbys (3.2)"
 NoFalseFailoverScenario.aLongerSilencePromotesOneAtMost[15]:
+  as-documented:
+    any: "BROKEN (served again, redundant again): the new primary waits for two standbys, and its waiting commits take the connection that the old one needs to rejoin (3.2)"
   any:
     any: "HELD or BROKEN (served again, redundant again): a primary that returns amid the promotion can put a standby ahead of its successor for good (cloudnative-pg #4990; docs/findings.md)"
 NoFalseFailoverScenario.aLongerSilencePromotesOneAtMost[20]:
