@@ -46,10 +46,13 @@ final class TestbedRepair {
      */
     ComponentStack mend(ComponentStack stack) {
         var gone = gone(setup.testbed());
-        if (gone.isEmpty() && setup.testbed().disposable() && unsteadyNow(stack).isPresent()) {
-            help(stack);
+        var unsteady = gone.or(() -> unsteadyNow(stack));
+        if (gone.isEmpty() && unsteady.isPresent()) {
+            if (setup.testbed().disposable()) {
+                help(stack);
+            }
+            unsteady = unsteady(stack);
         }
-        var unsteady = gone.isPresent() ? gone : unsteady(stack);
         if (unsteady.isEmpty()) {
             empty(stack);
             return even(stack);
