@@ -28,7 +28,7 @@ final class FirstFormat {
 
     private FirstFormat() {}
 
-    /** The same history in today's format. */
+    /** The same history in format 2, which is read as it is. */
     static List<Entry> translated(List<Entry> entries) {
         return entries.stream().flatMap(FirstFormat::translated).toList();
     }
@@ -42,7 +42,8 @@ final class FirstFormat {
                     began.experiment(),
                     began.fault(),
                     began.hold(),
-                    began.promises()));
+                    began.promises(),
+                    2));
         }
         if (entry instanceof Entry.Observed seen) {
             return Stream.of(fact(seen));

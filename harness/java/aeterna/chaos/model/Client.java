@@ -13,6 +13,8 @@ import java.time.Duration;
  * @param cap how many requests may be in flight, at least 1; further ones are shed
  * @param vantage the zone that it works in; empty for one that comes from outside of all, as users do: promises are made to those alone
  * @param process the process that it works in; empty for the run's own. What holds up one client there holds up all of them
+ * @param latencyLimit a slower answer counts as a bad request although it succeeded; at most the deadline, which is the default
+ * @param caveat what limits the meaning of its results, such as {@code proves connections only}; usually empty
  */
 public record Client(
         String name,
@@ -22,7 +24,9 @@ public record Client(
         Duration deadline,
         int cap,
         String vantage,
-        String process) {
+        String process,
+        Duration latencyLimit,
+        String caveat) {
     private static final Duration SETTLED = Duration.ofSeconds(2);
     /** Less is the ordinary jitter of a busy machine. */
     private static final Duration JITTER = Duration.ofMillis(50);
@@ -38,6 +42,21 @@ public record Client(
         // Older histories know of no other clients than those from outside.
         vantage = vantage == null ? "" : vantage;
         process = process == null ? "" : process;
+        latencyLimit = latencyLimit == null ? deadline : latencyLimit;
+        caveat = caveat == null ? "" : caveat;
+    }
+
+    /** One whose latency limit is its deadline. */
+    public Client(
+            String name,
+            Op.Kind kind,
+            Op.Connection connection,
+            Duration spacing,
+            Duration deadline,
+            int cap,
+            String vantage,
+            String process) {
+        this(name, kind, connection, spacing, deadline, cap, vantage, process, deadline, "");
     }
 
     /** One in the run's own process. */
@@ -59,7 +78,7 @@ public record Client(
 
     /** The same in another process. */
     public Client in(String otherProcess) {
-        return new Client(name, kind, connection, spacing, deadline, cap, vantage, otherProcess);
+        return new Client(name, kind, connection, spacing, deadline, cap, vantage, otherProcess, latencyLimit, caveat);
     }
 
     /** True when promises are made to it. */

@@ -12,16 +12,16 @@ import java.util.TreeMap;
  * One thing seen in a run: a line of the history. Moments are nanoseconds on the run's monotonic clock. The names of the
  * records and of their components are the format of the file that histories are kept in.
  */
-public sealed interface Entry permits Op, Finding, Entry.Timed {
+public sealed interface Entry permits Op, Finding, RunEvent, Entry.Timed {
     /** The version of that format; {@code docs/formats.md} says what each of them is. */
-    int FORMAT = 2;
+    int FORMAT = 3;
 
     /** When it was seen; the end of all time for what was found out afterwards. */
     default long at() {
         return Long.MAX_VALUE;
     }
 
-    /** Everything but requests and findings. */
+    /** Everything but requests, findings and {@link RunEvent}s. */
     sealed interface Timed extends Entry {}
 
     /** What the timeline shows as it stands, in words. They are for people: verdicts rest on an entry's other components. */
@@ -39,7 +39,6 @@ public sealed interface Entry permits Op, Finding, Entry.Timed {
     /**
      * A run began; the first entry of its history.
      *
-     * @param at now, on the monotonic clock
      * @param wallTime now, to line up with cluster events
      * @param setting what it runs in
      * @param experiment the hypothesis
@@ -47,6 +46,7 @@ public sealed interface Entry permits Op, Finding, Entry.Timed {
      * @param hold how long the fault stays
      * @param promises what is asserted, one line each
      * @param format the version of the history's format; the first did not say so
+     * @param judging the numbers by which it is observed and judged
      */
     record Began(
             long at,
@@ -56,11 +56,26 @@ public sealed interface Entry permits Op, Finding, Entry.Timed {
             String fault,
             Hold hold,
             List<String> promises,
-            Integer format)
+            Integer format,
+            JudgeSettings judging)
             implements Timed {
         public Began {
             promises = List.copyOf(promises);
             format = format == null ? 1 : format;
+            judging = judging == null ? JudgeSettings.DEFAULT : judging;
+        }
+
+        /** One with the default settings. */
+        public Began(
+                long at,
+                Instant wallTime,
+                Setting setting,
+                String experiment,
+                String fault,
+                Hold hold,
+                List<String> promises,
+                Integer format) {
+            this(at, wallTime, setting, experiment, fault, hold, promises, format, JudgeSettings.DEFAULT);
         }
 
         /** One of today's format. */
@@ -82,11 +97,7 @@ public sealed interface Entry permits Op, Finding, Entry.Timed {
     /** A steady check was looked at; {@code began} is when the look began, {@code at} when it had its answer. */
     record Looked(long began, long at, String check, boolean steady, String seen) implements Timed {}
 
-    /**
-     * The floor was computed.
-     *
-     * @param outOfReach the promises that it lets nobody keep
-     */
+    /** The floor was computed; {@code outOfReach} lists the promises whose limit is below it. */
     record FloorComputed(long at, Floor floor, List<String> outOfReach) implements Timed {
         public FloorComputed {
             outOfReach = outOfReach == null ? List.of() : List.copyOf(outOfReach);
@@ -125,7 +136,6 @@ public sealed interface Entry permits Op, Finding, Entry.Timed {
     /**
      * A pod as the API server told of it.
      *
-     * @param at when that was heard
      * @param pod {@code namespace/name}
      * @param uid changes when the pod was made anew
      * @param restarts of all its containers together
@@ -141,7 +151,6 @@ public sealed interface Entry permits Op, Finding, Entry.Timed {
     /**
      * A service's traffic goes somewhere else than before.
      *
-     * @param at when that was heard
      * @param service its name
      * @param ready the pods that get traffic, by name
      */
@@ -154,7 +163,6 @@ public sealed interface Entry permits Op, Finding, Entry.Timed {
     /**
      * A leader's lock changed hands, or was renewed.
      *
-     * @param at when that was heard
      * @param lock its name
      * @param holder the pod that holds it; empty while no pod does
      * @param ttl how long it is valid from now on unless renewed; zero when it does not say
@@ -164,8 +172,6 @@ public sealed interface Entry permits Op, Finding, Entry.Timed {
     /**
      * The machine below the testbed got less processor time than it had work for, because its own host gave it to others.
      *
-     * @param began when the interval began
-     * @param at when it ended
      * @param stolen how much of it, averaged over all processors: at most all of it
      */
     record Stolen(long began, long at, Duration stolen) implements Timed {}
@@ -236,7 +242,6 @@ public sealed interface Entry permits Op, Finding, Entry.Timed {
     /**
      * A pod has another role than before, or its first.
      *
-     * @param at when that was seen
      * @param component whose pod it is, by its id
      * @param pod its name, without the namespace
      * @param role such as {@code primary} or {@code follower}; empty for none
@@ -316,7 +321,6 @@ public sealed interface Entry permits Op, Finding, Entry.Timed {
     /**
      * What a component waits for while clients are not served, in its own words.
      *
-     * @param at when it said so
      * @param component which one, by its id
      * @param telling how much that explains
      * @param what one short line
@@ -339,7 +343,6 @@ public sealed interface Entry permits Op, Finding, Entry.Timed {
     /**
      * Anything else worth a place on the timeline, for people only: a Kubernetes event, a view from a zone.
      *
-     * @param at when that was heard
      * @param source where it comes from, such as {@code event}
      * @param subject what it is about
      * @param what one line
@@ -349,7 +352,6 @@ public sealed interface Entry permits Op, Finding, Entry.Timed {
     /**
      * What a client's writes look like on one instance, read back after healing.
      *
-     * @param at when that was read
      * @param client whose writes
      * @param instance where they were read, such as {@code through the API} or a replica's name
      * @param authoritative true for the one place where an acknowledged write must be; others may lag
@@ -372,8 +374,26 @@ public sealed interface Entry permits Op, Finding, Entry.Timed {
     record Trouble(long at, String where, String what) implements Timed {}
 
     /** The run proves nothing from here on; the first of them is the cause. */
-    record Voided(long at, String because) implements Timed {}
+    record Voided(long at, String because, Reason reason) implements Timed {
+        public Voided {
+            reason = reason == null ? Reason.NONE : reason;
+        }
+
+        /** One without a reason code. */
+        public Voided(long at, String because) {
+            this(at, because, Reason.NONE);
+        }
+    }
 
     /** The whole run's verdict; the last entry of a complete history. */
-    record Judged(long at, Verdict verdict, String because) implements Timed {}
+    record Judged(long at, Verdict verdict, String because, Reason reason) implements Timed {
+        public Judged {
+            reason = reason == null ? Reason.NONE : reason;
+        }
+
+        /** One without a reason code. */
+        public Judged(long at, Verdict verdict, String because) {
+            this(at, verdict, because, Reason.NONE);
+        }
+    }
 }

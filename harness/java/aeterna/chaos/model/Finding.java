@@ -14,6 +14,8 @@ import java.util.Optional;
  * @param error the ± of {@code measured}, zero or more
  * @param because the reason in one sentence, for a person
  * @param outages what each client went through, for the timeline; empty unless the promise is about outages
+ * @param id the promise's {@linkplain Promise#id() id}
+ * @param reason why it is not HELD
  */
 public record Finding(
         String promise,
@@ -22,36 +24,81 @@ public record Finding(
         Optional<Duration> measured,
         Duration error,
         String because,
-        List<Outage> outages)
+        List<Outage> outages,
+        String id,
+        Reason reason)
         implements Entry {
     public Finding {
         outages = List.copyOf(outages);
+        // Formats 1 and 2 have neither.
+        id = id == null ? PromiseIds.ofText(promise) : id;
+        reason = reason == null ? Reason.NONE : reason;
+    }
+
+    /** A finding whose id follows from the promise's text. */
+    public Finding(
+            String promise,
+            Verdict verdict,
+            Optional<Duration> limit,
+            Optional<Duration> measured,
+            Duration error,
+            String because,
+            List<Outage> outages) {
+        this(promise, verdict, limit, measured, error, because, outages, null, Reason.usualFor(verdict));
     }
 
     /** The same finding with another verdict, and more to say for it. */
     public Finding but(Verdict another, String more) {
-        return new Finding(promise, another, limit, measured, error, because + more, outages);
+        var why = another == verdict ? reason : Reason.usualFor(another);
+        return new Finding(promise, another, limit, measured, error, because + more, outages, id, why);
     }
 
     /** A finding without numbers. */
     public static Finding of(Promise promise, Verdict verdict, String because) {
-        return new Finding(
-                promise.toString(), verdict, promise.limit(), Optional.empty(), Duration.ZERO, because, List.of());
+        return of(promise, verdict, Optional.empty(), because);
     }
 
     /** A finding with a number that has no error. */
     public static Finding of(Promise promise, Verdict verdict, Duration measured, String because) {
-        return new Finding(
-                promise.toString(), verdict, promise.limit(), Optional.of(measured), Duration.ZERO, because, List.of());
+        return of(promise, verdict, Optional.of(measured), because);
+    }
+
+    private static Finding of(Promise promise, Verdict verdict, Optional<Duration> measured, String because) {
+        var finding = new Finding(
+                promise.toString(),
+                verdict,
+                promise.limit(),
+                measured,
+                Duration.ZERO,
+                because,
+                List.of(),
+                promise.id(),
+                Reason.usualFor(verdict));
+        return finding.overLimit() ? finding.whenBroken(Reason.LATE) : finding;
+    }
+
+    /** Whether the measured time exceeds the limit, whatever the verdict is. */
+    public boolean overLimit() {
+        return measured.isPresent() && limit.isPresent() && measured.get().compareTo(limit.get()) > 0;
+    }
+
+    /** The same with that reason. */
+    public Finding withReason(Reason why) {
+        return new Finding(promise, verdict, limit, measured, error, because, outages, id, why);
+    }
+
+    /** The same with that reason if it is BROKEN. */
+    public Finding whenBroken(Reason why) {
+        return verdict == Verdict.BROKEN ? withReason(why) : this;
     }
 
     /** The same with the ± of its number. */
     public Finding withError(Duration other) {
-        return new Finding(promise, verdict, limit, measured, other, because, outages);
+        return new Finding(promise, verdict, limit, measured, other, because, outages, id, reason);
     }
 
     /** The same with the outages that it rests on. */
     public Finding withOutages(List<Outage> others) {
-        return new Finding(promise, verdict, limit, measured, error, because, others);
+        return new Finding(promise, verdict, limit, measured, error, because, others, id, reason);
     }
 }

@@ -5,6 +5,26 @@ import java.util.Optional;
 
 /** What is asserted of a run. Its {@code toString} is the line in the report; made by {@code check.Promises}. */
 public interface Promise {
+    /** Its name in expectations, baselines and {@code summary.json}. It does not change with the wording or the limit. */
+    default String id() {
+        return PromiseIds.ofText(toString());
+    }
+
+    /** Whether a violation is a fact, such as a lost write: it is BROKEN even if the rest of the experiment proves nothing. */
+    default boolean safety() {
+        return false;
+    }
+
+    /** Why that client cannot show whether the promise is kept within the timeout, and the fix; empty if it can. */
+    default Optional<String> unjudgeable(Client client, Duration timeout) {
+        return Optional.empty();
+    }
+
+    /** How long that client must be observed after the fault, and again after its removal, to judge the promise. */
+    default Duration observation(Client client) {
+        return Duration.ZERO;
+    }
+
     /** The number in it, such as 30 s; empty when it has none. Patience is another word and another number. */
     Optional<Duration> limit();
 

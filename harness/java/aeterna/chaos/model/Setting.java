@@ -19,6 +19,7 @@ import java.util.TreeMap;
  * @param expected what the run is expected to end with
  * @param sources what of the HA page it tests, one line each; empty for what the page says nothing of
  * @param ownersEnd what the owner of a cluster of others types to end the run and remove all that it made; empty on testbeds
+ * @param conditions what else the verdict depends on
  */
 public record Setting(
         String run,
@@ -31,13 +32,43 @@ public record Setting(
         SortedMap<String, String> flavours,
         Expectation expected,
         List<String> sources,
-        String ownersEnd) {
+        String ownersEnd,
+        Conditions conditions) {
     public Setting {
+        conditions = conditions == null ? Conditions.UNKNOWN : conditions;
         ownersEnd = ownersEnd == null ? "" : ownersEnd;
         trial = trial == null ? Trial.ONLY : trial;
         topology = topology == null ? "" : topology;
         sources = sources == null ? List.of() : List.copyOf(sources);
         flavours = Collections.unmodifiableSortedMap(new TreeMap<>(flavours));
+    }
+
+    /** One with unknown conditions. */
+    public Setting(
+            String run,
+            String scenario,
+            Trial trial,
+            long seed,
+            String provider,
+            String topology,
+            String profile,
+            SortedMap<String, String> flavours,
+            Expectation expected,
+            List<String> sources,
+            String ownersEnd) {
+        this(
+                run,
+                scenario,
+                trial,
+                seed,
+                provider,
+                topology,
+                profile,
+                flavours,
+                expected,
+                sources,
+                ownersEnd,
+                Conditions.UNKNOWN);
     }
 
     /** On a testbed. */
@@ -58,6 +89,17 @@ public record Setting(
     /** The same for another trial. */
     public Setting with(Trial other, long otherSeed) {
         return new Setting(
-                run, scenario, other, otherSeed, provider, topology, profile, flavours, expected, sources, ownersEnd);
+                run,
+                scenario,
+                other,
+                otherSeed,
+                provider,
+                topology,
+                profile,
+                flavours,
+                expected,
+                sources,
+                ownersEnd,
+                conditions);
     }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.check.Promises;
 import aeterna.chaos.expect.Tally;
-import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.gate.Baseline;
 import aeterna.chaos.gate.Gate;
 import aeterna.chaos.model.Entry;
@@ -60,7 +59,7 @@ class FirstFormatTest {
     @Test
     void itsSentencesAreReadAsFacts() {
         assertThat(histories()).hasSize(4).allSatisfy(history -> {
-            assertThat(history.began().format()).isEqualTo(Entry.FORMAT);
+            assertThat(history.began().format()).isEqualTo(2);
             assertThat(history.all(Entry.Observed.class)).isEmpty();
         });
         assertThat(histories().get(3).first(Entry.Previewed.class).orElseThrow().hit())
@@ -94,7 +93,7 @@ class FirstFormatTest {
     }
 
     @Test
-    void writtenAgainItIsOfTodaysFormat(@TempDir Path folder) throws IOException {
+    void writtenAgainItIsOfFormatTwo(@TempDir Path folder) throws IOException {
         var file = folder.resolve("history.jsonl");
         try (var written = HistoryFile.open(file)) {
             for (var history : histories()) {
@@ -102,9 +101,7 @@ class FirstFormatTest {
                 history.entries().stream().skip(1).forEach(recording::record);
             }
         }
-        assertThat(Files.readString(file))
-                .contains("\"format\":" + Entry.FORMAT)
-                .doesNotContain("\"Observed\"");
+        assertThat(Files.readString(file)).contains("\"format\":2").doesNotContain("\"Observed\"");
         assertThat(HistoryFile.read(file)).isEqualTo(histories());
     }
 
@@ -114,6 +111,5 @@ class FirstFormatTest {
                 .<Entry>map(source -> new Entry.Observed(1, source, "postgres-1", "says something else"))
                 .toList();
         assertThat(FirstFormat.translated(seen)).isEqualTo(seen);
-        assertThat(FirstFormat.translated(List.of(Histories.began()))).containsExactly(Histories.began());
     }
 }

@@ -17,6 +17,8 @@ import aeterna.chaos.model.Outage;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Probed;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.RunEvent;
+import aeterna.chaos.model.ServiceLevels;
 import aeterna.chaos.model.Undo;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Wait;
@@ -43,6 +45,7 @@ class HistoryFileTest {
     /** One of every kind of entry. */
     private static History everything() {
         var seconds = Duration.ofSeconds(30);
+        var latency = new ServiceLevels.Latency(20, seconds, seconds);
         return new Histories()
                 .client(FakeService.client("write", Duration.ofMillis(100)))
                 .ok(0, 2)
@@ -87,6 +90,13 @@ class HistoryFileTest {
                         "because",
                         List.of(new Outage("write", 1, 2, seconds, seconds, false, true))))
                 .add(new Entry.ClientEnded(11, "write"))
+                .add(new RunEvent.ActedAgain(11))
+                .add(new RunEvent.FaultStuck(11, "no new pod is Ready"))
+                .add(new RunEvent.RecoveryOverdue(11))
+                .add(new RunEvent.WatchLost(11, RunEvent.WatchLost.PODS, "connection reset"))
+                .add(new RunEvent.WatchResumed(11, RunEvent.WatchLost.PODS))
+                .add(new RunEvent.ServiceMeasured(
+                        12, new ServiceLevels(0, 1, 11, seconds, true, seconds, 40, 2, latency, latency, latency)))
                 .add(new Entry.Judged(12, Verdict.HELD, "every promise was kept"))
                 .history();
     }

@@ -1,0 +1,94 @@
+package aeterna.chaos.model;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * The numbers by which an experiment is observed and judged; {@code docs/verdicts.md} explains each.
+ *
+ * @param window the shortest interval in which bad requests are counted
+ * @param errorBudget the share of a window's requests that may be bad, above 0 and below 1; one bad request is always allowed
+ * @param quiet how long every window must be within budget before the observation ends
+ * @param baseline how long the clients must be within budget before the fault
+ * @param slowFactor the median latency at the end is too slow if it is above this multiple of the baseline's
+ * @param slowMargin and also above the baseline's plus this margin
+ * @param cpuExcuse the largest share of an outage that waiting for a CPU can excuse, from 0 to 1
+ */
+public record JudgeSettings(
+        Duration window,
+        double errorBudget,
+        Duration quiet,
+        Duration baseline,
+        double slowFactor,
+        Duration slowMargin,
+        double cpuExcuse) {
+    public static final JudgeSettings DEFAULT = new JudgeSettings(
+            Duration.ofSeconds(10),
+            0.01,
+            Duration.ofSeconds(15),
+            Duration.ofSeconds(10),
+            10,
+            Duration.ofMillis(250),
+            0.5);
+
+    /** @throws IllegalArgumentException when a number is out of its range */
+    public JudgeSettings {
+        demand(window.compareTo(Duration.ZERO) > 0, "window must be above zero");
+        demand(errorBudget > 0 && errorBudget < 1, "errorBudget must be above 0% and below 100%");
+        demand(!quiet.isNegative(), "quiet must not be negative");
+        demand(!baseline.isNegative(), "baseline must not be negative");
+        demand(slowFactor >= 1, "slowFactor must be 1 or more");
+        demand(!slowMargin.isNegative(), "slowMargin must not be negative");
+        demand(cpuExcuse >= 0 && cpuExcuse <= 1, "cpuExcuse must be from 0% to 100%");
+    }
+
+    private static void demand(boolean condition, String otherwise) {
+        if (!condition) {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+
+    /** That client's window: long enough for one bad request to fit into the budget. */
+    public Duration window(Client client) {
+        return Collections.max(List.of(window, client.spacing().multipliedBy(Math.round(1 / errorBudget))));
+    }
+
+    /** How many of that client's requests may be bad in one window; at least 1. */
+    public int allowed(Client client) {
+        return (int) Math.max(1, errorBudget * window(client).dividedBy(client.spacing()));
+    }
+
+    /** How long that client must be within budget before the observation ends: at least one of its windows. */
+    public Duration quiet(Client client) {
+        return Collections.max(List.of(quiet, window(client)));
+    }
+
+    public JudgeSettings withWindow(Duration other) {
+        return new JudgeSettings(other, errorBudget, quiet, baseline, slowFactor, slowMargin, cpuExcuse);
+    }
+
+    public JudgeSettings withErrorBudget(double other) {
+        return new JudgeSettings(window, other, quiet, baseline, slowFactor, slowMargin, cpuExcuse);
+    }
+
+    public JudgeSettings withQuiet(Duration other) {
+        return new JudgeSettings(window, errorBudget, other, baseline, slowFactor, slowMargin, cpuExcuse);
+    }
+
+    public JudgeSettings withBaseline(Duration other) {
+        return new JudgeSettings(window, errorBudget, quiet, other, slowFactor, slowMargin, cpuExcuse);
+    }
+
+    public JudgeSettings withSlowFactor(double other) {
+        return new JudgeSettings(window, errorBudget, quiet, baseline, other, slowMargin, cpuExcuse);
+    }
+
+    public JudgeSettings withSlowMargin(Duration other) {
+        return new JudgeSettings(window, errorBudget, quiet, baseline, slowFactor, other, cpuExcuse);
+    }
+
+    public JudgeSettings withCpuExcuse(double other) {
+        return new JudgeSettings(window, errorBudget, quiet, baseline, slowFactor, slowMargin, other);
+    }
+}

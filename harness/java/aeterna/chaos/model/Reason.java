@@ -1,0 +1,78 @@
+package aeterna.chaos.model;
+
+import java.util.Locale;
+
+/** Why a promise or an experiment is not HELD. The codes are stable: expectations and {@code summary.json} use them. */
+public enum Reason {
+    /** HELD, or recorded by a release without reason codes. */
+    NONE,
+
+    // BROKEN
+    /** Something took longer than its limit. */
+    LATE,
+    /** The service was still down when the observation ended. */
+    NEVER_RECOVERED,
+    /** The service came back and failed again. */
+    RELAPSED,
+    /** The service answered, but failed more requests than the error budget allows. */
+    ERRORS,
+    /** Answers took too long. */
+    SLOW,
+    /** The outage lasted until the fault was removed. VOID if the fault was shorter than the limit. */
+    ENDED_BY_HEALING,
+    /** A health check did not pass in time, or not at the end. */
+    UNHEALTHY,
+    /** The cluster accepted a roll-out or a drain and never completed it, or no pod was left to kill. */
+    STUCK,
+    DATA_LOST,
+    DUPLICATED,
+    /** A refused write was stored. */
+    RESURRECTED,
+    /** A write was acknowledged while it could not be replicated. */
+    UNSAFE_ACK,
+    SPLIT_BRAIN,
+    WRONG_RESTORE,
+    /** An expected event, such as a promotion or an alert, did not occur. */
+    NEVER_HAPPENED,
+    /** Any other assertion failed. */
+    VIOLATED,
+
+    // VOID
+    /** The testbed lacks a capability, or the fault has no possible target. */
+    NOT_APPLICABLE,
+    /** The stack or its clients were not healthy before the fault. */
+    UNSTEADY,
+    /** The experiment was refused: it exceeds its blast radius, or its request rate is too low for a promise. */
+    REFUSED,
+    /** The witness did not see the fault land, stay and end. */
+    FAULT_MISSED,
+    PROBER_STALLED,
+    /** The limit was missed by less than the measured wait for a CPU. */
+    CPU_STARVED,
+    /** A watch was interrupted, so the absence of an event is not proven. */
+    WATCH_GAP,
+    /** Acknowledged writes could not be read back. */
+    UNREADABLE,
+    /** The history has too little to judge the promise. */
+    NO_EVIDENCE,
+    INTERRUPTED,
+    /** An abort or stop condition ended the experiment. */
+    ABORTED,
+    TESTBED_LOST,
+    HARNESS_ERROR,
+    DRY_RUN;
+
+    /** The reason of a finding whose checker names none. */
+    static Reason usualFor(Verdict verdict) {
+        return switch (verdict) {
+            case HELD -> NONE;
+            case BROKEN -> VIOLATED;
+            case VOID -> NO_EVIDENCE;
+        };
+    }
+
+    /** The code, such as {@code never-recovered}. */
+    public String code() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}
