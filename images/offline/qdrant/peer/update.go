@@ -181,11 +181,25 @@ func (p *Peer) attempt(ctx context.Context, collection string, number uint32, up
 		if err := p.awaitDeactivation(ctx, where, missing); err != nil {
 			return 0, err
 		}
+		if now, there := p.View().State.Collections[collection]; there && now.Incarnation == c.Incarnation && refilledSince(s, now.Shards[number]) {
+			return now.Shards[number].Version, fmt.Errorf("a replica of shard %d was refilled during the write", number)
+		}
 	}
 	if !active {
 		return 0, fmt.Errorf("Failed to apply operation to at least one `Active` replica. Consistency of this update is not guaranteed. Please retry.")
 	}
 	return 0, nil
+}
+
+// refilledSince says whether a replica has begun or ended a refill. Its source may have lacked a write that was under way, and a
+// refill discards what the replica had, so that write must be sent again before it is acknowledged.
+func refilledSince(before, now *consensus.Shard) bool {
+	for peer, replica := range now.Replicas {
+		if replica.State.Updatable() && replica.Since != before.Replicas[peer].Since {
+			return true
+		}
+	}
+	return false
 }
 
 // awaitDeactivation waits until all peers agree that replicas which lack a write are not to be read: otherwise one could come back
@@ -199,7 +213,6 @@ func (p *Peer) awaitDeactivation(ctx context.Context, where place, missing []res
 			return true
 		}
 		for _, each := range missing {
-			// One that has come back since was refilled, this write included.
 			if replica := c.Shards[where.shard].Replicas[each.peer]; replica.State == consensus.Active && replica.Since == each.replica.Since {
 				return false
 			}
