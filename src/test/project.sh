@@ -62,13 +62,37 @@ test_go() {
   done < <(project_files)
 }
 
+# The resident Barman of the stack: format, lint, types and tests. The tools are installed into target/.
+test_python() {
+  local usable='import sys, ensurepip; sys.exit(sys.version_info < (3, 11))'
+  if ! python3 -c "$usable" 2>/dev/null && may_install; then
+    apt_install python3-venv
+  fi
+  if ! python3 -c "$usable" 2>/dev/null; then
+    say "NOT CHECKED: Python code, as there is no Python 3.11 or later with venv (on Debian: apt-get install python3-venv)"
+    return
+  fi
+  (
+    cd "$home" || exit
+    export PYTHONDONTWRITEBYTECODE=1
+    tests=src/test/python venv=target/python/venv
+    sources=(stack/backup/resident "$tests")
+    [ -x $venv/bin/pip ] || python3 -m venv $venv
+    $venv/bin/pip install --quiet --disable-pip-version-check --requirement $tests/requirements.txt
+    $venv/bin/ruff format --config $tests/pyproject.toml --check "${sources[@]}"
+    $venv/bin/ruff check --config $tests/pyproject.toml "${sources[@]}"
+    $venv/bin/mypy --config-file $tests/pyproject.toml "${sources[@]}"
+    $venv/bin/python -m unittest discover --start-directory $tests
+  )
+}
+
 test_project() {
   local arguments=() argument
   for argument in "$@"; do
     case $argument in
       -h | --help)
         echo "Usage: ./chaos test [--no-install] [MAVEN ARGUMENT…]"
-        echo "Test the project itself: shell scripts, Go modules, other people's settings, mvn verify, the package. Needs no Docker."
+        echo "Test the project itself: shell scripts, Go modules, Python code, other people's settings, mvn verify, the package. Needs no Docker."
         exit 0
         ;;
       *) arguments+=("$argument") ;;
@@ -79,6 +103,7 @@ test_project() {
   require_browser
   test_scripts
   test_go
+  test_python
   "$home/src/test/environments.sh"
   (cd "$home" && mvn -B verify ${arguments[@]+"${arguments[@]}"})
   exec "$home/src/test/package.sh"

@@ -43,6 +43,15 @@ spec:
       isWALArchiver: true
       parameters:
         barmanObjectName: aeterna-backups
+  # The resident Barman, under /projected. The plugin gives its sidecar every mount of the PostgreSQL container.
+  projectedVolumeTemplate:
+    sources:
+      - configMap:
+          name: aeterna-barman-resident
+          items:
+            - {key: client.py, path: barman/barman-cloud-wal-archive, mode: 365}   # 0555
+            - {key: client.py, path: barman/barman-cloud-wal-restore, mode: 365}
+            - {key: server.py, path: barman/server.py}
   postgresql:
     synchronous:
       method: any

@@ -189,6 +189,7 @@ changes:
       metadata: {annotations: {cnpg.io/podPatch: null}}
       spec:
         smartShutdownTimeout: null
+        projectedVolumeTemplate: null
         topologySpreadConstraints: null
         postgresql: {synchronous: {failoverQuorum: null}}
         affinity: {podAntiAffinityType: preferred, additionalPodAntiAffinity: null, tolerations: null}
@@ -197,6 +198,18 @@ changes:
     why: the page's schedule as it is written, with five fields where CloudNativePG reads six
     with:
       spec: {schedule: "0 2 * * *"}
+  - patch: ObjectStore/aeterna-backups
+    section: PostgreSQL High Availability (3.6)
+    why: the plugin as shipped, which starts Barman for every WAL file
+    with:
+      spec:
+        instanceSidecarConfiguration:
+          env:
+            - {name: PATH, $patch: delete}
+          resources: {requests: {memory: 64Mi}}
+  - remove: ConfigMap/aeterna-barman-resident
+    section: PostgreSQL High Availability (3.6)
+    why: the plugin as shipped has no resident Barman
   - patch: Service/barman-cloud
     section: PostgreSQL High Availability (3.6)
     why: the plugin's own manifest says nothing of where it runs

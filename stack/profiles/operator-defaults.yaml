@@ -31,9 +31,22 @@ postgres:
 changes:
   - patch: Cluster/aeterna-postgres
     section: PostgreSQL High Availability
-    why: the operator's own liveness probe
+    why: the operator's own liveness probe, and no volume for the resident Barman
     with:
       metadata: {annotations: {cnpg.io/podPatch: null}}
+      spec: {projectedVolumeTemplate: null}
+  - patch: ObjectStore/aeterna-backups
+    section: PostgreSQL High Availability
+    why: the plugin as shipped, which starts Barman for every WAL file
+    with:
+      spec:
+        instanceSidecarConfiguration:
+          env:
+            - {name: PATH, $patch: delete}
+          resources: {requests: {memory: 64Mi}}
+  - remove: ConfigMap/aeterna-barman-resident
+    section: PostgreSQL High Availability
+    why: the plugin as shipped has no resident Barman
 
 expected:
   zone-loss:

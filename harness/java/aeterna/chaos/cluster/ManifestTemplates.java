@@ -11,14 +11,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Kubernetes manifests with {@code ${name}} in the places that images and profiles fill.
+ * Kubernetes manifests with {@code ${name}} in the places that images and profiles fill. {@code ${file:path}} stands for
+ * the text of a file, as a quoted string; the path is relative to the manifest.
  *
  * @param folder the folder of the {@code .yaml} files
  */
 public record ManifestTemplates(Path folder) {
-    private static final Pattern PLACE = Pattern.compile("\\$\\{([a-z][A-Za-z0-9.-]*)}");
+    private static final Pattern PLACE = Pattern.compile("\\$\\{(?:([a-z][A-Za-z0-9.-]*)|file:([\\w./-]+))}");
 
     /** Every manifest of the folder, by file name, filled; throws a {@link Problem} naming file and place for a name without a value. */
     public List<String> filled(Map<String, String> values) {
@@ -60,10 +62,14 @@ public record ManifestTemplates(Path folder) {
     /**
      * A text with its places filled.
      *
-     * @param file the name that errors give the text
+     * @param file where the text is from, for errors and for the files that it includes
      */
     public static String fill(String file, String text, Map<String, String> values) {
         return PLACE.matcher(text).replaceAll(place -> {
+            if (place.group(2) != null) {
+                var included = read(Path.of(file).resolveSibling(place.group(2)));
+                return Matcher.quoteReplacement(JsonMapper.shared().writeValueAsString(included));
+            }
             var value = values.get(place.group(1));
             if (value == null) {
                 var line = text.substring(0, place.start()).lines().count();

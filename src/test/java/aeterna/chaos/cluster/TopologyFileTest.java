@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import aeterna.chaos.model.Node;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Zone;
+import aeterna.chaos.yaml.Yaml;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,6 +95,20 @@ class TopologyFileTest {
         assertThatThrownBy(() -> ManifestTemplates.fill("f.yaml", "x: 1\nimage: ${image.b}\n", Map.of("image.a", "a")))
                 .isInstanceOf(Problem.class)
                 .hasMessage("f.yaml:2: nothing fills ${image.b}");
+    }
+
+    @Test
+    void aManifestIncludesAFileVerbatim(@TempDir Path folder) throws IOException {
+        var program = "print(\"${image.a} $1 \\0 é\")\n---\n\tpass\n";
+        Files.writeString(Files.createDirectory(folder.resolve("code")).resolve("a.py"), program);
+        Files.writeString(folder.resolve("a.yaml"), "program: ${file:code/a.py}\n");
+
+        var filled = new ManifestTemplates(folder).filled(Map.of()).get(0);
+
+        assertThat(Yaml.parse("a.yaml", filled).get("program").text()).isEqualTo(program);
+        assertThatThrownBy(() -> ManifestTemplates.fill(folder.resolve("a.yaml").toString(), "${file:b.py}", Map.of()))
+                .isInstanceOf(Problem.class)
+                .hasMessage(folder.resolve("b.py") + " cannot be read");
     }
 
     @Test

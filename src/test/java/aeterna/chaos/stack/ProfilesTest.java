@@ -19,6 +19,7 @@ import aeterna.chaos.yaml.Yaml;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,6 +124,37 @@ class ProfilesTest {
                 .anyMatch(text -> text.contains("registry/real.opal:1"))
                 .anyMatch(text -> text.contains("registry/real.api:1"))
                 .anyMatch(text -> text.contains("registry/real.postgres:1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"recommended", "partners"})
+    void theSidecarFindsTheResidentBarmanFirst(String profile) throws Exception {
+        var specs = objects(profile).stream().collect(Collectors.toMap(ManifestChange::id, object -> object));
+        var source = specs.get("Cluster/aeterna-postgres")
+                .get("spec")
+                .get("projectedVolumeTemplate")
+                .get("sources")
+                .list()
+                .get(0)
+                .get("configMap");
+        var programs = specs.get("ConfigMap/" + source.get("name").text()).get("data");
+
+        assertThat(source.get("items").list()).hasSize(3).allSatisfy(item -> {
+            var key = item.get("key").text();
+            assertThat(item.get("path").text()).startsWith("barman/");
+            assertThat(programs.get(key).text())
+                    .isEqualTo(
+                            Files.readString(FOLDER.resolve("backup/resident").resolve(key)));
+        });
+        assertThat(specs.get("ObjectStore/aeterna-backups").document()).contains("/projected/barman:/venv/bin:");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"as-documented", "operator-defaults"})
+    void theBackupPluginIsAsShipped(String profile) {
+        assertThat(objects(profile).stream().map(Yaml::document))
+                .anyMatch(text -> text.contains("AWS_MAX_ATTEMPTS"))
+                .noneMatch(text -> text.contains("barman-resident") || text.contains("/projected"));
     }
 
     @Test
