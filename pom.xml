@@ -151,12 +151,11 @@
             <version>1.6.30</version>
         </dependency>
 
-        <!-- The gate: Student's t distribution; two small jars beneath it. -->
+        <!-- The gate and the confidence bounds in reports: probability distributions; two small jars beneath it. -->
         <dependency>
             <groupId>org.apache.commons</groupId>
             <artifactId>commons-statistics-distribution</artifactId>
             <version>1.2</version>
-            <optional>true</optional>
         </dependency>
         <!-- Reports: recovery times and verdicts for Prometheus, in its own text format. -->
         <dependency>

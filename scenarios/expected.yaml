@@ -1,112 +1,121 @@
 # What runs are expected to end with when that is not HELD: scenario (a class, or Class.method), then profile, then provider,
 # each of the last two may be "any"; k3s-offline and kind-offline are these on the harness's own nodes. Write BROKEN, NOT APPLICABLE or,
-# where chance decides, HELD or BROKEN, with the reason after a colon. In parentheses stand words from each promise that may break:
+# where chance decides, HELD or BROKEN, with the reason after a colon. In parentheses stand the ids of the promises that may break,
+# each with an optional ceiling, or the reason code of a NOT APPLICABLE (docs/verdicts.md):
 #
 #   PostgresStandbyLossScenario:
 #     as-documented:
-#       any: "BROKEN (served again): every commit waits for both standbys (3.2)"
+#       any: "BROKEN (recoveryTime): every commit waits for both standbys (3.2)"
 #
 # Of the profile as-documented (./chaos run --profile as-documented --topology three-zones), by what ./chaos up says of it; the numbers are
 # those of docs/promises.md.
 
 EveryFault.fill-volume:
   any:
-    any: "NOT APPLICABLE: volumes are folders on the node's own disk, and filling one would fill the machine"
+    any: "NOT APPLICABLE (not-applicable): volumes are folders on the node's own disk, and filling one would fill the machine"
     k3s-offline: HELD
     kind-offline: HELD
 DiskFullScenario:
   any:
-    any: "NOT APPLICABLE: volumes are folders on the node's own disk, and filling one would fill the machine"
+    any: "NOT APPLICABLE (not-applicable): volumes are folders on the node's own disk, and filling one would fill the machine"
     k3s-offline: HELD
     kind-offline: HELD
 DegradedNetworkScenario.slowZonesPromoteNobody[200]:
   any:
-    any: "BROKEN (served again): with 200 ms each way between zones a request holds one of the API's five connections per replica for seconds; the page promises less than 10 ms (1.2)"
+    any: "BROKEN (recoveryTime under 90s): with 200 ms each way between zones a request holds one of the API's five connections per replica for seconds; the page promises less than 10 ms (1.2)"
 ZoneDrainScenario.everyPodReschedules:
   as-documented:
-    any: "NOT APPLICABLE: pods of the API, of PostgreSQL and of Qdrant are under two budgets each: no drain can ever end (2.3, 4.3, 7.1)"
+    any: "BROKEN (faultCompletes): pods of the API, of PostgreSQL and of Qdrant are under two budgets each: no drain can ever end (2.3, 4.3, 7.1)"
   any:
-    any: "BROKEN (whole on other nodes): a pod whose volume is on a drained node runs nowhere else; what replicates by itself is served by its other instances"
+    any: "BROKEN (rescheduled): a pod whose volume is on a drained node runs nowhere else; what replicates by itself is served by its other instances"
 
 RollingUpdateScenario.aNodeIsLostInTheMiddle:
   as-documented:
-    any: "HELD or BROKEN (served again, redundant again): the API replica's node may have a PostgreSQL instance, and commits wait for all (3.2)"
+    any: "HELD or BROKEN (recoveryTime, redundancyTime): the API replica's node may have a PostgreSQL instance, and commits wait for all (3.2)"
 HpaUnderLoadScenario:
   as-documented:
-    any: "HELD or BROKEN (served again, redundant again): the API replica's node may have a PostgreSQL instance, and commits wait for all (3.2)"
+    any: "HELD or BROKEN (recoveryTime, redundancyTime): the API replica's node may have a PostgreSQL instance, and commits wait for all (3.2)"
 PostgresStandbyLossScenario.theOtherStandbyConfirmsWhenAStandbysNodeFreezes:
   as-documented:
-    any: "BROKEN (served again): every commit waits for both standbys, and one of them is gone (3.2)"
+    any: "BROKEN (recoveryTime): every commit waits for both standbys, and one of them is gone (3.2)"
 PostgresStandbyLossScenario.theOtherStandbyConfirmsWhenOneDies:
   as-documented:
-    any: "BROKEN (served again): every commit waits for both standbys, and so until the dead one has started again (3.2)"
+    any: "BROKEN (recoveryTime): every commit waits for both standbys, and so until the dead one has started again (3.2)"
 PostgresPrimaryLossScenario.aStandbyTakesOverFromADeletedPrimary:
   as-documented:
-    any: "BROKEN (served again, redundant again): the primary waits 180 s for its clients to leave (smartShutdownTimeout, 9.2); then its successor waits for two standbys (3.2)"
+    any: "BROKEN (recoveryTime, redundancyTime, promotion): the primary waits 180 s for its clients to leave (smartShutdownTimeout, 9.2); then its successor waits for two standbys (3.2)"
 PostgresPrimaryLossScenario.aStandbyTakesOverFromADyingPrimary:
   as-documented:
-    any: "BROKEN (served again, redundant again): the new primary waits for two standbys, and its waiting commits take the connection that the old one needs to rejoin (3.2)"
+    any: "BROKEN (recoveryTime, redundancyTime, promotion): the new primary waits for two standbys, and its waiting commits take the connection that the old one needs to rejoin (3.2)"
 NoFalseFailoverScenario.aLongerSilencePromotesOneAtMost[10]:
   as-documented:
-    any: "HELD or BROKEN (served again, redundant again): the silence may be long enough for a failover, and a new primary waits for two standbys (3.2)"
+    any: "HELD or BROKEN (totalDowntime, recoveryAfterHealing, redundancyTime, maxPromotions): the silence may be long enough for a failover, and a new primary waits for two standbys (3.2)"
 NoFalseFailoverScenario.aLongerSilencePromotesOneAtMost[15]:
   as-documented:
-    any: "BROKEN (served again, redundant again): the new primary waits for two standbys, and its waiting commits take the connection that the old one needs to rejoin (3.2)"
+    any: "BROKEN (totalDowntime, recoveryAfterHealing, redundancyTime, maxPromotions): the new primary waits for two standbys, and its waiting commits take the connection that the old one needs to rejoin (3.2)"
   any:
-    any: "HELD or BROKEN (served again, redundant again): a primary that returns amid the promotion can put a standby ahead of its successor for good (cloudnative-pg #4990; docs/findings.md)"
+    any: "HELD or BROKEN (totalDowntime, recoveryAfterHealing, redundancyTime): a primary that returns amid the promotion can put a standby ahead of its successor for good (cloudnative-pg #4990; docs/findings.md)"
 NoFalseFailoverScenario.aLongerSilencePromotesOneAtMost[20]:
   as-documented:
-    any: "BROKEN (served again, redundant again): the new primary waits for two standbys, and its waiting commits take the connection that the old one needs to rejoin (3.2)"
+    any: "BROKEN (totalDowntime, recoveryAfterHealing, redundancyTime, maxPromotions): the new primary waits for two standbys, and its waiting commits take the connection that the old one needs to rejoin (3.2)"
 NoFalseFailoverScenario.aLongerSilencePromotesOneAtMost[25]:
   as-documented:
-    any: "BROKEN (served again, redundant again): the new primary waits for two standbys, and its waiting commits take the connection that the old one needs to rejoin (3.2)"
+    any: "BROKEN (totalDowntime, recoveryAfterHealing, redundancyTime, maxPromotions): the new primary waits for two standbys, and its waiting commits take the connection that the old one needs to rejoin (3.2)"
 PostgresPrimaryNodeLossScenario.aStandbyTakesOverFromAFrozenNodeWhileTheOperatorIsBusy:
   any:
-    any: "BROKEN (served again): the operator waits up to 30 s for an answer from a primary that it had just asked (cloudnative-pg #10423; docs/findings.md)"
+    any: "BROKEN (recoveryTime under 90s): the operator waits up to 30 s for an answer from a primary that it had just asked (cloudnative-pg #10423; docs/findings.md)"
 PostgresPrimaryNodeLossScenario.aStandbyTakesOverWhenTheNodeFreezes:
   as-documented:
-    any: "BROKEN (served again, redundant again): the new primary waits for two standbys, and has one until the lost node is back (3.2)"
+    any: "BROKEN (recoveryTime, redundancyTime, promotion): the new primary waits for two standbys, and has one until the lost node is back (3.2)"
   any:
-    any: "HELD or BROKEN (served again): the floor is 22 s of the 30, and a standby that was refused waits for up to 5 s more (docs/measured.md)"
+    any: "HELD or BROKEN (recoveryTime under 60s): the floor is 22 s of the 30, and a standby that was refused waits for up to 5 s more (docs/measured.md)"
 PostgresPrimaryNodeLossScenario:
   as-documented:
-    any: "BROKEN (served again, redundant again): the new primary waits for two standbys, and has one until the lost node is back (3.2)"
+    any: "BROKEN (recoveryTime, redundancyTime, promotion): the new primary waits for two standbys, and has one until the lost node is back (3.2)"
 PostgresPrimaryHungScenario.aStandbyTakesOverWhenPostgresAloneHangs:
   as-documented:
-    any: "BROKEN (served again, redundant again): the instance manager goes on renewing the lease of a PostgreSQL that hangs (3.5; cloudnative-pg #11265)"
+    any: "BROKEN (recoveryTime, redundancyTime, promotion, maxPromotions): the instance manager goes on renewing the lease of a PostgreSQL that hangs (3.5; cloudnative-pg #11265)"
 PostgresPrimaryHungScenario:
   as-documented:
-    any: "BROKEN (served again, redundant again): the new primary waits for two standbys, and has one while the old one hangs (3.2)"
+    any: "BROKEN (recoveryTime, redundancyTime, promotion, maxPromotions): the new primary waits for two standbys, and has one while the old one hangs (3.2)"
+  any:
+    any: "BROKEN (promotion): the kubelet restarts the hung primary in place, which is faster than a failover (docs/findings.md)"
 PoolerLossScenario:
   as-documented:
-    any: "NOT APPLICABLE: the page configures no pooler (3.4)"
+    any: "NOT APPLICABLE (not-applicable, unsteady): the page configures no pooler (3.4)"
 PostgresPartitionedScenario.nobodyIsPromotedForClientsThatAreCutOff:
   as-documented:
-    any: "NOT APPLICABLE: the page configures no pooler (3.4)"
+    any: "NOT APPLICABLE (not-applicable, unsteady): the page configures no pooler (3.4)"
 QdrantPeerLossScenario.anotherPeerLeadsWhenTheLeadersNodeFreezes:
   as-documented:
-    any: "BROKEN (served again, redundant again): a shard has one copy, and whoever is away for long takes it along (4.2); the node may have a PostgreSQL instance too (3.2)"
+    any: "BROKEN (recoveryTime, redundancyTime): a shard has one copy, and whoever is away for long takes it along (4.2); the node may have a PostgreSQL instance too (3.2)"
 NetworkPolicyHoldsScenario:
   as-documented:
-    any: "BROKEN (served again, redundant again): the zone takes a standby or the primary along, and commits wait for all (3.2)"
-CachePrimaryLossScenario:
+    any: "BROKEN (recoveryTime, redundancyTime): the zone takes a standby or the primary along, and commits wait for all (3.2)"
+CachePrimaryLossScenario.theReplicaTakesOverWhenThePrimaryDies:
   as-documented:
-    any: "BROKEN (lost): two caches that do not know each other: what the lost one had, nobody has (6.1)"
+    any: "BROKEN (lossWindow): two caches that do not know each other: what the lost one had, nobody has (6.1)"
+CachePrimaryLossScenario.theReplicaTakesOverWhenThePrimaryIsDeleted:
+  as-documented:
+    any: "BROKEN (noDataLoss): two caches that do not know each other: what the lost one had, nobody has (6.1)"
 OpalServerLossScenario:
   as-documented:
-    any: "NOT APPLICABLE: without a backbone, what one server is told never reaches the other's clients, whatever is lost (5.1)"
+    any: "NOT APPLICABLE (unsteady): without a backbone, what one server is told never reaches the other's clients, whatever is lost (5.1)"
 NodeDrainScenario:
   as-documented:
-    any: "NOT APPLICABLE: pods of the API, of PostgreSQL and of Qdrant are under two budgets each: no drain can ever end (2.3, 4.3, 7.1)"
+    any: "BROKEN (faultCompletes): pods of the API, of PostgreSQL and of Qdrant are under two budgets each: no drain can ever end (2.3, 4.3, 7.1)"
 ZoneDrainScenario:
   as-documented:
-    any: "NOT APPLICABLE: pods of the API, of PostgreSQL and of Qdrant are under two budgets each: no drain can ever end (2.3, 4.3, 7.1)"
+    any: "BROKEN (faultCompletes): pods of the API, of PostgreSQL and of Qdrant are under two budgets each: no drain can ever end (2.3, 4.3, 7.1)"
 ZoneOutageScenario:
   as-documented:
-    any: "BROKEN (served again, redundant again): the zone takes a standby or the primary along, and commits wait for all; Qdrant's shards have one copy (1.4, 3.2, 4.2)"
+    any: "BROKEN (recoveryTime, redundancyTime): the zone takes a standby or the primary along, and commits wait for all; Qdrant's shards have one copy (1.4, 3.2, 4.2)"
 LoadUnderFailureScenario:
   as-documented:
-    any: "NOT APPLICABLE: one of the losses is a pooler's, and the page configures none (3.4)"
+    any: "NOT APPLICABLE (not-applicable, unsteady): one of the losses is a pooler's, and the page configures none (3.4)"
 AlertsFireScenario:
   as-documented:
-    any: "BROKEN (alert): the page's alerts do not see what breaks: two can never fire (8.1 to 8.5)"
+    any: "BROKEN (alertFires, onlyExpectedAlerts, alertsResolve): the page's alerts do not see what breaks: two can never fire (8.1 to 8.5)"
+TwoZoneOutage.losesItsPower[zone-a]:
+  any:
+    any: "BROKEN (recoveryTime): zone-a has two of the three nodes, and so the majority of PostgreSQL's instances and Qdrant's peers (1.4)"

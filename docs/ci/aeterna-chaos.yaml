@@ -1,5 +1,6 @@
 # A ready workflow for GitHub Actions: copy it into .github/workflows/. Other systems need the same three commands.
-# Nightly: the whole catalogue, once each. Gate: the scenarios of the group `gate` five times each, against the committed baseline.
+# Nightly: the whole catalogue, once each. Gate: the group `gate` against reports/baseline.json, until a sequential test decides.
+# Make that baseline first, on the same kind of runner: ./chaos run gate --trials auto && ./chaos baseline
 name: aeterna-chaos
 on:
   schedule:
@@ -28,7 +29,7 @@ jobs:
         env:
           CI: "true"
           SCENARIO: ${{ inputs.scenario }}
-        # What proved nothing is tried once more, and the report shows both; what was BROKEN is never repeated.
+        # A VOID is repeated once if its cause does not depend on the outcome. An attempt that missed a limit is never repeated.
         run: ./chaos run ${SCENARIO:+"$SCENARIO"}
       - &report
         name: Report
@@ -50,14 +51,14 @@ jobs:
   gate:
     if: github.event_name == 'push'
     runs-on: [self-hosted, linux, docker]
-    timeout-minutes: 240
+    timeout-minutes: 1440 # An unchanged experiment needs about seven trials; each may use its whole budget.
     steps:
       - uses: actions/checkout@v4
       - name: Run, and compare with reports/baseline.json
         env:
           CI: "true"
-        # 0 as expected and nothing worse, 1 a promise broken or something worse, 2 environment, 3 nothing proven.
-        run: ./chaos run gate --trials 5 --gate
+        # 0 as expected and nothing worse, 1 a promise broken or something worse, 2 environment, 3 not enough evidence.
+        run: ./chaos run gate --trials auto --trial-budget 45m --gate
       - *report
       - *verdicts
       - *down

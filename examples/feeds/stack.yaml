@@ -9,6 +9,8 @@ clients:
     secret: miniflux-admin
     every: 1s                    # it checks the password each time, which takes a tenth of a processor's second
 promises:
-  served again within: 30s
-  redundant again within: 3m
-  nothing lost: [reader]
+  recoveryTime: 30s
+  redundancyTime: 3m
+  noDataLoss: [reader]
+observation:
+  errorBudget: 3%                # at one request a second, the default of 1% needs windows of 100 s

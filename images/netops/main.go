@@ -52,6 +52,7 @@ func commands() []command {
 		{name: "end", synopsis: "--tag T", run: runEnd},
 		{name: "limits", synopsis: "", run: runLimits},
 		{name: "load", synopsis: "look|limit --container ID [--container ID …] [--millicores N]", run: runLoad},
+		{name: "cpuwait", synopsis: "--container ID [--container ID …] [--interval 1s]", goOn: runCPUWait},
 		{name: "disk", synopsis: "state|fill|empty --container ID --pod UID --path P [--at-most BYTES]", run: runDisk},
 	}
 }

@@ -38,7 +38,7 @@ public record Attribution(Outage outage, List<Share> shares) {
      * @param end what was seen at its end
      * @param timers the timers of ours that begin in it, in words; empty when there are none
      * @param waited how much of it was certainly spent waiting for timers
-     * @param starved how much of it a shortage of processors can have cost at most
+     * @param starved how much of it was spent waiting for a CPU, outside those timers
      */
     public record Share(
             Set<Stage> stages, Duration took, String end, String timers, Duration waited, Duration starved) {
@@ -114,7 +114,7 @@ public record Attribution(Outage outage, List<Share> shares) {
         return shares.stream().map(Share::waited).reduce(Duration.ZERO, Duration::plus);
     }
 
-    /** How much of the outage a shortage of processors can have cost at most: it makes no timer run longer. */
+    /** How much of the outage was spent waiting for a CPU. Known timers are left out: they run as fast on a busy machine. */
     public Duration starved() {
         return shares.stream().map(Share::starved).reduce(Duration.ZERO, Duration::plus);
     }

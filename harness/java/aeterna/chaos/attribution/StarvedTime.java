@@ -2,40 +2,62 @@ package aeterna.chaos.attribution;
 
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.RunEvent;
 import java.time.Duration;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Time from the act on in which the one machine below all nodes was short of processors: its own host took them, or none was
- * idle, so that the work of one node held up another. Nodes on machines of their own do not hold up each other.
+ * The wall-clock time from the fault on in which the recovery waited for a CPU: the measured wait of the recovering workloads and of
+ * their nodes' daemons, or the machine's steal time.
  */
 public record StarvedTime(List<Interval> intervals) {
-    /** From {@code began} until {@code ended} so much was missing: at most all of it. */
+    /** Earlier formats have no measured waiting. They were judged by utilisation, and their reports keep explaining that verdict. */
+    private static final int FIRST_MEASURED_FORMAT = 3;
+
+    /** From {@code began} until {@code ended} the recovery waited for that long: at most all of it. */
     record Interval(long began, long ended, Duration missing) {
-        static Interval stolen(Entry.Stolen entry) {
-            return new Interval(entry.began(), entry.at(), entry.stolen());
+        Interval {
+            missing = Attribution.shorter(missing, Duration.ofNanos(ended - began));
         }
 
-        /** How long a process had to wait for a processor is not known, so all of it. */
-        static Interval saturated(Entry.Saturated entry) {
-            return new Interval(entry.began(), entry.at(), Duration.ofNanos(entry.at() - entry.began()));
+        Interval longer(Interval other) {
+            return missing.compareTo(other.missing) >= 0 ? this : other;
         }
     }
 
-    /** What was missing from the act on. */
+    /** The waiting in that history; none if no fault was injected. */
     public static StarvedTime of(History history) {
-        var act = history.injectedAt().orElse(Long.MAX_VALUE);
-        var saturated =
-                history.all(Entry.Saturated.class).map(Interval::saturated).toList();
-        var full = saturated.stream().map(Interval::began).toList();
-        // An interval without any idle time includes what was stolen of it.
-        var stolen = history.all(Entry.Stolen.class)
-                .filter(entry -> !full.contains(entry.began()))
-                .map(Interval::stolen);
-        return new StarvedTime(Stream.concat(saturated.stream(), stolen)
-                .filter(interval -> interval.ended() > act)
-                .toList());
+        var act = history.first(Entry.Injecting.class);
+        if (act.isEmpty()) {
+            return new StarvedTime(List.of());
+        }
+        var stolen =
+                history.all(Entry.Stolen.class).map(entry -> new Interval(entry.began(), entry.at(), entry.stolen()));
+        var waited = measured(history) ? waited(history, act.get()) : saturated(history);
+        // A task's wait includes what was stolen while it was queued, so the two of one interval are not added.
+        var byBeginning = new TreeMap<Long, Interval>();
+        Stream.concat(waited, stolen)
+                .filter(interval -> interval.ended() > act.get().at() && interval.ended() > interval.began())
+                .forEach(interval -> byBeginning.merge(interval.began(), interval, Interval::longer));
+        return new StarvedTime(List.copyOf(byBeginning.values()));
+    }
+
+    /** Whether the history has measured waiting, as opposed to utilisation. */
+    public static boolean measured(History history) {
+        return history.began().format() >= FIRST_MEASURED_FORMAT;
+    }
+
+    private static Stream<Interval> waited(History history, Entry.Injecting act) {
+        var tasks = new RecoveringTasks(history, act);
+        return history.all(RunEvent.CpuWaited.class)
+                .map(entry -> new Interval(entry.began(), entry.at(), tasks.longestWait(entry)));
+    }
+
+    private static Stream<Interval> saturated(History history) {
+        return history.all(Entry.Saturated.class)
+                .map(entry -> new Interval(entry.began(), entry.at(), Duration.ofNanos(entry.at() - entry.began())));
     }
 
     /** How much was missing between two moments; an interval at the edge counts for the part that lies within. */
@@ -47,13 +69,5 @@ public record StarvedTime(List<Interval> intervals) {
                     return Duration.ofNanos((long) (share * interval.missing().toNanos()));
                 })
                 .reduce(Duration.ZERO, Duration::plus);
-    }
-
-    /** The most that was missing in any stretch of that length. */
-    public Duration mostWithin(Duration length) {
-        return intervals.stream()
-                .map(first -> between(first.began(), first.began() + length.toNanos()))
-                .max(Duration::compareTo)
-                .orElse(Duration.ZERO);
     }
 }

@@ -5,6 +5,8 @@ import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
@@ -18,6 +20,11 @@ import java.util.Optional;
  * @param within how long it may take; the rule's own patience is a part of it
  */
 record AlertFiresWithin(String name, Duration within) implements Promise {
+    @Override
+    public String id() {
+        return "alertFires." + name;
+    }
+
     @Override
     public Optional<Duration> limit() {
         return Optional.of(within);
@@ -35,7 +42,14 @@ record AlertFiresWithin(String name, Duration within) implements Promise {
                 .min(Comparator.comparingLong(Firing::from));
         if (fired.isEmpty()) {
             var looked = Duration.ofNanos(end.getAsLong() - act.getAsLong());
-            return Finding.of(this, Verdict.BROKEN, looked, "it never fired, in " + Words.of(looked));
+            return WatchGaps.of(history)
+                    .unlessComplete(this, RunEvent.WatchLost.ALERTS)
+                    .orElseGet(() -> Finding.of(
+                                    this,
+                                    looked.compareTo(within) > 0 ? Verdict.BROKEN : Verdict.VOID,
+                                    looked,
+                                    "it never fired, in " + Words.of(looked))
+                            .whenBroken(Reason.NEVER_HAPPENED));
         }
         var took = Duration.ofNanos(fired.get().from() - act.getAsLong());
         return Finding.of(

@@ -5,6 +5,7 @@ import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
@@ -17,6 +18,11 @@ import java.util.Optional;
  * @param within how long that may take
  */
 record AlertsResolveWithin(Duration within) implements Promise {
+    @Override
+    public String id() {
+        return "alertsResolve";
+    }
+
     @Override
     public Optional<Duration> limit() {
         return Optional.of(within);
@@ -34,10 +40,11 @@ record AlertsResolveWithin(Duration within) implements Promise {
         if (open.isPresent()) {
             var looked = Duration.ofNanos(end.getAsLong() - healed.getAsLong());
             return Finding.of(
-                    this,
-                    looked.compareTo(within) > 0 ? Verdict.BROKEN : Verdict.VOID,
-                    looked,
-                    open.get().name() + " still fired at the end, " + Words.of(looked) + " after healing");
+                            this,
+                            looked.compareTo(within) > 0 ? Verdict.BROKEN : Verdict.VOID,
+                            looked,
+                            open.get().name() + " still fired at the end, " + Words.of(looked) + " after healing")
+                    .whenBroken(Reason.NEVER_HAPPENED);
         }
         var last = fired.stream()
                 .max(Comparator.comparingLong(firing -> firing.to().orElse(0)))

@@ -21,6 +21,11 @@ import java.util.TreeMap;
  */
 record EvenlySpread(Topology topology, String workload) implements Promise {
     @Override
+    public String id() {
+        return "zoneSpread." + workload;
+    }
+
+    @Override
     public Optional<Duration> limit() {
         return Optional.empty();
     }

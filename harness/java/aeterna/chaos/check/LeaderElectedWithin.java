@@ -5,6 +5,7 @@ import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
@@ -18,6 +19,11 @@ import java.util.Optional;
  * @param within how long the election may take, from the act
  */
 record LeaderElectedWithin(String component, Duration within) implements Promise {
+    @Override
+    public String id() {
+        return "leaderElection." + component;
+    }
+
     @Override
     public Optional<Duration> limit() {
         return Optional.of(within);
@@ -42,10 +48,11 @@ record LeaderElectedWithin(String component, Duration within) implements Promise
         if (elected.isEmpty()) {
             var looked = Duration.ofNanos(history.began(Phase.READ_BACK).orElse(from) - from);
             return Finding.of(
-                    this,
-                    looked.compareTo(within.plus(before.get().lag())) > 0 ? Verdict.BROKEN : Verdict.VOID,
-                    looked,
-                    "no new leader was seen in " + Words.of(looked));
+                            this,
+                            looked.compareTo(within.plus(before.get().lag())) > 0 ? Verdict.BROKEN : Verdict.VOID,
+                            looked,
+                            "no new leader was seen in " + Words.of(looked))
+                    .whenBroken(Reason.NEVER_HAPPENED);
         }
         var seen = Duration.ofNanos(elected.get().at() - from);
         var lag = elected.get().lag();

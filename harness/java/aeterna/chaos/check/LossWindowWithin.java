@@ -5,6 +5,7 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.Ledger;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
@@ -13,11 +14,21 @@ import java.util.Optional;
 
 /**
  * Judges what asynchronous replication lost: how many acknowledged writes, and the time from the first of these
- * acknowledgements to the last. A single one has no width; it is lost nevertheless, and the finding says so.
+ * acknowledgements to the last, or to the fault if that is later.
  *
  * @param window the longest that is put up with, zero or more
  */
 record LossWindowWithin(Duration window) implements Promise {
+    @Override
+    public String id() {
+        return "lossWindow";
+    }
+
+    @Override
+    public boolean safety() {
+        return true;
+    }
+
     @Override
     public Optional<Duration> limit() {
         return Optional.of(window);
@@ -27,30 +38,31 @@ record LossWindowWithin(Duration window) implements Promise {
     public Finding judge(History history) {
         var ledger = Ledger.of(history);
         var acknowledged = ledger.acknowledged().size();
-        if (!ledger.complete()) {
-            return Finding.of(
-                    this, Verdict.VOID, "never read back: the writes of " + String.join(", ", ledger.unread()));
-        }
-        if (acknowledged == 0) {
-            return Finding.of(this, Verdict.VOID, "no write was acknowledged, so that none could be lost");
-        }
+        var unproven = NoAcknowledgedWriteLost.unproven(this, ledger);
         if (ledger.lost().isEmpty()) {
-            return Finding.of(
-                    this, Verdict.HELD, Duration.ZERO, "all " + acknowledged + " acknowledged writes are there");
+            return unproven.orElseGet(() -> Finding.of(
+                    this, Verdict.HELD, Duration.ZERO, "all " + acknowledged + " acknowledged writes are there"));
         }
+
         var lost = new HashSet<>(ledger.lost());
         var moments = history.all(Op.class)
                 .filter(op -> lost.contains(op.key()))
                 .mapToLong(Op::ended)
                 .summaryStatistics();
-        var width = Duration.ofNanos(moments.getMax() - moments.getMin());
+        // Replication lag loses the newest writes: an old one that is missing widens the window up to the fault.
+        var width = Duration.ofNanos(
+                Math.max(moments.getMax(), history.injectedAt().orElse(Long.MIN_VALUE)) - moments.getMin());
         var kept = width.compareTo(window) <= 0;
+        if (kept && unproven.isPresent()) {
+            return unproven.get();
+        }
         return Finding.of(
-                this,
-                kept ? Verdict.HELD : Verdict.BROKEN,
-                width,
-                lost.size() + " of " + acknowledged + " acknowledged writes are lost, acknowledged within "
-                        + width.toMillis() + " ms");
+                        this,
+                        kept ? Verdict.HELD : Verdict.BROKEN,
+                        width,
+                        lost.size() + " of " + acknowledged + " acknowledged writes are lost, acknowledged within "
+                                + width.toMillis() + " ms")
+                .whenBroken(Reason.DATA_LOST);
     }
 
     @Override

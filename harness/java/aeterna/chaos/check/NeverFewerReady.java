@@ -5,6 +5,7 @@ import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Verdict;
 import java.time.Duration;
 import java.util.Optional;
@@ -16,6 +17,11 @@ import java.util.Optional;
  * @param least how many of its pods stay Ready, at least 1
  */
 record NeverFewerReady(String workload, int least) implements Promise {
+    @Override
+    public String id() {
+        return "minReady." + workload;
+    }
+
     @Override
     public Optional<Duration> limit() {
         return Optional.empty();
@@ -43,6 +49,10 @@ record NeverFewerReady(String workload, int least) implements Promise {
                 fewest = ready;
                 when = seen.at();
             }
+        }
+        var gap = WatchGaps.of(history).unlessComplete(this, RunEvent.WatchLost.PODS);
+        if (fewest >= least && gap.isPresent()) {
+            return gap.get();
         }
         return Finding.of(
                 this,

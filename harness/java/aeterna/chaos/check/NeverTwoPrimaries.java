@@ -4,6 +4,7 @@ import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
@@ -23,6 +24,16 @@ import java.util.stream.Collectors;
  */
 record NeverTwoPrimaries(String endpoint) implements Promise {
     @Override
+    public String id() {
+        return endpoint.isEmpty() ? "singlePrimary" : "singlePrimary." + endpoint;
+    }
+
+    @Override
+    public boolean safety() {
+        return true;
+    }
+
+    @Override
     public Optional<Duration> limit() {
         return Optional.empty();
     }
@@ -30,11 +41,18 @@ record NeverTwoPrimaries(String endpoint) implements Promise {
     @Override
     public Finding judge(History history) {
         var act = history.injectedAt();
-        var telling = history.all(Op.class)
+        var requests = history.all(Op.class)
                 .filter(op -> endpoint.isEmpty() || (op.client() + " ").startsWith(endpoint + " "))
+                .toList();
+        var telling = requests.stream()
                 .filter(op -> op.acknowledged() && !op.instance().isEmpty() && op.timeline() > 0)
                 .toList();
-        if (act.isEmpty() || telling.stream().noneMatch(op -> op.sent() > act.getAsLong())) {
+        var later = requests.stream()
+                .filter(op -> op.kind() == Op.Kind.WRITE && op.sent() > act.orElse(Long.MAX_VALUE))
+                .toList();
+        // If writes were tried and none succeeded, no second primary acknowledged any.
+        var silent = !telling.isEmpty() && !later.isEmpty() && later.stream().noneMatch(Op::ok);
+        if (!silent && (act.isEmpty() || telling.stream().noneMatch(op -> op.sent() > act.getAsLong()))) {
             return Finding.of(
                     this,
                     Verdict.VOID,
@@ -46,11 +64,12 @@ record NeverTwoPrimaries(String endpoint) implements Promise {
                 var overlap = one.overlap(other);
                 if (overlap > 0) {
                     return Finding.of(
-                            this,
-                            Verdict.BROKEN,
-                            Duration.ofNanos(overlap),
-                            one + " and " + other + " both acknowledged writes for "
-                                    + Words.of(Duration.ofNanos(overlap)) + " at least");
+                                    this,
+                                    Verdict.BROKEN,
+                                    Duration.ofNanos(overlap),
+                                    one + " and " + other + " both acknowledged writes for "
+                                            + Words.of(Duration.ofNanos(overlap)) + " at least")
+                            .withReason(Reason.SPLIT_BRAIN);
                 }
             }
         }

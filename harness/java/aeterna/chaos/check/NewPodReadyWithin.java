@@ -4,6 +4,7 @@ import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
@@ -15,6 +16,11 @@ import java.util.Set;
 
 /** Judges by pod events: each owner of a pod that was hit has to show as many new incarnations Ready as it lost. */
 record NewPodReadyWithin(Duration within) implements Promise {
+    @Override
+    public String id() {
+        return "newPodReady";
+    }
+
     @Override
     public Optional<Duration> limit() {
         return Optional.of(within);
@@ -63,7 +69,13 @@ record NewPodReadyWithin(Duration within) implements Promise {
 
     private static Optional<Entry.PodSeen> nthReady(History history, String owner, Set<String> known, int n) {
         Set<String> counted = new HashSet<>(known);
+        // A replacement that was Ready and then crashed has replaced nothing.
+        Map<String, Entry.PodSeen> latest = new HashMap<>();
+        history.all(Entry.PodSeen.class).forEach(pod -> latest.put(pod.uid(), pod));
         return history.all(Entry.PodSeen.class)
+                .filter(pod -> latest.get(pod.uid()).restarts() == pod.restarts()
+                        && (latest.get(pod.uid()).ready()
+                                || latest.get(pod.uid()).gone()))
                 .filter(pod -> owner(pod).equals(owner) && pod.ready() && !pod.gone() && counted.add(incarnation(pod)))
                 .skip(n - 1L)
                 .findFirst();
@@ -73,9 +85,10 @@ record NewPodReadyWithin(Duration within) implements Promise {
         var end = history.all(Entry.PhaseBegan.class).mapToLong(Entry::at).max().orElse(from);
         var looked = Duration.ofNanos(end - from);
         return Finding.of(
-                this,
-                looked.compareTo(within) > 0 ? Verdict.BROKEN : Verdict.VOID,
-                "no new pod of " + owner + " was Ready at the end, after " + Words.of(looked));
+                        this,
+                        looked.compareTo(within) > 0 ? Verdict.BROKEN : Verdict.VOID,
+                        "no new pod of " + owner + " was Ready at the end, after " + Words.of(looked))
+                .whenBroken(Reason.NEVER_HAPPENED);
     }
 
     /** A pod whose container started again counts as a new one. */

@@ -3,16 +3,30 @@ package aeterna.chaos.check;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Ledger;
+import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Judges the ledger: acknowledged and not there is lost. */
 record NoAcknowledgedWriteLost() implements Promise {
     private static final int LISTED = 10;
+
+    @Override
+    public String id() {
+        return "noDataLoss";
+    }
+
+    @Override
+    public boolean safety() {
+        return true;
+    }
 
     @Override
     public Optional<Duration> limit() {
@@ -25,21 +39,41 @@ record NoAcknowledgedWriteLost() implements Promise {
         var acknowledged = ledger.acknowledged().size();
         if (!ledger.lost().isEmpty()) {
             return Finding.of(
-                    this,
-                    Verdict.BROKEN,
-                    ledger.lost().size() + " of " + acknowledged + " acknowledged writes are lost: "
-                            + list(ledger.lost()));
+                            this,
+                            Verdict.BROKEN,
+                            ledger.lost().size() + " of " + acknowledged + " acknowledged writes are lost: "
+                                    + list(ledger.lost(), history))
+                    .withReason(Reason.DATA_LOST);
         }
+        return unproven(this, ledger)
+                .orElseGet(
+                        () -> Finding.of(this, Verdict.HELD, "all " + acknowledged + " acknowledged writes are there"));
+    }
+
+    /** A VOID finding if the ledger cannot show that a promise about writes was kept. */
+    static Optional<Finding> unproven(Promise promise, Ledger ledger) {
         if (!ledger.complete()) {
-            return Finding.of(this, Verdict.VOID, "never read back: the writes of " + list(ledger.unread()));
+            return Optional.of(
+                    Finding.of(promise, Verdict.VOID, "never read back: the writes of " + list(ledger.unread()))
+                            .withReason(Reason.UNREADABLE));
         }
-        if (acknowledged == 0) {
-            return Finding.of(this, Verdict.VOID, "no write was acknowledged, so that none could be lost");
-        }
-        return Finding.of(this, Verdict.HELD, "all " + acknowledged + " acknowledged writes are there");
+        return ledger.acknowledged().isEmpty()
+                ? Optional.of(
+                        Finding.of(promise, Verdict.VOID, "no write was acknowledged, so that none could be lost"))
+                : Optional.empty();
+    }
+
+    /** The first keys, and the clients that wrote them: a key does not name its client. */
+    static String list(Set<String> keys, History history) {
+        var writers = history.all(Op.class)
+                .filter(op -> keys.contains(op.key()))
+                .map(Op::client)
+                .collect(Collectors.toCollection(TreeSet::new));
+        return list(keys) + " (written by " + list(writers) + ")";
     }
 
     private static String list(Collection<String> keys) {
+
         var listed = keys.stream().limit(LISTED).collect(Collectors.joining(", "));
         return keys.size() > LISTED ? listed + " and " + (keys.size() - LISTED) + " more" : listed;
     }

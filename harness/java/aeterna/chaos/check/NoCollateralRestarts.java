@@ -6,6 +6,7 @@ import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Verdict;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +22,11 @@ import java.util.stream.Collectors;
 record NoCollateralRestarts(List<String> but) implements Promise {
     NoCollateralRestarts {
         but = List.copyOf(but);
+    }
+
+    @Override
+    public String id() {
+        return "noCollateralRestarts";
     }
 
     @Override
@@ -65,6 +71,10 @@ record NoCollateralRestarts(List<String> but) implements Promise {
                         harmed.add(pod.pod() + " restarted");
                     }
                 });
+        var gap = WatchGaps.of(history).unlessResumed(this, RunEvent.WatchLost.PODS);
+        if (harmed.isEmpty() && gap.isPresent()) {
+            return gap.get();
+        }
         return Finding.of(
                 this,
                 harmed.isEmpty() ? Verdict.HELD : Verdict.BROKEN,

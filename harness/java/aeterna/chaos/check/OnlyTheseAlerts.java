@@ -3,6 +3,7 @@ package aeterna.chaos.check;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Verdict;
 import java.time.Duration;
 import java.util.List;
@@ -20,6 +21,11 @@ import java.util.stream.Collectors;
 record OnlyTheseAlerts(List<String> expected) implements Promise {
     OnlyTheseAlerts {
         expected = List.copyOf(expected);
+    }
+
+    @Override
+    public String id() {
+        return "onlyExpectedAlerts";
     }
 
     @Override
@@ -41,6 +47,10 @@ record OnlyTheseAlerts(List<String> expected) implements Promise {
         var others = labels.entrySet().stream()
                 .map(alert -> alert.getKey() + " " + oneOf(alert.getValue()))
                 .toList();
+        var gap = WatchGaps.of(history).unlessComplete(this, RunEvent.WatchLost.ALERTS);
+        if (others.isEmpty() && gap.isPresent()) {
+            return gap.get();
+        }
         return Finding.of(
                 this,
                 others.isEmpty() ? Verdict.HELD : Verdict.BROKEN,

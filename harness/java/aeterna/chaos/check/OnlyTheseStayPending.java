@@ -24,6 +24,11 @@ record OnlyTheseStayPending(List<String> bound, List<String> free) implements Pr
     }
 
     @Override
+    public String id() {
+        return "pendingPods";
+    }
+
+    @Override
     public Optional<Duration> limit() {
         return Optional.empty();
     }

@@ -46,7 +46,12 @@ public final class Outages {
     /** When they were answered well, in order. */
     private final long[] answers;
 
-    private Outages(Client client, List<Op> ops, Stalls stalls, long injectedAt) {
+    private final long injectedAt;
+    private final long judgedUntil;
+
+    private Outages(Client client, List<Op> ops, Stalls stalls, long injectedAt, long judgedUntil) {
+        this.injectedAt = injectedAt;
+        this.judgedUntil = judgedUntil;
         this.client = client;
         this.ops = ops;
         this.stalls = stalls;
@@ -65,23 +70,113 @@ public final class Outages {
      * on for a moment after that, so that what began before it is seen to its end.
      */
     public static Map<Client, List<Outage>> of(History history) {
-        var injectedAt = history.injectedAt().orElse(Long.MAX_VALUE);
-        Map<Client, List<Op>> ops = new LinkedHashMap<>();
-        history.users().forEach(client -> ops.put(client, history.ops(client)));
-        Map<String, Stalls> stalls = new HashMap<>();
-        ops.keySet()
-                .forEach(client -> stalls.computeIfAbsent(client.process(), process -> Stalls.seenBy(ops, process)));
         Map<Client, List<Outage>> outages = new LinkedHashMap<>();
-        ops.forEach((client, its) -> outages.put(
-                client,
-                new Outages(client, its, stalls.get(client.process()), injectedAt)
-                        .measure(history.judgedUntil(client)).stream()
-                                .filter(outage -> outage.to() >= injectedAt)
+        each(history)
+                .forEach(one -> outages.put(
+                        one.client,
+                        one.episodes().stream()
+                                .filter(outage -> outage.to() >= one.injectedAt)
                                 .toList()));
         return outages;
     }
 
-    private List<Outage> measure(long judgedUntil) {
+    /** The requests of each client to which promises are made. */
+    static List<Outages> each(History history) {
+        var injectedAt = history.injectedAt().orElse(Long.MAX_VALUE);
+        Map<Client, List<Op>> ops = new LinkedHashMap<>();
+        history.users().forEach(client -> ops.put(client, history.ops(client)));
+        Map<String, Stalls> stalls = new HashMap<>();
+        return ops.keySet().stream()
+                .map(client -> new Outages(
+                        client,
+                        ops.get(client),
+                        stalls.computeIfAbsent(client.process(), process -> Stalls.seenBy(ops, process)),
+                        injectedAt,
+                        history.judgedUntil(client)))
+                .toList();
+    }
+
+    Client client() {
+        return client;
+    }
+
+    /** When the client's observation ended. */
+    long judgedUntil() {
+        return judgedUntil;
+    }
+
+    /** The requests that were due in an interval. */
+    List<Op> due(long from, long until) {
+        var first = by(from - 1, due);
+        return ops.subList(first, Math.max(first, by(until - 1, due)));
+    }
+
+    /** The requests that ended after the fault and were due before the observation ended. */
+    List<Op> observed() {
+        return ops.stream()
+                .filter(op -> op.ended() >= injectedAt && op.scheduled() < judgedUntil)
+                .toList();
+    }
+
+    /** Whether a request failed or exceeded the latency limit, and no stall of the prober explains it. */
+    boolean bad(Op op) {
+        return (!op.ok() || tooSlow(op)) && evidence(op) == RequestLight.DARK;
+    }
+
+    private boolean tooSlow(Op op) {
+        return latency(op) > client.latencyLimit().toNanos();
+    }
+
+    /** How long a request took without the prober's stalls; the deadline for one that the client had no room for. */
+    long latency(Op op) {
+        if (op.outcome() == Op.Outcome.SHED) {
+            return evidence(op) == RequestLight.DARK ? client.deadline().toNanos() : 0;
+        }
+        return op.ended() - op.sent() - stalls.within(op.sent(), op.ended());
+    }
+
+    /** When it was evident that a request is bad: one that times out shows that long before its deadline. */
+    long evident(Op op) {
+        return Math.min(op.ended(), op.sent() + prompt);
+    }
+
+    /** The unbroken outages during the observation, in order: each ends with the first request that is served. */
+    List<Outage> unbroken() {
+        var outages = new ArrayList<Outage>();
+        for (var i = 0; i < ops.size() && due[i] < judgedUntil; i++) {
+            if (evidence(ops.get(i)) != RequestLight.LIGHT) {
+                outages.add(spanning(i, i));
+                i = nextLight(i);
+            }
+        }
+        return outages.stream().filter(outage -> outage.to() >= injectedAt).toList();
+    }
+
+    /** The outage that contains both requests, and whatever was served between them. */
+    Outage spanning(Op first, Op last) {
+        return spanning(by(first.scheduled(), due) - 1, by(last.scheduled(), due) - 1);
+    }
+
+    private Outage spanning(int first, int last) {
+        var from = first;
+        while (from > 0 && evidence(ops.get(from - 1)) != RequestLight.LIGHT) {
+            from--;
+        }
+        var end = nextLight(last);
+        return measure(
+                from > 0 ? ops.get(from - 1) : null, ops.subList(from, end), end < ops.size() ? ops.get(end) : null);
+    }
+
+    private int nextLight(int from) {
+        var next = from;
+        while (next < ops.size() && evidence(ops.get(next)) != RequestLight.LIGHT) {
+            next++;
+        }
+        return next;
+    }
+
+    private List<Outage> episodes() {
+
         var outages = new ArrayList<Outage>();
         Op lastLight = null;
         for (var i = 0; i < ops.size() && ops.get(i).scheduled() < judgedUntil; i++) {
@@ -140,7 +235,7 @@ public final class Outages {
                 : Math.max(beganLatest, Math.min(endedLatest, stillDark(dark.get(dark.size() - 1), after)));
         var longest = endedLatest - beganEarliest;
         var shortest = endedEarliest - beganLatest;
-        var stalled = dark.size() < region.size()
+        var stalled = region.stream().anyMatch(op -> evidence(op) == RequestLight.BLIND)
                 || stalls.within(beganEarliest, beganLatest) > 0
                 || stalls.within(endedEarliest, endedLatest) > 0;
         return new Outage(
@@ -190,7 +285,7 @@ public final class Outages {
         }
         var stalled = stalls.within(op.sent(), op.ended());
         var prompt = op.ended() - op.sent() - stalled <= this.prompt;
-        if (op.ok() && (prompt || !waitedInSilence(op))) {
+        if (op.ok() && !tooSlow(op) && (prompt || !waitedInSilence(op))) {
             return RequestLight.LIGHT;
         }
         return prompt && stalled > 0 ? RequestLight.BLIND : RequestLight.DARK;

@@ -12,6 +12,11 @@ import java.util.Optional;
 /** Judges by probes of the network policy that no pod but the gateway was let in: before the act, while it lasted, and after. */
 record PolicyEnforced() implements Promise {
     @Override
+    public String id() {
+        return "networkPolicy";
+    }
+
+    @Override
     public Optional<Duration> limit() {
         return Optional.empty();
     }

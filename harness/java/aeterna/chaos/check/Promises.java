@@ -11,9 +11,67 @@ import java.util.Optional;
 public final class Promises {
     private Promises() {}
 
-    /** No client goes unserved for longer, each judged by itself; whether the fault is still in place makes no difference. */
+    /**
+     * From the first bad request, every client is within its error budget for good after that long. The removal of the fault is a
+     * second event with the same limit. An outage that lasts until the fault is removed is never HELD.
+     */
     public static Promise servedAgainWithin(Duration limit) {
         return new ServedAgainWithin(limit);
+    }
+
+    /** No client's outages add up to more. */
+    public static Promise totalDowntimeAtMost(Duration limit) {
+        return new TotalDowntimeAtMost(limit);
+    }
+
+    /** No client has a larger share of bad requests during the observation: 0.01 is 1 %. */
+    public static Promise errorRateAtMost(double share) {
+        return new ErrorRateAtMost(share);
+    }
+
+    /** That percentile of every client's latency, such as 99, is within the limit from the fault to the end of the observation. */
+    public static Promise latencyAtMost(double percentile, Duration limit) {
+        return latencyAtMost(percentile, limit, LatencyPeriod.THROUGHOUT);
+    }
+
+    /** The same for a part of the observation. */
+    public static Promise latencyAtMost(double percentile, Duration limit, LatencyPeriod period) {
+        return new LatencyAtMost(percentile, limit, period);
+    }
+
+    /** No write is stored more than once. Always checked; promising it also demands that writes were read back. */
+    public static Promise noDuplicateWrites() {
+        return LedgerPromise.NO_DUPLICATES;
+    }
+
+    /** No write that was refused is stored. Always checked; promising it also demands that writes were read back. */
+    public static Promise noRefusedWriteStored() {
+        return LedgerPromise.NO_REFUSED_STORED;
+    }
+
+    /** No component has two leaders at once. Always checked; promising it also demands a leader and a watch without gaps. */
+    public static Promise atMostOneLeader() {
+        return new SingleLeader("");
+    }
+
+    /** The same for one component, by its roles alone. */
+    public static Promise atMostOneLeader(String component) {
+        return new SingleLeader(component);
+    }
+
+    /** What the fault cuts off from its replicas acknowledges no write while the fault is in place. */
+    public static Promise nothingAcknowledgedDuringFault() {
+        return new NothingAcknowledgedDuringFault();
+    }
+
+    /** At least one write fails while the fault is in place; otherwise the experiment is VOID. */
+    public static Promise writesMeetTheFault() {
+        return new WritesMeetFault();
+    }
+
+    /** Acknowledgements after the fault come from a later timeline. */
+    public static Promise aStandbyIsPromoted() {
+        return new StandbyPromoted();
     }
 
     /** The stack is whole again, for good, that long after healing; after the act, when there was nothing to heal. */

@@ -9,6 +9,7 @@ import aeterna.chaos.model.Verdict;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 
 /**
  * Judges by the timelines that acknowledgements tell of: each promotion begins the next one. Two promotions in which one instance
@@ -17,6 +18,11 @@ import java.util.Optional;
  * @param most how many are put up with, zero or more
  */
 record PromotionsAtMost(int most) implements Promise {
+    @Override
+    public String id() {
+        return "maxPromotions";
+    }
+
     @Override
     public Optional<Duration> limit() {
         return Optional.empty();
@@ -31,23 +37,28 @@ record PromotionsAtMost(int most) implements Promise {
 
     @Override
     public Finding judge(History history) {
+        return judge(this, history, promotions -> promotions <= most);
+    }
+
+    /** The finding of a promise about the number of promotions. */
+    static Finding judge(Promise promise, History history, IntPredicate kept) {
         var act = history.injectedAt();
         if (act.isEmpty()) {
-            return Finding.of(this, Verdict.VOID, "the history has no act");
+            return Finding.of(promise, Verdict.VOID, "the history has no act");
         }
-        var worst = history.clients().stream()
+        return history.clients().stream()
                 .flatMap(client -> told(history, client, act.getAsLong()).stream())
-                .max(Comparator.comparingInt(Told::promotions));
-        return worst.map(told -> Finding.of(
-                        this,
-                        told.promotions() > most ? Verdict.BROKEN : Verdict.HELD,
+                .max(Comparator.comparingInt(Told::promotions))
+                .map(told -> Finding.of(
+                        promise,
+                        kept.test(told.promotions()) ? Verdict.HELD : Verdict.BROKEN,
                         told.client() + " was answered by " + said(told.before()) + " before, and by "
                                 + said(told.after()) + " last: "
                                 + (told.promotions() == 0
                                         ? "no instance was promoted"
                                         : told.promotions() + " promoted")))
                 .orElseGet(() -> Finding.of(
-                        this, Verdict.VOID, "no client was told of timelines both before the act and after it"));
+                        promise, Verdict.VOID, "no client was told of timelines both before the act and after it"));
     }
 
     private static Optional<Told> told(History history, Client client, long act) {

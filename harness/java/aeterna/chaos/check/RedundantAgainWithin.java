@@ -5,6 +5,7 @@ import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
@@ -17,6 +18,11 @@ import java.util.Optional;
  * another; what was whole by then was whole after 0 s.
  */
 record RedundantAgainWithin(Duration within) implements Promise {
+    @Override
+    public String id() {
+        return "redundancyTime";
+    }
+
     @Override
     public Optional<Duration> limit() {
         return Optional.of(within);
@@ -91,10 +97,11 @@ record RedundantAgainWithin(Duration within) implements Promise {
         var looked = Duration.ofNanos(last.at() - from);
         var broken = looked.compareTo(within) > 0;
         return Finding.of(
-                this,
-                broken ? Verdict.BROKEN : Verdict.VOID,
-                (broken ? Cause.lead(history, from + within.toNanos()) : "")
-                        + "not whole again at the last look, after " + Words.of(looked) + ": " + said(last));
+                        this,
+                        broken ? Verdict.BROKEN : Verdict.VOID,
+                        (broken ? Cause.lead(history, from + within.toNanos()) : "")
+                                + "not whole again at the last look, after " + Words.of(looked) + ": " + said(last))
+                .whenBroken(Reason.UNHEALTHY);
     }
 
     private static String said(Entry.Looked look) {

@@ -5,6 +5,7 @@ import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
@@ -23,6 +24,11 @@ import java.util.Set;
 record RescheduledWithin(Duration within, List<String> workloads) implements Promise {
     RescheduledWithin {
         workloads = List.copyOf(workloads);
+    }
+
+    @Override
+    public String id() {
+        return "rescheduled." + String.join("+", workloads);
     }
 
     @Override
@@ -87,7 +93,8 @@ record RescheduledWithin(Duration within, List<String> workloads) implements Pro
         var because = workload + " had " + pods.readyOff(hit, workload) + " of " + number
                 + " Ready elsewhere when the fault ended, after " + Words.of(looked)
                 + (homeless.isEmpty() ? "" : "; no node takes " + String.join(", ", homeless));
-        return homeless.isEmpty() ? Finding.of(this, verdict, looked, because) : Finding.of(this, verdict, because);
+        return (homeless.isEmpty() ? Finding.of(this, verdict, looked, because) : Finding.of(this, verdict, because))
+                .whenBroken(Reason.NEVER_HAPPENED);
     }
 
     @Override

@@ -5,6 +5,7 @@ import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +21,16 @@ import java.util.stream.Collectors;
  * sent after it. What was under way at the point may be in it or not.
  */
 record RestoredExactly() implements Promise {
+    @Override
+    public String id() {
+        return "exactRestore";
+    }
+
+    @Override
+    public boolean safety() {
+        return true;
+    }
+
     @Override
     public Optional<Duration> limit() {
         return Optional.empty();
@@ -66,13 +77,15 @@ record RestoredExactly() implements Promise {
         }
         var exact = missing.isEmpty() && surplus.isEmpty();
         return Finding.of(
-                this,
-                exact ? Verdict.HELD : Verdict.BROKEN,
-                exact
-                        ? "all " + before + " writes acknowledged before the point are back, and none of the " + after
-                                + " after it"
-                        : missing.size() + " of " + before + " writes acknowledged before the point are missing"
-                                + some(missing) + ", " + surplus.size() + " sent after it are there" + some(surplus));
+                        this,
+                        exact ? Verdict.HELD : Verdict.BROKEN,
+                        exact
+                                ? "all " + before + " writes acknowledged before the point are back, and none of the "
+                                        + after + " after it"
+                                : missing.size() + " of " + before + " writes acknowledged before the point are missing"
+                                        + some(missing) + ", " + surplus.size() + " sent after it are there"
+                                        + some(surplus))
+                .whenBroken(Reason.WRONG_RESTORE);
     }
 
     private static String some(ArrayList<String> keys) {

@@ -5,6 +5,7 @@ import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
@@ -17,6 +18,11 @@ import java.util.Optional;
  * @param within how long the first additional replica may take to be Ready
  */
 record ScaledOutWithin(String workload, Duration within) implements Promise {
+    @Override
+    public String id() {
+        return "scaleOut." + workload;
+    }
+
     @Override
     public Optional<Duration> limit() {
         return Optional.of(within);
@@ -48,10 +54,11 @@ record ScaledOutWithin(String workload, Duration within) implements Promise {
         var looked = Duration.ofNanos((scaled < 0 ? end : scaled) - from);
         if (scaled < 0) {
             return Finding.of(
-                    this,
-                    looked.compareTo(within) > 0 ? Verdict.BROKEN : Verdict.VOID,
-                    looked,
-                    "never more than the " + first + " replicas there were at first, in " + Words.of(looked));
+                            this,
+                            looked.compareTo(within) > 0 ? Verdict.BROKEN : Verdict.VOID,
+                            looked,
+                            "never more than the " + first + " replicas there were at first, in " + Words.of(looked))
+                    .whenBroken(Reason.NEVER_HAPPENED);
         }
         return Finding.of(
                 this,

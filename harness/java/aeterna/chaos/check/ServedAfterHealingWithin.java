@@ -1,17 +1,22 @@
 package aeterna.chaos.check;
 
 import aeterna.chaos.attribution.Cause;
+import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.JudgeSettings;
 import aeterna.chaos.model.Outage;
-import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 
 /**
  * Judges how long each client went unserved after healing: for faults during which no client can be served, such as the loss of a quorum.
@@ -20,54 +25,71 @@ import java.util.Optional;
  */
 record ServedAfterHealingWithin(Duration within) implements Promise {
     @Override
+    public String id() {
+        return "recoveryAfterHealing";
+    }
+
+    @Override
     public Optional<Duration> limit() {
         return Optional.of(within);
     }
 
     @Override
+    public Duration observation(Client client, JudgeSettings settings) {
+        return within;
+    }
+
+    @Override
+    public Optional<String> unjudgeable(Client client, JudgeSettings settings, Duration timeout) {
+        return RequestRate.tooLowFor(within, client);
+    }
+
+    @Override
     public Finding judge(History history) {
         var healed = history.healedAt();
-        var end = history.began(Phase.READ_BACK);
-        if (healed.isEmpty() || end.isEmpty() || history.clients().isEmpty()) {
-            return Finding.of(this, Verdict.VOID, "nothing was healed, or no client ran to the end");
+        if (healed.isEmpty()) {
+            return Finding.of(this, Verdict.VOID, "nothing was healed");
         }
-        var lasts = new ArrayList<Outage>();
-        Outages.of(history)
-                .values()
-                .forEach(outages -> outages.stream()
-                        .max(Comparator.comparingLong(Outage::to))
-                        .ifPresent(lasts::add));
-        var last = lasts.stream()
-                .max(Comparator.comparing(Outage::open)
-                        .thenComparing(outage -> after(outage, healed.getAsLong()))
-                        .thenComparing(Outage::measured));
-        if (last.isEmpty()) {
+        return ClientCoverage.gap(this, history, client -> true).orElseGet(() -> measure(history, healed.getAsLong()));
+    }
+
+    private Finding measure(History history, long healed) {
+        var recoveries = ServiceRecovery.of(history, client -> true);
+        var recovery = recoveries.get(recoveries.size() - 1);
+        var byWeight = Comparator.<Outage>comparingLong(outage -> after(outage, healed))
+                .thenComparing(Outage::measured);
+        var worstOfEach = new LinkedHashMap<String, Outage>();
+        recoveries.forEach(each -> each.outages()
+                .forEach(outage -> worstOfEach.merge(outage.client(), outage, BinaryOperator.maxBy(byWeight))));
+        if (worstOfEach.isEmpty()) {
             return Finding.of(this, Verdict.HELD, Duration.ZERO, "no client noticed anything");
         }
-        var outage = last.get();
-        var took = Duration.ofNanos(after(outage, healed.getAsLong()));
-        var cause = took.compareTo(within) > 0 ? Cause.lead(history, outage) : "";
-        if (outage.open()) {
-            return Finding.of(
+        var outage = Collections.max(worstOfEach.values(), byWeight);
+        var took = Duration.ofNanos(after(outage, healed));
+        var late = took.compareTo(within) > 0;
+        var cause = late ? Cause.lead(history, outage) : "";
+        Finding finding;
+        if (recovery.ending() == ServiceRecovery.Ending.NOT_RECOVERED
+                || recovery.outages().stream().anyMatch(Outage::open)) {
+            finding = Finding.of(
                             this,
-                            took.compareTo(within) > 0 ? Verdict.BROKEN : Verdict.VOID,
+                            late ? Verdict.BROKEN : Verdict.VOID,
                             took,
                             cause + outage.client() + " was still not served when the clients stopped, "
                                     + Words.of(took) + " after healing")
-                    .withError(outage.error())
-                    .withOutages(lasts);
+                    .whenBroken(recovery.pattern(within));
+        } else {
+            var stalled = late && outage.stalled() && took.minus(outage.error()).compareTo(within) <= 0;
+            finding = Finding.of(
+                    this,
+                    stalled ? Verdict.VOID : late ? Verdict.BROKEN : Verdict.HELD,
+                    took,
+                    cause + outage.client() + " was served again " + Words.of(took) + " after healing, promised "
+                            + Words.of(within) + "; that outage lasted " + Words.of(outage.measured()));
+            finding =
+                    stalled ? finding.withReason(Reason.PROBER_STALLED) : finding.whenBroken(recovery.pattern(within));
         }
-        var verdict = took.compareTo(within) <= 0
-                ? Verdict.HELD
-                : outage.stalled() && took.minus(outage.error()).compareTo(within) <= 0 ? Verdict.VOID : Verdict.BROKEN;
-        return Finding.of(
-                        this,
-                        verdict,
-                        took,
-                        cause + outage.client() + " was served again " + Words.of(took) + " after healing, promised "
-                                + Words.of(within) + "; in all it was not served for " + Words.of(outage.measured()))
-                .withError(outage.error())
-                .withOutages(lasts);
+        return finding.withError(outage.error()).withOutages(List.copyOf(worstOfEach.values()));
     }
 
     /** How much of it was after that moment. */

@@ -5,25 +5,46 @@ import aeterna.chaos.attribution.Cause;
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.JudgeSettings;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Outage;
-import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 
 /**
- * Judges each client's longest outage; the worst client decides.
+ * Judges the {@linkplain ServiceRecovery recovery} from the fault and from its removal; the worst decides.
  *
  * @param only the kind of clients that it is about; empty for all of them
  */
 record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Promise {
+    /** BROKEN weighs more than VOID, and VOID more than HELD; then the outage that is certainly longer. */
+    private static final Comparator<JudgedOutage> BY_WEIGHT = Comparator.<JudgedOutage>comparingInt(
+                    judged -> switch (judged.verdict()) {
+                        case HELD -> 0;
+                        case VOID -> 1;
+                        case BROKEN -> 2;
+                    })
+            .thenComparing(judged -> judged.outage().atLeast())
+            .thenComparing(judged -> judged.outage().measured());
+
+    private record JudgedOutage(ServiceRecovery recovery, Outage outage, Verdict verdict, Reason reason) {}
+
     ServedAgainWithin(Duration within) {
         this(within, Optional.empty());
+    }
+
+    @Override
+    public String id() {
+        return "recoveryTime"
+                + only.map(kind -> kind == Op.Kind.WRITE ? ".writes" : ".reads").orElse("");
     }
 
     @Override
@@ -38,17 +59,31 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Pro
     }
 
     @Override
+    public Duration observation(Client client, JudgeSettings settings) {
+        return within;
+    }
+
+    @Override
+    public Optional<String> unjudgeable(Client client, JudgeSettings settings, Duration timeout) {
+        return concerns(client) ? RequestRate.tooLowFor(within, client) : Optional.empty();
+    }
+
+    @Override
     public Finding judge(History history) {
-        var silent = silent(history);
-        if (silent.isPresent()) {
-            return Finding.of(this, Verdict.VOID, silent.get());
+        return ClientCoverage.gap(this, history, this::concerns).orElseGet(() -> measure(history));
+    }
+
+    private Finding measure(History history) {
+        var heldForTheLimit =
+                history.removalBegan().orElse(0) - history.injectedAt().orElseThrow() >= within.toNanos();
+        var worstOfEach = new LinkedHashMap<String, JudgedOutage>();
+        for (var recovery : ServiceRecovery.of(history, this::concerns)) {
+            recovery.outages()
+                    .forEach(outage -> worstOfEach.merge(
+                            outage.client(),
+                            judged(recovery, outage, heldForTheLimit),
+                            BinaryOperator.maxBy(BY_WEIGHT)));
         }
-        var worstOfEach = new ArrayList<Outage>();
-        Outages.of(history).forEach((client, outages) -> {
-            if (concerns(client)) {
-                outages.stream().max(byWeight()).ifPresent(worstOfEach::add);
-            }
-        });
         if (worstOfEach.isEmpty()) {
             var spacing = history.users().stream()
                     .filter(this::concerns)
@@ -57,70 +92,94 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Pro
             return Finding.of(this, Verdict.HELD, Duration.ZERO, "no client noticed anything")
                     .withError(spacing.orElse(Duration.ZERO));
         }
-        var worst = worstOfEach.stream().max(byWeight()).orElseThrow();
-        return Finding.of(
-                        this,
-                        verdict(worst),
-                        worst.measured(),
-                        cause(history, worst) + because(worst) + stages(history, worst))
-                .withError(worst.error())
-                .withOutages(worstOfEach);
+        var worst = Collections.max(worstOfEach.values(), BY_WEIGHT);
+        var outage = worst.outage();
+        var late = worst.verdict() == Verdict.BROKEN;
+        var reason = late && worst.reason() == Reason.LATE ? worst.recovery().pattern(within) : worst.reason();
+        var because = (late ? Cause.lead(history, outage) : "")
+                + because(worst, reason)
+                + (late ? stages(history, outage, reason) : "");
+        return Finding.of(this, worst.verdict(), outage.measured(), because)
+                .withReason(reason)
+                .withError(outage.error())
+                .withOutages(
+                        worstOfEach.values().stream().map(JudgedOutage::outage).toList());
     }
 
-    /** BROKEN weighs more than VOID, and VOID more than HELD; then the outage that is certainly longer. */
-    private Comparator<Outage> byWeight() {
-        return Comparator.<Outage>comparingInt(outage -> switch (verdict(outage)) {
-                    case HELD -> 0;
-                    case VOID -> 1;
-                    case BROKEN -> 2;
-                })
-                .thenComparing(Outage::atLeast)
-                .thenComparing(Outage::measured);
+    private JudgedOutage judged(ServiceRecovery recovery, Outage outage, boolean heldForTheLimit) {
+        var uncertain = outage.stalled()
+                && outage.atLeast().compareTo(within) <= 0
+                && outage.atMost().compareTo(within) > 0;
+        var late = !uncertain && outage.measured().compareTo(within) > 0;
+        var ending = recovery.ending();
+        if (ending == ServiceRecovery.Ending.DOWN_AT_REMOVAL) {
+            // A fault shorter than the limit does not show whether the stack would have recovered in time.
+            return new JudgedOutage(
+                    recovery, outage, late || heldForTheLimit ? Verdict.BROKEN : Verdict.VOID, Reason.ENDED_BY_HEALING);
+        }
+        if (late) {
+            return new JudgedOutage(recovery, outage, Verdict.BROKEN, Reason.LATE);
+        }
+        if (ending == ServiceRecovery.Ending.REMOVED_EARLY) {
+            return new JudgedOutage(recovery, outage, Verdict.VOID, Reason.ENDED_BY_HEALING);
+        }
+        if (ending == ServiceRecovery.Ending.NOT_RECOVERED || (outage.open() && !outage.stalled())) {
+            return new JudgedOutage(recovery, outage, Verdict.VOID, Reason.NO_EVIDENCE);
+        }
+        return uncertain || outage.open()
+                ? new JudgedOutage(recovery, outage, Verdict.VOID, Reason.PROBER_STALLED)
+                : new JudgedOutage(recovery, outage, Verdict.HELD, Reason.NONE);
     }
 
-    private Verdict verdict(Outage outage) {
-        if (outage.atLeast().compareTo(within) > 0) {
-            return Verdict.BROKEN;
+    private String because(JudgedOutage judged, Reason reason) {
+        var outage = judged.outage();
+        var took = Words.of(outage.measured());
+        var promised = "promised " + Words.of(within);
+        if (reason == Reason.RELAPSED || reason == Reason.ERRORS || reason == Reason.SLOW) {
+            var how =
+                    switch (reason) {
+                        case RELAPSED ->
+                            " went through " + judged.recovery().gaps().size() + " outages in ";
+                        case SLOW -> " was answered slower than its latency limit for ";
+                        default -> " failed more requests than its error budget allows for ";
+                    };
+            var ended = judged.recovery().ending() == ServiceRecovery.Ending.NOT_RECOVERED
+                    ? ", until the observation ended"
+                    : "";
+            return outage.client() + how + took + ended + "; " + promised;
         }
         if (outage.open()) {
-            return Verdict.VOID;
+            return outage.client() + " was not served for " + took
+                    + ", and was still not served when the clients stopped; " + promised;
         }
-        if (outage.stalled() && outage.atMost().compareTo(within) > 0) {
-            return Verdict.VOID;
-        }
-        return outage.measured().compareTo(within) > 0 ? Verdict.BROKEN : Verdict.HELD;
-    }
-
-    private String because(Outage outage) {
-        if (outage.open()) {
-            return outage.client() + " was not served for " + Words.of(outage.measured())
-                    + ", and was still not served when the clients stopped; promised " + Words.of(within);
-        }
-        if (verdict(outage) == Verdict.HELD && outage.atLeast().isZero()) {
+        if (judged.verdict() == Verdict.HELD && outage.atLeast().isZero()) {
             return "no client noticed anything for certain; at most " + Words.of(outage.atMost());
         }
-        var measured = outage.client() + " was served again after " + Words.of(outage.measured()) + " (±"
-                + Words.of(outage.error()) + "), promised " + Words.of(within);
-        return verdict(outage) == Verdict.VOID
-                ? measured + "; the prober itself stalled, and the limit lies within the error"
-                : measured;
+        var measured = outage.client() + " was served again after " + took + " (±" + Words.of(outage.error()) + "), "
+                + promised;
+        return measured
+                + switch (reason) {
+                    case PROBER_STALLED -> "; the prober itself stalled, and the limit lies within the error";
+                    case NO_EVIDENCE -> "; the observation ended before a whole window was within the error budget";
+                    case ENDED_BY_HEALING ->
+                        judged.verdict() == Verdict.BROKEN
+                                ? "; the service did not recover until the fault was removed"
+                                : "; the fault was removed before the service was shown to be back."
+                                        + " Hold it longer, or promise the recovery after healing";
+                    default -> "";
+                };
     }
 
-    /** A broken promise's reason begins with what the stack said that it waited for. */
-    private String cause(History history, Outage outage) {
-        return verdict(outage) == Verdict.BROKEN ? Cause.lead(history, outage) : "";
-    }
-
-    /** Of a broken promise also what ate the time. */
-    private String stages(History history, Outage outage) {
-        if (verdict(outage) != Verdict.BROKEN) {
-            return "";
+    /** The stage that took most of a single late recovery. */
+    private static String stages(History history, Outage outage, Reason reason) {
+        if (Attribution.cameWithHealing(history, outage)) {
+            return "; that outage began only when the fault was over";
         }
-        return Attribution.cameWithHealing(history, outage)
-                ? "; that outage began only when the fault was over"
-                : Attribution.of(history, outage)
+        return reason == Reason.LATE || reason == Reason.ENDED_BY_HEALING
+                ? Attribution.of(history, outage)
                         .map(split -> "; " + split + outlasted(history, outage))
-                        .orElse("");
+                        .orElse("")
+                : "";
     }
 
     /** Then the figure says how long the fault was held, more than how fast the stack is. */
@@ -129,28 +188,6 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Pro
         return outage.to() > healed
                 ? "; it ended only " + Words.of(Duration.ofNanos(outage.to() - healed)) + " after the fault was undone"
                 : "";
-    }
-
-    /** Why the clients cannot say anything, if so: each has to be at work from the act to the end, or until it was told to leave. */
-    private Optional<String> silent(History history) {
-        var act = history.injectedAt();
-        if (act.isEmpty() || history.began(Phase.READ_BACK).isEmpty()) {
-            return Optional.of("the history has no act, or no end");
-        }
-        var clients = history.users().stream().filter(this::concerns).toList();
-        if (clients.isEmpty()) {
-            return Optional.of(only.isEmpty() ? "no client ever ran" : "no client of that kind ever ran");
-        }
-        for (var client : clients) {
-            var last = history.ops(client).stream().mapToLong(Op::scheduled).max();
-            var patience = client.settled().plus(client.deadline()).toNanos();
-            if (last.isEmpty()
-                    || last.getAsLong() < history.judgedUntil(client) - patience
-                    || last.getAsLong() < act.getAsLong()) {
-                return Optional.of(client + " stopped working before the end");
-            }
-        }
-        return Optional.empty();
     }
 
     private boolean concerns(Client client) {

@@ -3,6 +3,7 @@ package aeterna.chaos.check;
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Op;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,9 @@ import java.util.Map;
 /** When the prober itself stood still, seen by requests that were sent later than they were due. */
 final class Stalls {
     private final List<long[]> intervals = new ArrayList<>();
+
+    /** The stalled time before each interval, and last the total. */
+    private long[] before;
 
     private Stalls() {}
 
@@ -29,25 +33,41 @@ final class Stalls {
                 stalls.intervals.add(interval);
             }
         }
+        stalls.before = new long[stalls.intervals.size() + 1];
+        for (var i = 0; i < stalls.intervals.size(); i++) {
+            stalls.before[i + 1] = stalls.before[i]
+                    + stalls.intervals.get(i)[1]
+                    - stalls.intervals.get(i)[0];
+        }
         return stalls;
     }
 
     /** The moment by which so many nanoseconds have passed since another one, those that were stalled not counted. */
     long after(long from, long nanos) {
         var moment = from + nanos;
-        for (var stall : intervals) {
-            var begin = Math.max(from, stall[0]);
-            if (begin < moment && begin < stall[1]) {
-                moment += stall[1] - begin;
-            }
+        for (var i = endedBy(from);
+                i < intervals.size() && Math.max(from, intervals.get(i)[0]) < moment;
+                i++) {
+            moment += intervals.get(i)[1] - Math.max(from, intervals.get(i)[0]);
         }
         return moment;
     }
 
     /** How many nanoseconds of an interval were stalled. */
     long within(long from, long to) {
-        return intervals.stream()
-                .mapToLong(stall -> Math.max(0, Math.min(to, stall[1]) - Math.max(from, stall[0])))
-                .sum();
+        return Math.max(0, until(to) - until(from));
+    }
+
+    private long until(long moment) {
+        var ended = endedBy(moment);
+        return before[ended]
+                + (ended < intervals.size() ? Math.max(0, moment - intervals.get(ended)[0]) : 0);
+    }
+
+    /** How many stalls are over at that moment. */
+    private int endedBy(long moment) {
+        var found = Collections.binarySearch(
+                intervals, new long[] {moment, moment}, Comparator.comparingLong(stall -> stall[1]));
+        return found >= 0 ? found + 1 : -found - 1;
     }
 }

@@ -5,10 +5,8 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.report.Reports;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -19,9 +17,8 @@ import picocli.CommandLine.Option;
         description = "Make a run the baseline that later runs are compared with (./chaos gate, ./chaos run --gate).",
         footer = {
             "",
-            "Recovery times are compared when there are five trials or more of each, best ten: of one run with"
-                    + " --trials 10, or of",
-            "nights that add up (--add). To be committed: reports/baseline.json."
+            "Times are compared when both sides have at least five trials. Noisy times need about 30 in the baseline:",
+            "one run with --trials auto, or nights that add up (--add). Commit reports/baseline.json."
         })
 final class BaselineCommand implements Callable<Integer> {
     private final CliContext cliContext;
@@ -31,7 +28,7 @@ final class BaselineCommand implements Callable<Integer> {
     private RunArgument run;
 
     @Mixin
-    private GateOptions gate;
+    private BaselineOption baselineFile;
 
     @Option(names = "--add", description = "Add the run's trials to the baseline, instead of replacing it.")
     private boolean add;
@@ -44,7 +41,7 @@ final class BaselineCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var histories = run.report(reports).histories();
-        var file = gate.file(cliContext.home()).toAbsolutePath();
+        var file = baselineFile.file(cliContext.home()).toAbsolutePath();
         var before = add ? Baseline.read(file) : Optional.<Baseline>empty();
         var made = before.isEmpty() ? Baseline.of(histories) : Baseline.proven(histories);
         var baseline = before.map(earlier -> earlier.and(made)).orElse(made);
@@ -55,14 +52,11 @@ final class BaselineCommand implements Callable<Integer> {
             throw new Problem(
                     "cannot write " + file + ": " + unwritable, "Make room, or make it writable.", unwritable);
         }
-        Stream.concat(
-                        before.map(earlier -> earlier.disagreements(made)).orElse(List.of()).stream(),
-                        Baseline.unproven(histories).stream())
-                .forEach(line -> cliContext.console().out().println("not added: " + line));
-        cliContext
-                .console()
-                .out()
-                .println(file + ": " + baseline.scenarios().size() + " scenarios of the " + baseline.names());
+        var out = cliContext.console().out();
+        before.ifPresent(
+                earlier -> earlier.disagreements(made).forEach(line -> out.println("added as a kept-rate: " + line)));
+        Baseline.unproven(histories).forEach(line -> out.println("not added: " + line));
+        out.println(file + ": " + baseline.scenarios().size() + " scenarios of the " + baseline.names());
         return ExitCode.OK;
     }
 }

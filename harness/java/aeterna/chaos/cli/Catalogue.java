@@ -112,7 +112,7 @@ record Catalogue(List<Class<?>> classes) {
     }
 
     /**
-     * The experiments of those names; all of them when there are no names.
+     * The experiments of those names; without names, those of every class whose name ends with {@code Scenario}.
      *
      * @param names {@code Class}, {@code Class.method}, {@code Class.method[case]}, each with or without {@code Scenario}, or a group
      */
@@ -122,7 +122,10 @@ record Catalogue(List<Class<?>> classes) {
                 .flatMap(Catalogue::split)
                 .toList();
         if (names.isEmpty()) {
-            return all;
+            // As for Maven: the others need another testbed than the rest.
+            return all.stream()
+                    .filter(one -> className(one.method()).endsWith("Scenario"))
+                    .toList();
         }
         return names.stream()
                 .flatMap(name -> named(name, all).stream())

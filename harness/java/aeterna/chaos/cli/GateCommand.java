@@ -1,19 +1,26 @@
 package aeterna.chaos.cli;
 
+import aeterna.chaos.model.Problem;
 import aeterna.chaos.report.Reports;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** Compares a run with the baseline. */
 @Command(
         name = "gate",
-        description = "Compare a run with the baseline: a verdict or a recovery time that got worse fails.",
+        description = "Compare a run with the baseline: a verdict, a kept-rate or a time that got worse fails.",
         footer = {
             "",
-            "Recovery times are compared over trials; a whole gate raises a false alarm in less than one of a hundred"
-                    + " runs.",
-            "Exit code: 0 nothing got worse, 1 something did, 2 usage or environment, or they cannot be compared."
+            "Promises are compared by id. The gate passes only on evidence, and prints the smallest slowdown that its"
+                    + " trials could have detected.",
+            "Exit code: 0 passed, 1 something got worse, 2 usage or environment, or they cannot be compared, 3 a required"
+                    + " experiment is missing or unproven."
         })
 final class GateCommand implements Callable<Integer> {
     private final CliContext cliContext;
@@ -25,6 +32,14 @@ final class GateCommand implements Callable<Integer> {
     @Mixin
     private GateOptions gate;
 
+    @Option(
+            names = "--require",
+            paramLabel = "SCENARIO",
+            description =
+                    "What needs evidence, named as for ./chaos run or as in the report. Can be given several times"
+                            + " (default: every experiment of the baseline).")
+    private List<String> selection = List.of();
+
     GateCommand(CliContext cliContext, Reports reports) {
         this.cliContext = cliContext;
         this.reports = reports;
@@ -32,7 +47,34 @@ final class GateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var baseline = gate.baseline(cliContext.home());
-        return GateOptions.compare(baseline, run.report(reports).histories(), cliContext.console());
+        var policy = gate.policy(cliContext.home());
+        var histories = run.report(reports).histories();
+        var required = new TreeSet<>(policy.baseline().scenarios().keySet());
+        if (!selection.isEmpty()) {
+            var known = new TreeSet<>(required);
+            histories.forEach(history -> known.add(history.began().setting().scenario()));
+            required.clear();
+            selection.forEach(name -> required.addAll(experiments(name, known)));
+        }
+        return GateOptions.compare(policy, histories, required, cliContext.console());
+    }
+
+    /** The catalogue does not know the experiments of a custom stack, so those are looked up in the baseline and the run. */
+    private static List<String> experiments(String name, Set<String> known) {
+        try {
+            return Catalogue.onClassPath().chosen(List.of(name)).stream()
+                    .map(Catalogue.Case::toString)
+                    .toList();
+        } catch (Problem notInCatalogue) {
+            var found = known.stream()
+                    .filter(one -> Stream.of(one, one.substring(one.indexOf('.') + 1))
+                            .anyMatch(form ->
+                                    form.equals(name) || form.startsWith(name + ".") || form.startsWith(name + "[")))
+                    .toList();
+            if (found.isEmpty()) {
+                throw notInCatalogue;
+            }
+            return found;
+        }
     }
 }

@@ -74,6 +74,7 @@ public final class Main {
                         .addSubcommand(new BenchFaultsCommand(cliContext))
                         .addSubcommand(new BenchForeignCommand(cliContext))
                         .addSubcommand(new BenchAuditCommand(cliContext))
+                        .addSubcommand(new BenchJudgeCommand(cliContext))
                         .addSubcommand(new BenchFirstRunCommand(cliContext)),
                 new CrashSubjectCommand(cliContext));
     }

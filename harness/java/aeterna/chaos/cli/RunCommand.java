@@ -1,6 +1,6 @@
 package aeterna.chaos.cli;
 
-import aeterna.chaos.gate.Baseline;
+import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.junit.EveryFault;
 import aeterna.chaos.junit.EveryLoss;
 import aeterna.chaos.junit.Loss;
@@ -48,7 +48,8 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Exit code: 0 all as expected, 1 a promise was unexpectedly BROKEN, or something got worse (--gate), 2"
-                    + " usage or environment, 3 something was VOID and nothing BROKEN. The testbed stays warm; ./chaos"
+                    + " usage or environment, 3 something was VOID or unproven (--gate), and nothing BROKEN."
+                    + " The testbed stays warm; ./chaos"
                     + " down removes it."
         })
 final class RunCommand implements Callable<Integer> {
@@ -121,10 +122,19 @@ final class RunCommand implements Callable<Integer> {
 
     @Option(
             names = "--trials",
-            paramLabel = "N",
+            paramLabel = "N|auto",
             defaultValue = "${sys:chaos.trials:-1}",
-            description = "How often each experiment is carried out (default: ${DEFAULT-VALUE}).")
+            description =
+                    "How often each experiment is carried out (default: ${DEFAULT-VALUE}). With auto, until a sequential"
+                            + " test decides or the trial budget ends.")
     private String trials;
+
+    @Option(
+            names = "--trial-budget",
+            paramLabel = "TIME",
+            defaultValue = "${sys:chaos.trialBudget:-}",
+            description = "With --trials auto: begin no more trials of an experiment after this time (default: 45m).")
+    private String trialBudget;
 
     @Option(
             names = "--repeat-void",
@@ -132,8 +142,8 @@ final class RunCommand implements Callable<Integer> {
             defaultValue = "${sys:chaos.repeatVoid:-true}",
             fallbackValue = "true",
             description =
-                    "Repeat a VOID once, as is usual, or leave it; the first attempt stays to be seen. A BROKEN is"
-                            + " never repeated.")
+                    "Repeat a VOID whose cause does not depend on the outcome, as is usual; the first attempt stays to be seen."
+                            + " An attempt that missed a limit is never repeated.")
     private boolean repeatVoid;
 
     @Option(
@@ -146,7 +156,10 @@ final class RunCommand implements Callable<Integer> {
                             + " to be BROKEN takes less of a night then.")
     private String healAfter;
 
-    @Option(names = "--gate", description = "Compare the run with the baseline when it is over: what got worse fails.")
+    @Option(
+            names = "--gate",
+            description =
+                    "Compare the run with the baseline. Each selected experiment needs evidence that it is no worse.")
     private boolean gated;
 
     @Mixin
@@ -178,13 +191,14 @@ final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var baseline = gated ? Optional.of(gate.baseline(cliContext.home())) : Optional.<Baseline>empty();
         var scenarios = faults || own.isGiven() ? List.<Catalogue.Case>of() : scenarios();
         var request = request(scenarios);
         request.stack()
                 .own()
                 .filter(stack -> stack.file().source().isPresent())
                 .ifPresent(stack -> Loss.demandKnown(stack, OwnManifests.of(stack.file(), cliContext.programs())));
+        var policy = request.trials().gate();
+        policy.ifPresent(with -> warnIfUnprovable(with, required(with, scenarios, List.of())));
         if (!context.isGiven()) {
             prerequisites.complete(cliContext);
         }
@@ -194,9 +208,42 @@ final class RunCommand implements Callable<Integer> {
         if (request.trials().dryRun()) {
             return previewed(result.histories());
         }
-        var compared = baseline.map(with -> GateOptions.compare(with, result.histories(), cliContext.console()))
-                .orElse(ExitCode.OK);
-        return compared == ExitCode.OK ? result.exitCode() : compared;
+        var histories = result.histories();
+        return policy.map(with -> GateOptions.compare(
+                        with, histories, required(with, scenarios, histories), cliContext.console()))
+                .map(compared -> worst(compared, result.exitCode()))
+                .orElseGet(result::exitCode);
+    }
+
+    /** A proven failure outranks a lack of evidence. */
+    static int worst(int gateCode, int runCode) {
+        return gateCode == ExitCode.MISSED || runCode == ExitCode.OK ? gateCode : runCode;
+    }
+
+    /** The selected experiments, or the baseline's if none is selected. Losses and faults get their names only when they run. */
+    List<String> required(GatePolicy policy, List<Catalogue.Case> scenarios, List<History> histories) {
+        if (names.isEmpty() && group == null) {
+            return List.copyOf(policy.baseline().scenarios().keySet());
+        }
+        return scenarios.isEmpty()
+                ? histories.stream()
+                        .map(history -> history.began().setting().scenario())
+                        .distinct()
+                        .toList()
+                : scenarios.stream().map(Catalogue.Case::toString).toList();
+    }
+
+    /** Said before the run, which may take hours. */
+    private void warnIfUnprovable(GatePolicy policy, List<String> required) {
+        var unprovable = policy.unprovable(required);
+        if (!unprovable.isEmpty()) {
+            cliContext
+                    .console()
+                    .out()
+                    .println("gate: cannot pass, since the baseline has too few trials of " + unprovable.size()
+                            + " of the required experiments, such as " + unprovable.get(0)
+                            + ". Run with --trials auto and without --gate, then ./chaos baseline.");
+        }
     }
 
     private List<Catalogue.Case> scenarios() {
@@ -252,7 +299,9 @@ final class RunCommand implements Callable<Integer> {
                         TrialRequest.number(trials),
                         repeatVoid,
                         TrialRequest.healAfter(healAfter),
-                        dryRun || (context.isGiven() && !yes)),
+                        dryRun || (context.isGiven() && !yes),
+                        TrialRequest.budget(trials, trialBudget),
+                        gated ? Optional.of(gate.policy(home)) : Optional.empty()),
                 ReportRequest.of(reports.or(cliContext.reports()), into, pushMetrics),
                 faults ? EveryFault.chosen(String.join(",", names)) : List.of(),
                 scenarios.stream().map(one -> DurationText.parse(one.usually())).toList());

@@ -44,30 +44,37 @@ public class CacheEndpoint implements OwnEndpoint {
 
     private static final Pattern PROMOTED = Pattern.compile("([0-9]{1,9}) (\\S+)");
 
-    /** A connection on one machine takes less than a millisecond; this leaves room for a lost packet, no more. */
-    private static final Duration CONNECT = Duration.ofMillis(1500);
+    /** Errors that Redis gives instead of running a command. Any other may come from a proxy that has passed the command on. */
+    private static final Pattern NOT_RUN = Pattern.compile(
+            "-?(READONLY|LOADING|OOM|MISCONF|NOREPLICAS|MASTERDOWN|BUSY|NOAUTH|NOPERM|DENIED|MOVED|ASK|TRYAGAIN|CLUSTERDOWN)\\b");
 
-    private static final Duration QUESTION = Duration.ofSeconds(3);
     private static final Duration LISTING = Duration.ofSeconds(20);
     private static final int AT_ONCE = 1000;
 
     private final String name;
     private final HostAndPort address;
     private final Optional<SqlEndpoint.Login> login;
+    private final Duration timeout;
 
     /**
      * @param name as in reports
      * @param address host and port, such as {@code 127.0.0.1:30379}
      */
     public CacheEndpoint(String name, String address) {
-        this(name, address, Optional.empty());
+        this(name, address, Optional.empty(), Timeouts.QUESTION);
     }
 
     /** @param login an empty user is the one that every server has */
-    CacheEndpoint(String name, String address, Optional<SqlEndpoint.Login> login) {
+    CacheEndpoint(String name, String address, Optional<SqlEndpoint.Login> login, Duration deadline) {
         this.name = name;
         this.address = HostAndPort.from(address);
         this.login = login;
+        timeout = Timeouts.question(deadline);
+    }
+
+    @Override
+    public Duration timeout() {
+        return timeout;
     }
 
     @Override
@@ -114,7 +121,7 @@ public class CacheEndpoint implements OwnEndpoint {
 
     /** What the instance that the way in leads to says of its replication, as {@code INFO replication}. */
     public String replication() throws IOException {
-        try (var cache = connect(QUESTION)) {
+        try (var cache = connect(timeout)) {
             var question = new Pipeline(cache);
             var said = question.appendCommand(new CommandObject<>(
                     new CommandArguments(Protocol.Command.INFO).add("replication"), BuilderFactory.STRING));
@@ -132,8 +139,15 @@ public class CacheEndpoint implements OwnEndpoint {
 
     /** @param origin what was answered to {@link #origin} */
     Reply acknowledged(Response<String> origin) {
-        var promoted = PROMOTED.matcher(String.valueOf(origin.get()));
-        return promoted.matches() ? Reply.ok(promoted.group(2), Integer.parseInt(promoted.group(1))) : Reply.ok("", 0);
+        try {
+            var promoted = PROMOTED.matcher(String.valueOf(origin.get()));
+            return promoted.matches()
+                    ? Reply.ok(promoted.group(2), Integer.parseInt(promoted.group(1)))
+                    : Reply.ok("", 0);
+        } catch (JedisDataException untold) {
+            // The request before this question succeeded, whatever became of the server since.
+            return Reply.ok("", 0);
+        }
     }
 
     /** The instance that this connection leads to; a replica, which lags, is refused. */
@@ -167,7 +181,7 @@ public class CacheEndpoint implements OwnEndpoint {
 
     @Override
     public Reply ping() {
-        try (var cache = connect(QUESTION)) {
+        try (var cache = connect(timeout)) {
             return primary(cache);
         } catch (JedisException | IOException failed) {
             return Reply.fail(said(failed));
@@ -176,12 +190,16 @@ public class CacheEndpoint implements OwnEndpoint {
 
     /** Throws a {@link JedisException} when it cannot. */
     private Connection connect(Duration silence) {
+        return connect(silence, Timeouts.CONNECT);
+    }
+
+    private Connection connect(Duration silence, Duration connect) {
         var settings = DefaultJedisClientConfig.builder()
                 // Nothing is negotiated and no client name is set: connecting takes no request but the login.
                 .serverDefaultProtocol()
                 .autoNegotiateProtocol(false)
                 .clientSetInfoConfig(ClientSetInfoConfig.DISABLED)
-                .connectionTimeoutMillis(Math.toIntExact(CONNECT.toMillis()))
+                .connectionTimeoutMillis(Math.toIntExact(connect.toMillis()))
                 .socketTimeoutMillis(Math.toIntExact(Math.max(1, silence.toMillis())));
         login.ifPresent(known ->
                 settings.user(known.user().isEmpty() ? null : known.user()).password(known.password()));
@@ -229,14 +247,15 @@ public class CacheEndpoint implements OwnEndpoint {
                 var answer = cacheRequest.ask(pipeline);
                 var origin = origin(pipeline);
                 pipeline.sync();
-                // An error reply is raised here: read-only, loading, full. It was not carried out.
+                // An error reply is raised here: read-only, loading, full.
                 answer.get();
                 var reply = acknowledged(origin);
                 giveBack(cache);
                 return reply;
             } catch (JedisDataException refused) {
                 discard(cache);
-                return Reply.fail(said(refused));
+                var error = said(refused);
+                return NOT_RUN.matcher(error).lookingAt() ? Reply.fail(error) : Reply.unknown(error);
             } catch (JedisException broken) {
                 discard(cache);
                 return Reply.unknown(said(broken));
@@ -250,7 +269,7 @@ public class CacheEndpoint implements OwnEndpoint {
                     return idle.pop();
                 }
             }
-            return connect(within);
+            return connect(within, Timeouts.connect(within));
         }
 
         private void giveBack(Connection cache) {

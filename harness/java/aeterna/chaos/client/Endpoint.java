@@ -2,6 +2,7 @@ package aeterna.chaos.client;
 
 import aeterna.chaos.model.Op;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * A way into the stack that applications take: what they write there must be there afterwards. Its {@code toString} is
@@ -24,6 +25,21 @@ public interface Endpoint extends Entrance {
      * @throws Exception when it could not be read
      */
     Map<String, Integer> storedKeys(String prefix) throws Exception;
+
+    /**
+     * Like {@link #storedKeys(String)}, with hints for an endpoint that needs one request for each key.
+     *
+     * @param wanted the keys that matter; the result may contain others
+     * @param concurrency the most requests to have in flight
+     */
+    default Map<String, Integer> storedKeys(String prefix, Predicate<String> wanted, int concurrency) throws Exception {
+        return storedKeys(prefix);
+    }
+
+    /** What its protocol means for its clients. */
+    default EndpointTraits traits() {
+        return EndpointTraits.DEFAULT;
+    }
 
     /** Asks one harmless question over a new connection; the answer says whether this way is open. */
     Reply ping();

@@ -1,6 +1,7 @@
 package aeterna.chaos.client;
 
 import aeterna.chaos.client.TemplateEndpoint.Dialogue;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -11,9 +12,23 @@ import java.util.Optional;
  * @param address host and port
  * @param dialogue what is said over HTTP; of no meaning to other protocols
  * @param login for PostgreSQL, and for Redis where it asks for one; there an empty user is the one that every server has
+ * @param exchange what is sent and expected over plain TCP; of no meaning to other protocols
+ * @param deadline the client's deadline: steady checks wait at least that long for an answer
  */
 public record EndpointSpec(
-        String name, Protocol protocol, String address, Dialogue dialogue, Optional<SqlEndpoint.Login> login) {
+        String name,
+        Protocol protocol,
+        String address,
+        Dialogue dialogue,
+        Optional<SqlEndpoint.Login> login,
+        TcpEndpoint.TcpExchange exchange,
+        Duration deadline) {
+    /** One with the default timeouts, which sends nothing over plain TCP. */
+    public EndpointSpec(
+            String name, Protocol protocol, String address, Dialogue dialogue, Optional<SqlEndpoint.Login> login) {
+        this(name, protocol, address, dialogue, login, TcpEndpoint.TcpExchange.GREETING, Timeouts.QUESTION);
+    }
+
     /** What a client speaks. */
     public enum Protocol {
         HTTP,
@@ -31,10 +46,10 @@ public record EndpointSpec(
     /** The way in, taken from where this process is. */
     public OwnEndpoint endpoint() {
         return switch (protocol) {
-            case HTTP -> new TemplateEndpoint(name, "http://" + address, dialogue);
-            case POSTGRES -> new SqlEndpoint(name, address, login.orElseThrow());
-            case REDIS -> new RedisEndpoint(name, address, login);
-            case TCP -> new TcpEndpoint(name, address);
+            case HTTP -> new TemplateEndpoint(name, "http://" + address, dialogue, deadline);
+            case POSTGRES -> new SqlEndpoint(name, address, login.orElseThrow(), true, deadline);
+            case REDIS -> new RedisEndpoint(name, address, login, deadline);
+            case TCP -> new TcpEndpoint(name, address, exchange, deadline);
         };
     }
 

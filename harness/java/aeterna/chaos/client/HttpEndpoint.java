@@ -59,7 +59,8 @@ public class HttpEndpoint implements Endpoint {
     @Override
     public Reply ping() {
         try (var http = new HttpOnce(Op.Connection.NEW)) {
-            return http.send(request(ready).get().build(), QUESTION, HttpEndpoint::read);
+            return http.send(request(ready).get().build(), QUESTION, HttpEndpoint::read)
+                    .ofRead();
         }
     }
 
@@ -79,10 +80,9 @@ public class HttpEndpoint implements Endpoint {
             return done(response);
         }
         var error = HttpOnce.said(code, body);
-        // The key was new and was sent once: only this very request, repeated on its way, can have taken it.
-        var taken = code == 400 && body.contains("already exists");
-        // 503 says that nothing was done and that it may be repeated; other 5xx and proxies' answers say nothing.
-        var refused = code == 503 || (code >= 400 && code < 500 && !taken);
+        // The API's own 503 says that nothing was done; other 5xx, and a proxy's 503, say nothing.
+        var refused =
+                HttpOnce.refuses(code, body) || (code == 503 && body.startsWith("{") && body.contains("\"error\""));
         return refused ? Reply.fail(error) : Reply.unknown(error);
     }
 

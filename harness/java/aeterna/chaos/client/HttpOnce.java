@@ -7,8 +7,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import okhttp3.Call;
 import okhttp3.ConnectionPool;
 import okhttp3.ConnectionSpec;
@@ -32,16 +34,18 @@ final class HttpOnce implements AutoCloseable {
 
     private static final MediaType JSON_TEXT = MediaType.get("application/json");
 
-    /** A connection on one machine takes less than a millisecond; this leaves room for a lost packet, no more. */
-    private static final Duration CONNECT = Duration.ofMillis(1500);
+    /** Request Timeout, Conflict, Precondition Failed, Failed Dependency, and a proxy's Client Closed Request. */
+    private static final Set<Integer> INCONCLUSIVE = Set.of(408, 409, 412, 424, 499);
+
+    private static final Pattern TAKEN = Pattern.compile("already|duplicate|unique", Pattern.CASE_INSENSITIVE);
 
     private final OkHttpClient http;
     /** A client's deadline is always the same: making the patient client anew for every request would cost more than asking. */
-    private final Map<Duration, OkHttpClient> patient = new ConcurrentHashMap<>();
+    private final Map<List<Duration>, OkHttpClient> patient = new ConcurrentHashMap<>();
 
     HttpOnce(Op.Connection connection) {
         // A pool that keeps nothing makes every request connect anew. Its time says how often it looks.
-        var kept = connection == Op.Connection.NEW ? 0 : 32;
+        var kept = connection == Op.Connection.NEW ? 0 : EndpointTraits.DEFAULT.maxInFlight();
         http = new OkHttpClient.Builder()
                 .connectionPool(new ConnectionPool(kept, 5, TimeUnit.MINUTES))
                 // What is asked is on this machine; a proxy of the user's would be measured instead.
@@ -53,7 +57,7 @@ final class HttpOnce implements AutoCloseable {
                 .followRedirects(false)
                 .followSslRedirects(false)
                 .fastFallback(false)
-                .connectTimeout(CONNECT)
+                .connectTimeout(Timeouts.CONNECT)
                 .eventListener(new Departures())
                 .build();
     }
@@ -68,12 +72,13 @@ final class HttpOnce implements AutoCloseable {
         return RequestBody.create(JSON.writeValueAsBytes(value), JSON_TEXT);
     }
 
-    /** What came of it; without an answer it is UNKNOWN, or FAIL when it was never sent. */
+    /** What came of it; without a complete answer it is UNKNOWN, or FAIL when it was never sent. */
     Reply send(Request bare, Duration within, Meaning meaning) {
         var departure = new Departure();
         var request = bare.newBuilder().tag(Departure.class, departure).build();
-        try (var response = within(within).newCall(request).execute()) {
-            return meaning.of(response, body(response));
+        try (var response =
+                within(within, Timeouts.connect(within)).newCall(request).execute()) {
+            return complete(response, meaning);
         } catch (IOException broken) {
             var error = broken.getClass().getSimpleName() + ": " + broken.getMessage();
             return departure.left ? Reply.unknown(error) : Reply.fail("not sent: " + error);
@@ -131,24 +136,38 @@ final class HttpOnce implements AutoCloseable {
         return "HTTP " + code + (body.isBlank() ? "" : " " + (body.length() > 160 ? body.substring(0, 160) : body));
     }
 
-    /** The status line is the answer; a body that breaks off changes nothing about it. */
-    private static String body(Response response) {
+    /**
+     * Whether an answer says that a write had no effect. That is what 4xx means, except where the request may have been cut short or
+     * repeated on its way: the key was new, so only this very request can have taken it.
+     */
+    static boolean refuses(int code, String body) {
+        return code / 100 == 4
+                && !INCONCLUSIVE.contains(code)
+                && !TAKEN.matcher(body).find();
+    }
+
+    private static Reply complete(Response response, Meaning meaning) {
         try {
-            return response.body().string();
-        } catch (IOException brokenOff) {
-            return "";
+            return meaning.of(response, response.body().string());
+        } catch (IOException truncated) {
+            return Reply.unknown("HTTP " + response.code() + " with a truncated body: " + truncated.getMessage());
         }
     }
 
     /** The same client, over the same connections, with that patience. */
     private OkHttpClient within(Duration within) {
+        return within(within, Timeouts.CONNECT);
+    }
+
+    private OkHttpClient within(Duration within, Duration connect) {
         return patient.computeIfAbsent(
-                within,
+                List.of(within, connect),
                 // One timer for the whole call: timed reads and writes cost three system calls each instead of one.
-                patience -> http.newBuilder()
+                unused -> http.newBuilder()
                         .readTimeout(Duration.ZERO)
                         .writeTimeout(Duration.ZERO)
-                        .callTimeout(patience)
+                        .connectTimeout(connect)
+                        .callTimeout(within)
                         .build());
     }
 

@@ -172,7 +172,7 @@ public class OpalEndpoint implements Endpoint {
         }
         var error = HttpOnce.said(response.code(), body);
         // 4xx refuses; 5xx can come in the middle of the work.
-        return response.code() >= 400 && response.code() < 500 ? Reply.fail(error) : Reply.unknown(error);
+        return HttpOnce.refuses(response.code(), body) ? Reply.fail(error) : Reply.unknown(error);
     }
 
     @Override
@@ -183,6 +183,7 @@ public class OpalEndpoint implements Endpoint {
     /** Every update, and which listener knows it. */
     private static final class Updates implements OpalListener.Known {
         private final Map<String, Update> byKey = new ConcurrentHashMap<>();
+        private final Set<String> refused = ConcurrentHashMap.newKeySet();
         private final boolean oneIsEnough;
         private volatile List<OpalListener> listeners = List.of();
 
@@ -219,10 +220,15 @@ public class OpalEndpoint implements Endpoint {
             byKey.remove(update.key());
         }
 
+        /** A refused update is in nothing that a client fetches, so it counts only if a server delivered it. */
+        void refuse(Update update) {
+            refused.add(update.key());
+        }
+
         Map<String, Integer> knownToAll(String prefix) {
             var keys = new TreeMap<String, Integer>();
             byKey.forEach((key, update) -> {
-                if (key.startsWith(prefix) && update.known.isDone()) {
+                if (key.startsWith(prefix) && (refused.contains(key) ? update.delivered() : update.known.isDone())) {
                     keys.put(key, update.copies());
                 }
             });
@@ -231,13 +237,14 @@ public class OpalEndpoint implements Endpoint {
 
         void clear() {
             byKey.clear();
+            refused.clear();
         }
 
         @Override
-        public void heard(OpalListener listener, String key) {
+        public void heard(OpalListener listener, String key, int times) {
             var update = byKey.get(key);
             if (update != null) {
-                update.learned(listener, 1);
+                update.learned(listener, times);
             }
         }
 
@@ -263,7 +270,7 @@ public class OpalEndpoint implements Endpoint {
      *
      * @param audience the listeners that are there for it
      * @param enough how many of them must learn of it
-     * @param times how often each heard of it; zero when it only fetched it
+     * @param times how often each heard of it over one connection; zero when it only fetched it
      * @param known done when enough of the audience know
      */
     private record Update(
@@ -277,10 +284,14 @@ public class OpalEndpoint implements Endpoint {
         }
 
         void learned(OpalListener listener, int heard) {
-            times.merge(listener, heard, Integer::sum);
+            times.merge(listener, heard, Math::max);
             if (audience.stream().filter(times::containsKey).count() >= enough) {
                 known.complete(null);
             }
+        }
+
+        boolean delivered() {
+            return times.values().stream().anyMatch(heard -> heard > 0);
         }
 
         int copies() {
@@ -320,7 +331,7 @@ public class OpalEndpoint implements Endpoint {
             var update = updates.register(key);
             var reply = publish(any, http, key, within);
             if (reply.outcome() == Outcome.FAIL) {
-                updates.withdraw(update);
+                updates.refuse(update);
             }
             return reply;
         }

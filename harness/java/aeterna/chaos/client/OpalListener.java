@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import okhttp3.HttpUrl;
@@ -46,8 +47,12 @@ final class OpalListener implements AutoCloseable {
 
     /** What listeners learn; called on their own threads. */
     interface Known {
-        /** It heard of an update. */
-        void heard(OpalListener listener, String update);
+        /**
+         * It heard of an update.
+         *
+         * @param times how often over this connection: a client that moves to another server may rightly hear of it there again
+         */
+        void heard(OpalListener listener, String update, int times);
 
         /** Every update that a client which fetches everything now will find. */
         Set<String> current();
@@ -146,6 +151,7 @@ final class OpalListener implements AutoCloseable {
     private final class Conversation extends WebSocketListener {
         final CountDownLatch subscribed = new CountDownLatch(1);
         final CountDownLatch ended = new CountDownLatch(1);
+        private final Map<String, Integer> heard = new ConcurrentHashMap<>();
 
         @Override
         public void onOpen(WebSocket socket, Response response) {
@@ -175,9 +181,9 @@ final class OpalListener implements AutoCloseable {
                                     "str"))));
                 }
                 if (request.path("method").asString("").equals("notify")) {
-                    known.heard(
-                            OpalListener.this,
-                            request.path("arguments").path("data").path("id").asString(""));
+                    var update =
+                            request.path("arguments").path("data").path("id").asString("");
+                    known.heard(OpalListener.this, update, heard.merge(update, 1, Integer::sum));
                 }
             } catch (JacksonException nonsense) {
                 // A server whose messages cannot be read is given up.

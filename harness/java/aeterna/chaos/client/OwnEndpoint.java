@@ -5,28 +5,57 @@ import java.time.Duration;
 
 /** A way into a stack of one's own. What can be done there is known from its file alone, so it is tried before anything is broken. */
 public interface OwnEndpoint extends Endpoint {
+    /** The error of a proof whose value was not found, as happens for a while behind a lagging replica. */
+    String NOT_FOUND = "a value was written, and what is read back does not have it";
+
+    /** The error of a proof whose read-back cannot tell written values from others. */
+    String FINDS_ANYTHING = "what is read back has values that were never written";
+
+    /** The error of a proof whose read-back takes one key for another. */
+    String FINDS_PREFIX =
+            "the read-back reports a prefix of a written value as stored: use a read that matches the whole value";
+
     /**
-     * Writes a value and reads it back.
+     * Writes a value and {@linkplain #confirm confirms} it.
      *
      * @param neverWritten a value that must not be found
      * @return OK, or a FAIL that says what speaks against it
      */
     default Reply prove(String written, String neverWritten) {
         try (var session = open(Op.Connection.NEW)) {
-            var reply = session.write(written, Duration.ofSeconds(3));
-            if (!reply.error().isEmpty()) {
-                return Reply.fail("the write was refused: " + reply.error());
-            }
-            if (!storedKeys(written).containsKey(written)) {
-                return Reply.fail("a value was written, and what is read back does not have it");
-            }
-            // Then every answer has it, and none proves anything.
-            return has(neverWritten)
-                    ? Reply.fail("what is read back has values that were never written")
-                    : Reply.ok("", 0);
+            var reply = session.write(written, timeout());
+            return reply.error().isEmpty()
+                    ? confirm(written, neverWritten)
+                    : Reply.fail("the write was refused: " + reply.error());
         } catch (Exception failed) {
             return Reply.fail(String.valueOf(failed.getMessage()));
         }
+    }
+
+    /**
+     * Checks that a written value is found, and that neither a prefix of it nor a value that was never written is.
+     *
+     * @return OK, or a FAIL that says what speaks against it
+     */
+    default Reply confirm(String written, String neverWritten) {
+        var prefix = written.substring(0, written.length() - 1);
+        try {
+            var found = storedKeys(prefix);
+            if (!found.containsKey(written)) {
+                return Reply.fail(NOT_FOUND);
+            }
+            if (neverWritten.startsWith(prefix) ? found.containsKey(neverWritten) : has(neverWritten)) {
+                return Reply.fail(FINDS_ANYTHING);
+            }
+            return found.containsKey(prefix) ? Reply.fail(FINDS_PREFIX) : Reply.ok("", 0);
+        } catch (Exception failed) {
+            return Reply.fail(String.valueOf(failed.getMessage()));
+        }
+    }
+
+    /** How long a single request of a steady check may take. */
+    default Duration timeout() {
+        return Timeouts.QUESTION;
     }
 
     /** Whether a value is found there, whoever wrote it. */

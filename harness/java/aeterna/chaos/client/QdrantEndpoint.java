@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -32,6 +33,9 @@ public class QdrantEndpoint implements Endpoint {
 
     private static final String LANDMARK = "the point that every search of the harness looks for";
     private static final int PAGE = 5000;
+
+    /** Refusals from before a write is passed to any replica. Other 4xx, such as 404, may be the answer of one replica among several. */
+    private static final Set<Integer> REJECTED = Set.of(401, 403, 413, 422);
 
     private final String name;
     private final HttpUrl points;
@@ -86,7 +90,8 @@ public class QdrantEndpoint implements Endpoint {
                 page.path("points").forEach(point -> {
                     var key = point.path("payload").path("key").asString("");
                     if (key.startsWith(prefix)) {
-                        keys.merge(key, 1, Integer::sum);
+                        // The key determines the id of the point: one that is on two pages is still stored once.
+                        keys.put(key, 1);
                     }
                 });
                 next = Optional.of(page.path("next_page_offset"))
@@ -154,7 +159,7 @@ public class QdrantEndpoint implements Endpoint {
                 "completed".equals(result(body).path("status").asString(""))
                         ? Reply.ok(instance(response), 0)
                         : Reply.unknown("not completed: " + error);
-            case 4 -> response.code() == 408 || response.code() == 429 ? Reply.unknown(error) : Reply.fail(error);
+            case 4 -> REJECTED.contains(response.code()) ? Reply.fail(error) : Reply.unknown(error);
             default -> Reply.unknown(error);
         };
     }

@@ -1,5 +1,7 @@
 package aeterna.chaos.client;
 
+import aeterna.chaos.model.Op;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import redis.clients.jedis.BuilderFactory;
@@ -19,8 +21,8 @@ final class RedisEndpoint extends CacheEndpoint {
     private static final Pattern ADDRESS = Pattern.compile("\\bladdr=\\[?([^\\s\\]]+?)]?:\\d+");
 
     /** @param address host and port, such as {@code 127.0.0.1:30801} */
-    RedisEndpoint(String name, String address, Optional<SqlEndpoint.Login> login) {
-        super(name, address, login);
+    RedisEndpoint(String name, String address, Optional<SqlEndpoint.Login> login, Duration deadline) {
+        super(name, address, login, deadline);
     }
 
     /** The server's end of the connection, which is its pod's address. */
@@ -34,7 +36,7 @@ final class RedisEndpoint extends CacheEndpoint {
     Reply acknowledged(Response<String> origin) {
         try {
             var found = ADDRESS.matcher(origin.get());
-            return Reply.ok(found.find() ? found.group(1) : "", 0);
+            return Reply.ok(found.find() ? found.group(1) : "", Op.SOLE_LEADER);
         } catch (JedisDataException untold) {
             // Servers before 6.2 do not know the question, and a login may be forbidden to ask it.
             return Reply.ok("", 0);

@@ -37,37 +37,47 @@ public class SqlEndpoint implements OwnEndpoint {
             + "case when pg_is_in_recovery() then 0"
             + " else ('x' || left(pg_walfile_name(pg_current_wal_insert_lsn()), 8))::bit(32)::bigint end";
 
-    private static final Duration CONNECT = Duration.ofSeconds(2);
-    private static final Duration QUESTION = Duration.ofSeconds(3);
     private static final Duration LISTING = Duration.ofSeconds(20);
 
     private final String name;
     private final String url;
     private final Login login;
     private final boolean writable;
+    private final Duration timeout;
 
     /**
      * @param name as in reports
      * @param address host and port of the server that takes writes, such as {@code 127.0.0.1:30433}
      */
     public SqlEndpoint(String name, String address, Login login) {
-        this(name, address, login, true);
+        this(name, address, login, true, Timeouts.QUESTION);
     }
 
-    private SqlEndpoint(String name, String address, Login login, boolean writable) {
+    SqlEndpoint(String name, String address, Login login, boolean writable, Duration deadline) {
         this.name = name;
         url = "jdbc:postgresql://" + address + "/" + login.database();
         this.login = login;
         this.writable = writable;
+        timeout = Timeouts.question(deadline);
     }
 
     /** A way in that leads to standbys: it serves reads, and what is asked of it makes no table. */
     public static SqlEndpoint toStandbys(String name, String address, Login login) {
-        return new SqlEndpoint(name, address, login, false);
+        return new SqlEndpoint(name, address, login, false, Timeouts.QUESTION);
     }
 
     /** An application's login; a superuser's would pass limits that applications run into. */
     public record Login(String user, String password, String database) {}
+
+    @Override
+    public EndpointTraits traits() {
+        return EndpointTraits.DATABASE;
+    }
+
+    @Override
+    public Duration timeout() {
+        return timeout;
+    }
 
     @Override
     public ClientSession open(Op.Connection connection) throws SQLException {
@@ -124,7 +134,7 @@ public class SqlEndpoint implements OwnEndpoint {
 
     @Override
     public Reply ping() {
-        try (var database = connect(QUESTION);
+        try (var database = connect(timeout);
                 var statement = database.createStatement();
                 var row = statement.executeQuery("select " + ORIGIN)) {
             row.next();
@@ -135,14 +145,23 @@ public class SqlEndpoint implements OwnEndpoint {
     }
 
     private Connection connect(Duration silence) throws SQLException {
+        return connect(silence, Timeouts.CONNECT);
+    }
+
+    /** The driver counts in whole seconds; rounding down would give up before the deadline. */
+    private static String seconds(Duration time) {
+        return String.valueOf(Math.max(1, time.plusMillis(999).toSeconds()));
+    }
+
+    private Connection connect(Duration silence, Duration connect) throws SQLException {
         var settings = new Properties();
         settings.setProperty("user", login.user());
         settings.setProperty("password", login.password());
         settings.setProperty("ApplicationName", "aeterna-chaos " + name);
-        settings.setProperty("connectTimeout", String.valueOf(CONNECT.toSeconds()));
+        settings.setProperty("connectTimeout", seconds(connect));
         // Ends a read that nothing answers, the login's included. The driver's loginTimeout would leave a thread
         // behind.
-        settings.setProperty("socketTimeout", String.valueOf(Math.max(1, silence.toSeconds())));
+        settings.setProperty("socketTimeout", seconds(silence));
         settings.setProperty("tcpKeepAlive", "true");
         // Behind a transaction pooler the next transaction may run where a named statement was never prepared.
         settings.setProperty("prepareThreshold", "0");
@@ -192,7 +211,8 @@ public class SqlEndpoint implements OwnEndpoint {
                         .matcher(Objects.requireNonNullElse(failure.getMessage(), ""))
                         .find();
             }
-            if (state.length() != 5) {
+            // A server that panics, as on a full WAL disk, rolls nothing back: the commit record may have been written.
+            if (state.length() != 5 || String.valueOf(failure.getMessage()).startsWith("PANIC")) {
                 return false;
             }
             return switch (state.substring(0, 2)) {
@@ -267,7 +287,7 @@ public class SqlEndpoint implements OwnEndpoint {
                     return idle.pop();
                 }
             }
-            return connect(within);
+            return connect(within, Timeouts.connect(within));
         }
 
         private void giveBack(Connection database) {

@@ -1,35 +1,89 @@
 package aeterna.chaos.client;
 
 import aeterna.chaos.model.Op;
+import aeterna.chaos.model.Words;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 
-/** A way in of which nothing is known but that it takes connections, and keeps them. */
+/**
+ * A server of an unknown protocol. A request opens a connection and succeeds once the server sends something: the kernel accepts
+ * connections for a frozen process too, and a proxy accepts and closes them when it has no backend.
+ */
 public final class TcpEndpoint implements OwnEndpoint {
-    private static final Duration QUESTION = Duration.ofSeconds(3);
+    /** Whether a second exchange on a connection is valid depends on the protocol, so each gets a new one. */
+    private static final EndpointTraits TRAITS = new EndpointTraits(
+            EndpointTraits.DEFAULT.maxInFlight(),
+            false,
+            "proves only that new connections are answered, not that requests are served");
+
+    private static final int LONGEST_ANSWER = 8192;
+    private static final int QUOTED = 80;
 
     private final String name;
     private final String host;
     private final int port;
+    private final TcpExchange exchange;
+    private final Duration timeout;
 
     /**
+     * One for a server that speaks first.
+     *
      * @param name as in reports
      * @param address host and port, such as {@code 127.0.0.1:30801}
      */
     public TcpEndpoint(String name, String address) {
+        this(name, address, TcpExchange.GREETING, Timeouts.QUESTION);
+    }
+
+    /** @param deadline the client's deadline: {@link #ping} waits at least that long */
+    public TcpEndpoint(String name, String address, TcpExchange exchange, Duration deadline) {
         var colon = address.lastIndexOf(':');
         this.name = name;
         host = address.substring(0, colon);
         port = Integer.parseInt(address.substring(colon + 1));
+        this.exchange = exchange;
+        timeout = Timeouts.question(deadline);
+    }
+
+    /**
+     * What happens on each connection. Each character stands for one byte (ISO 8859-1), so binary protocols can be spoken too.
+     *
+     * @param send sent after connecting; empty for a server that speaks first
+     * @param expect what the answer must contain; empty for any answer
+     */
+    public record TcpExchange(String send, String expect) {
+        /** Sends nothing and accepts any greeting. */
+        public static final TcpExchange GREETING = new TcpExchange("", "");
+    }
+
+    @Override
+    public EndpointTraits traits() {
+        return TRAITS;
     }
 
     @Override
     public ClientSession open(Op.Connection connection) {
-        return new TcpSession(connection == Op.Connection.REUSED);
+        return new ClientSession() {
+            @Override
+            public Reply write(String key, Duration within) {
+                throw new IllegalStateException(name + " is a tcp client, which cannot write");
+            }
+
+            @Override
+            public Reply read(Duration within) {
+                return request(within);
+            }
+
+            @Override
+            public void close() {
+                // Each request closes its own connection.
+            }
+        };
     }
 
     @Override
@@ -39,83 +93,59 @@ public final class TcpEndpoint implements OwnEndpoint {
 
     @Override
     public Reply ping() {
-        try (var session = new TcpSession(false)) {
-            return session.read(QUESTION);
+        return request(timeout);
+    }
+
+    private Reply request(Duration within) {
+        var millis = Math.toIntExact(Math.max(1, within.toMillis()));
+        try (var socket = new Socket()) {
+            socket.connect(new InetSocketAddress(host, port), millis);
+            socket.setSoTimeout(millis);
+            socket.getOutputStream().write(exchange.send().getBytes(StandardCharsets.ISO_8859_1));
+            return answer(socket, within);
+        } catch (IOException broken) {
+            return Reply.fail(broken.getClass().getSimpleName() + ": " + broken.getMessage());
         }
+    }
+
+    private Reply answer(Socket socket, Duration within) throws IOException {
+        var answer = new StringBuilder();
+        var buffer = new byte[LONGEST_ANSWER];
+        try {
+            while (answer.length() < LONGEST_ANSWER) {
+                var count = socket.getInputStream().read(buffer);
+                if (count < 0) {
+                    break;
+                }
+                answer.append(new String(buffer, 0, count, StandardCharsets.ISO_8859_1));
+                if (answer.indexOf(exchange.expect()) >= 0) {
+                    return Reply.ok("", 0);
+                }
+            }
+        } catch (SocketTimeoutException silent) {
+            if (answer.isEmpty()) {
+                return Reply.fail("connected, but the server sent nothing within " + Words.of(within) + hint());
+            }
+        }
+        return Reply.fail(
+                answer.isEmpty()
+                        ? "the server closed the connection without an answer" + hint()
+                        : "expected '" + printable(exchange.expect()) + "', got '" + printable(answer.toString())
+                                + "'");
+    }
+
+    private String hint() {
+        return exchange.send().isEmpty()
+                ? ". If it waits for the client to speak first, add send: with a request that it answers, or use an http client"
+                : "";
+    }
+
+    private static String printable(String bytes) {
+        return bytes.substring(0, Math.min(QUOTED, bytes.length())).replaceAll("[^ -~]", ".");
     }
 
     @Override
     public String toString() {
         return name;
-    }
-
-    private final class TcpSession implements ClientSession {
-        private final boolean reuses;
-        private Socket kept = new Socket();
-
-        TcpSession(boolean reuses) {
-            this.reuses = reuses;
-        }
-
-        @Override
-        public Reply write(String key, Duration within) {
-            throw new IllegalStateException(name + " takes connections alone");
-        }
-
-        @Override
-        public Reply read(Duration within) {
-            return reuses ? stillOpen(within) : connect(within);
-        }
-
-        private Reply connect(Duration within) {
-            try (var socket = new Socket()) {
-                socket.connect(new InetSocketAddress(host, port), millis(within));
-                return Reply.ok("", 0);
-            } catch (IOException refused) {
-                return Reply.fail(refused.getClass().getSimpleName() + ": " + refused.getMessage());
-            }
-        }
-
-        private synchronized Reply stillOpen(Duration within) {
-            try {
-                if (!kept.isConnected()) {
-                    kept.connect(new InetSocketAddress(host, port), millis(within));
-                }
-                // A server that has gone ends the connection; one that is there and has nothing to say leaves it open.
-                kept.setSoTimeout(1);
-                if (kept.getInputStream().read() >= 0) {
-                    return Reply.ok("", 0);
-                }
-                renew();
-                return Reply.fail("the connection was closed");
-            } catch (SocketTimeoutException open) {
-                if (kept.isConnected()) {
-                    return Reply.ok("", 0);
-                }
-                renew();
-                return Reply.fail("no answer within " + within.toMillis() + " ms");
-            } catch (IOException broken) {
-                renew();
-                return Reply.fail(broken.getClass().getSimpleName() + ": " + broken.getMessage());
-            }
-        }
-
-        private void renew() {
-            close();
-            kept = new Socket();
-        }
-
-        @Override
-        public synchronized void close() {
-            try {
-                kept.close();
-            } catch (IOException brokenAlready) {
-                // Nothing is left to give back.
-            }
-        }
-    }
-
-    private static int millis(Duration within) {
-        return Math.toIntExact(Math.max(1, within.toMillis()));
     }
 }

@@ -3,11 +3,9 @@ package aeterna.chaos.client;
 import aeterna.chaos.model.Op;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Predicate;
 import okhttp3.HttpUrl;
 import okhttp3.MediaType;
 import okhttp3.Request;
@@ -22,22 +20,36 @@ public final class TemplateEndpoint implements OwnEndpoint {
     /** Stands for the written value in paths and bodies. */
     public static final String ID = "${id}";
 
-    private static final Duration QUESTION = Duration.ofSeconds(3);
+    /** A read-back is not measured, and a server answers more slowly while many keys are asked for. */
+    private static final Duration READ_BACK = Duration.ofSeconds(20);
+
+    private static final int DEFAULT_CONCURRENCY = 32;
 
     private final String name;
     private final HttpUrl root;
     private final Dialogue dialogue;
-    /** What was asked to be written: each is looked for by itself, as no list of all can be expected. */
-    private final NavigableSet<String> sent = new ConcurrentSkipListSet<>();
+    private final Duration timeout;
+    private final Optional<HttpReadBack> readBack;
 
     /**
      * @param name as in reports
      * @param address such as {@code http://127.0.0.1:30800}
      */
     public TemplateEndpoint(String name, String address, Dialogue dialogue) {
+        this(name, address, dialogue, Timeouts.QUESTION);
+    }
+
+    /** @param deadline the client's deadline: steady checks wait at least that long for an answer */
+    public TemplateEndpoint(String name, String address, Dialogue dialogue, Duration deadline) {
         this.name = name;
         this.root = HttpUrl.get(address);
         this.dialogue = dialogue;
+        timeout = Timeouts.question(deadline);
+        readBack = dialogue.write()
+                .map(write -> new HttpReadBack(
+                        write,
+                        key -> request(write.readBack(), key).get().build(),
+                        Timeouts.longer(READ_BACK, deadline)));
     }
 
     /**
@@ -46,10 +58,21 @@ public final class TemplateEndpoint implements OwnEndpoint {
      * @param path what can be read at any time
      * @param write empty for a way in that is only read
      * @param headers sent with every request
+     * @param expected the answer to a read of the path
      */
-    public record Dialogue(String path, Optional<Write> write, Map<String, String> headers) {
+    public record Dialogue(String path, Optional<Write> write, Map<String, String> headers, ExpectedAnswer expected) {
         public Dialogue {
             headers = Map.copyOf(headers);
+        }
+
+        /** One that accepts any 2xx. */
+        public Dialogue(String path, Optional<Write> write, Map<String, String> headers) {
+            this(path, write, headers, ExpectedAnswer.SUCCESS);
+        }
+
+        /** The same with that answer to a read of the path. */
+        public Dialogue expecting(ExpectedAnswer answer) {
+            return new Dialogue(path, write, headers, answer);
         }
     }
 
@@ -58,8 +81,29 @@ public final class TemplateEndpoint implements OwnEndpoint {
      *
      * @param method POST or PUT
      * @param readBack the path whose answer has the value, once it is there
+     * @param expected the answer that acknowledges a write
+     * @param mentions how often the read-back names the value for each stored copy; 0 to learn that from the first writes
      */
-    public record Write(String method, String path, String body, String readBack) {}
+    public record Write(
+            String method, String path, String body, String readBack, ExpectedAnswer expected, int mentions) {
+        /** As {@code mentions}, for a read-back that names a value a varying number of times: copies are not counted. */
+        public static final int ANY_MENTIONS = Integer.MAX_VALUE;
+
+        /** One that any 2xx acknowledges. */
+        public Write(String method, String path, String body, String readBack) {
+            this(method, path, body, readBack, ExpectedAnswer.SUCCESS, 0);
+        }
+
+        /** The same, acknowledged only by that answer. */
+        public Write expecting(ExpectedAnswer answer) {
+            return new Write(method, path, body, readBack, answer, mentions);
+        }
+
+        /** The same with a read-back that names the value that often for each stored copy. */
+        public Write mentioned(int times) {
+            return new Write(method, path, body, readBack, expected, times);
+        }
+    }
 
     @Override
     public ClientSession open(Op.Connection connection) {
@@ -68,36 +112,40 @@ public final class TemplateEndpoint implements OwnEndpoint {
 
     @Override
     public Map<String, Integer> storedKeys(String prefix) throws IOException {
-        var keys = new HashMap<String, Integer>();
-        try (var http = new HttpOnce(Op.Connection.REUSED)) {
-            for (var key : sent.subSet(prefix, true, prefix + Character.MAX_VALUE, true)) {
-                if (isThere(http, key)) {
-                    keys.put(key, 1);
-                }
-            }
-        }
-        return keys;
+        return storedKeys(prefix, key -> true, DEFAULT_CONCURRENCY);
+    }
+
+    /** A key that was found once is not asked for again. */
+    @Override
+    public Map<String, Integer> storedKeys(String prefix, Predicate<String> wanted, int concurrency)
+            throws IOException {
+        return readBack.isPresent() ? readBack.get().storedKeys(prefix, wanted, concurrency) : Map.of();
     }
 
     /** By the answer that reads it back. */
     @Override
     public boolean has(String key) throws IOException {
-        try (var http = new HttpOnce(Op.Connection.NEW)) {
-            return dialogue.write().isPresent() && isThere(http, key);
+        return readBack.isPresent() && readBack.get().mentions(key) > 0;
+    }
+
+    @Override
+    public Reply confirm(String written, String neverWritten) {
+        try {
+            return readBack.isPresent() ? readBack.get().confirm(written, neverWritten) : Reply.fail(NOT_FOUND);
+        } catch (IOException unread) {
+            return Reply.fail(String.valueOf(unread.getMessage()));
         }
     }
 
-    private boolean isThere(HttpOnce http, String key) throws IOException {
-        var read = dialogue.write().orElseThrow().readBack();
-        return http.find(request(read, key).get().build(), QUESTION)
-                .filter(body -> body.contains(key))
-                .isPresent();
+    @Override
+    public Duration timeout() {
+        return timeout;
     }
 
     @Override
     public Reply ping() {
-        try (var http = new HttpOnce(Op.Connection.NEW)) {
-            return http.send(request(dialogue.path(), "").get().build(), QUESTION, TemplateEndpoint::read);
+        try (var session = open(Op.Connection.NEW)) {
+            return session.read(timeout);
         }
     }
 
@@ -111,19 +159,18 @@ public final class TemplateEndpoint implements OwnEndpoint {
         return request;
     }
 
-    /** What an answer to a write means. A conflict may come from this very request, repeated on its way; of 5xx nobody knows. */
-    private static Reply written(Response response, String body) {
-        var code = response.code();
-        var error = HttpOnce.said(code, body);
-        if (response.isSuccessful()) {
-            return Reply.ok("", 0);
-        }
-        return code >= 500 || code == 408 || code == 409 ? Reply.unknown(error) : Reply.fail(error);
+    /** An answer that is neither the expected one nor a refusal, such as a redirect or a 5xx, may follow a write that was stored. */
+    private static Reply written(ExpectedAnswer expected, String key, int code, String body) {
+        return expected.mismatch(code, body, key)
+                .map(error -> HttpOnce.refuses(code, body) ? Reply.fail(error) : Reply.unknown(error))
+                .orElse(Reply.ok("", 0));
     }
 
-    /** What an answer to a read means. */
-    private static Reply read(Response response, String body) {
-        return response.isSuccessful() ? Reply.ok("", 0) : Reply.fail(HttpOnce.said(response.code(), body));
+    private Reply served(Response response, String body) {
+        return dialogue.expected()
+                .mismatch(response.code(), body, "")
+                .map(Reply::fail)
+                .orElse(Reply.ok("", 0));
     }
 
     @Override
@@ -142,18 +189,19 @@ public final class TemplateEndpoint implements OwnEndpoint {
         public Reply write(String key, Duration within) {
             var write = dialogue.write()
                     .orElseThrow(() -> new IllegalStateException(name + " says nothing of how a value is written"));
-            sent.add(key);
+            readBack.orElseThrow().sent(key);
             var body = write.body().replace(ID, key);
             var kind = body.startsWith("{") || body.startsWith("[") ? "application/json" : "text/plain; charset=utf-8";
             var request = request(write.path(), key)
                     .method(write.method(), RequestBody.create(body, MediaType.get(kind)))
                     .build();
-            return http.send(request, within, TemplateEndpoint::written);
+            return http.send(
+                    request, within, (response, answer) -> written(write.expected(), key, response.code(), answer));
         }
 
         @Override
         public Reply read(Duration within) {
-            return http.send(request(dialogue.path(), "").get().build(), within, TemplateEndpoint::read)
+            return http.send(request(dialogue.path(), "").get().build(), within, TemplateEndpoint.this::served)
                     .ofRead();
         }
 

@@ -5,6 +5,7 @@ import aeterna.chaos.model.Image;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Topology;
+import aeterna.chaos.time.Clock;
 import aeterna.chaos.time.Timekeeper;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,6 +29,11 @@ public interface Testbed extends AutoCloseable {
     /** The provider, or more narrowly what expectations call it when its nodes decide what can be shown. */
     default String variant() {
         return provider();
+    }
+
+    /** Whether its nodes run this project's own node image in place of upstream's. */
+    default boolean substituteNodes() {
+        return false;
     }
 
     /** Its zones and nodes. */
@@ -147,6 +153,11 @@ public interface Testbed extends AutoCloseable {
     /** What its machines use; refused without {@link Capability#STRAIN}. */
     default Strain strain() {
         throw lacks("a way to use up what one of its machines has");
+    }
+
+    /** Measures how long its pods and node daemons wait for a CPU, until closed. Reports nothing if its machines are out of reach. */
+    default Subscription watchCpuWaits(Clock clock, CpuWaitListener listener) {
+        return () -> {};
     }
 
     /** The volumes of its pods; refused without {@link Capability#VOLUMES}. */

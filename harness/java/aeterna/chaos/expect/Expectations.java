@@ -2,8 +2,15 @@ package aeterna.chaos.expect;
 
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Expectation.Word;
+import aeterna.chaos.model.Nearest;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.Reason;
+import aeterna.chaos.time.DurationText;
 import aeterna.chaos.yaml.Yaml;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,15 +40,21 @@ public final class Expectations {
     private static final Pattern OUTCOME =
             Pattern.compile("([^:]*?)(?:\\(([^()]*)\\)\\s*)?(?::(.*))?\\z", Pattern.DOTALL);
 
+    private static final Pattern CEILING = Pattern.compile("(.+?)\\s+under\\s+(\\d.*)");
+
     private final Map<List<String>, Expectation> expected;
 
-    private Expectations(Map<List<String>, Expectation> expected) {
+    /** Where each was read, for messages. */
+    private final Map<Expectation, Yaml> places;
+
+    private Expectations(Map<List<String>, Expectation> expected, Map<Expectation, Yaml> places) {
         this.expected = expected;
+        this.places = places;
     }
 
     /** Everything is expected to be HELD. */
     public static Expectations none() {
-        return new Expectations(Map.of());
+        return new Expectations(Map.of(), Map.of());
     }
 
     /**
@@ -55,13 +68,15 @@ public final class Expectations {
 
     static Expectations of(Yaml root) {
         Map<List<String>, Expectation> expected = new HashMap<>();
+        Map<Expectation, Yaml> places = new HashMap<>();
         root.map()
                 .forEach((scenario, profiles) -> profiles.map()
-                        .forEach((profile, providers) -> providers
-                                .map()
-                                .forEach((provider, value) ->
-                                        expected.put(List.of(scenario, profile, provider), expectation(value)))));
-        return new Expectations(expected);
+                        .forEach((profile, providers) -> providers.map().forEach((provider, value) -> {
+                            var expectation = expectation(value);
+                            expected.put(List.of(scenario, profile, provider), expectation);
+                            places.putIfAbsent(expectation, value);
+                        })));
+        return new Expectations(expected, places);
     }
 
     /**
@@ -72,14 +87,50 @@ public final class Expectations {
     public static Expectations ofStack(String stack, Map<String, Expectation> losses) {
         Map<List<String>, Expectation> expected = new HashMap<>();
         losses.forEach((loss, expectation) -> expected.put(List.of(stack + "." + loss, ANY, ANY), expectation));
-        return new Expectations(expected);
+        return new Expectations(expected, Map.of());
     }
 
     /** Both: what the other file says counts where both say something. */
     public Expectations and(Expectations other) {
         var both = new HashMap<>(expected);
         both.putAll(other.expected);
-        return new Expectations(both);
+        var allPlaces = new HashMap<>(places);
+        allPlaces.putAll(other.places);
+        return new Expectations(both, allPlaces);
+    }
+
+    /** As {@link #demandNamed(Yaml, Expectation, List, List)}, for one that was read from this file. */
+    public void demandNamed(Expectation expectation, List<Promise> promises, List<String> implicit) {
+        if (places.containsKey(expectation)) {
+            demandNamed(places.get(expectation), expectation, promises, implicit);
+        }
+    }
+
+    /**
+     * Refuses an expectation with a name that means none of the promises, or a ceiling on a promise that measures no time.
+     *
+     * @param implicit the ids of the checks that apply without being promised
+     */
+    public static void demandNamed(Yaml place, Expectation expectation, List<Promise> promises, List<String> implicit) {
+        for (var name : expectation.mayBreak()) {
+            var named = promises.stream()
+                    .filter(promise -> Expectation.names(name, promise.id(), promise.toString()))
+                    .toList();
+            if (named.isEmpty() && !implicit.contains(name)) {
+                var ids = Stream.concat(promises.stream().map(Promise::id), implicit.stream())
+                        .distinct()
+                        .toList();
+                throw place.problem(
+                        "no promise is called '" + name + "'",
+                        "Name promises by their ids: " + String.join(", ", ids) + ".");
+            }
+            if (expectation.ceilings().containsKey(name)
+                    && named.stream().allMatch(promise -> promise.limit().isEmpty())) {
+                throw place.problem(
+                        "'" + name + "' measures no time, so it cannot have a ceiling",
+                        "Leave out 'under' and the time.");
+            }
+        }
     }
 
     /**
@@ -110,7 +161,7 @@ public final class Expectations {
                 .toList();
     }
 
-    /** One outcome, as a file has it: {@code HELD}, or another with its reason, as in {@code BROKEN (served again): reason}. */
+    /** One outcome, as a file has it: {@code HELD}, or another with its reason, as in {@code BROKEN (recoveryTime under 90s): reason}. */
     public static Expectation expectation(Yaml value) {
         var text = value.isMapping() ? pair(value) : value.text();
         var parts = OUTCOME.matcher(text).results().findFirst().orElseThrow();
@@ -123,7 +174,7 @@ public final class Expectations {
                             known == Word.HELD ? "HELD needs no reason" : word + " without a reason",
                             "Write 'HELD', 'BROKEN: reason', 'HELD or BROKEN: reason' or 'NOT APPLICABLE: reason'.");
                 }
-                return new Expectation(known, reason, mayBreak(value, known, parts.group(2)));
+                return listing(value, known, reason, parts.group(2));
             }
         }
         throw value.problem(
@@ -131,20 +182,58 @@ public final class Expectations {
                 "Write " + Stream.of(Word.values()).map(Word::toString).collect(Collectors.joining(", ")) + ".");
     }
 
-    private static List<String> mayBreak(Yaml value, Word word, String listed) {
+    private static Expectation listing(Yaml value, Word word, String reason, String listed) {
         if (listed == null) {
-            return List.of();
+            return new Expectation(word, reason);
         }
-        var promises = Stream.of(listed.split(",", -1)).map(String::strip).toList();
-        if (word != Word.BROKEN && word != Word.EITHER) {
+        if (word == Word.HELD) {
             throw value.problem(word + " breaks no promise", "Leave out '(" + listed + ")'.");
         }
-        if (promises.contains("")) {
+        var items = Stream.of(listed.split(",", -1)).map(String::strip).toList();
+        if (word == Word.NOT_APPLICABLE) {
+            return new Expectation(
+                    word,
+                    reason,
+                    List.of(),
+                    Map.of(),
+                    items.stream().map(code -> voidReason(value, code)).toList());
+        }
+        if (items.contains("")) {
             throw value.problem(
                     "a promise is missing in '(" + listed + ")'",
-                    "Write words from each that may break, as in 'BROKEN (served again, redundant again): reason'.");
+                    "Name each that may break, as in 'BROKEN (recoveryTime, redundancyTime): reason'.");
         }
-        return promises;
+        var names = new ArrayList<String>();
+        var ceilings = new HashMap<String, Duration>();
+        for (var item : items) {
+            var ceiling = CEILING.matcher(item);
+            var name = ceiling.matches() ? ceiling.group(1) : item;
+            // The key of a stack file's promise is in no promise's text.
+            var id = name.equals("nothing lost") ? "noDataLoss" : name;
+            names.add(id);
+            if (ceiling.matches()) {
+                ceilings.put(id, duration(value, ceiling.group(2)));
+            }
+        }
+        return new Expectation(word, reason, names, ceilings, List.of());
+    }
+
+    private static Duration duration(Yaml value, String text) {
+        try {
+            return DurationText.parse(text);
+        } catch (Problem unreadable) {
+            throw value.problem(unreadable.getMessage(), unreadable.remedy());
+        }
+    }
+
+    private static Reason voidReason(Yaml value, String code) {
+        var codes = Reason.ofVoid().stream().collect(Collectors.toMap(Reason::code, reason -> reason));
+        if (!codes.containsKey(code)) {
+            throw value.problem(
+                    "NOT APPLICABLE breaks no promise, and '" + code + "' is no reason code",
+                    Nearest.remedy(code, codes.keySet()));
+        }
+        return codes.get(code);
     }
 
     private static String pair(Yaml value) {

@@ -2,7 +2,6 @@ package aeterna.chaos.expect;
 
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Series;
-import aeterna.chaos.model.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,14 +31,13 @@ public record Tally(List<String> asExpected, List<String> deviated, List<String>
             var judged = history.judged();
             var line = setting.scenario() + " is " + judged.verdict() + " (" + judged.because() + "), expected "
                     + setting.expected();
-            if (setting.expected().metBy(history)) {
-                asExpected.add(line);
-            } else if (judged.verdict() == Verdict.VOID) {
-                unproven.add(line);
-            } else {
-                deviated.add(line);
+            switch (setting.expected().match(history)) {
+                case MET -> asExpected.add(line);
+                case UNPROVEN -> unproven.add(line);
+                case DEVIATED -> deviated.add(line);
             }
         }
+
         return new Tally(asExpected, deviated, unproven);
     }
 

@@ -74,12 +74,13 @@ public final class DrainNode implements HeldFault {
     @Override
     public PreparedFault prepare(Testbed testbed, RandomGenerator chance) {
         var nodes = TargetResolver.nodes(testbed, target, chance);
-        // Before the first node is cordoned: a drain that can never end is not begun.
-        new Evictions(testbed, () -> evictable(testbed, nodes)).demandPossible();
+
         return new PreparedAct(
                 new Injected(TargetResolver.hit(testbed, nodes), List.of(new Undo.Uncordon(nodes))),
                 () -> sight(testbed, nodes),
                 time -> {
+                    // Before the first node is cordoned: a drain that can never end is not begun.
+                    new Evictions(testbed, () -> evictable(testbed, nodes)).demandPossible();
                     for (var node : nodes) {
                         testbed.cluster().cordon(node, true);
                     }

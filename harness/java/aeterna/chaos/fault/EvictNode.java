@@ -68,11 +68,14 @@ final class EvictNode implements OneShotFault {
                 () -> testbed.cluster().pods().stream()
                         .filter(pod -> uids.contains(pod.uid()))
                         .toList());
-        evictions.demandPossible();
+
         return new PreparedAct(
                 new Injected(BlastRadius.of(TargetResolver.ids(victims), List.of(), List.of()), List.of()),
                 new PodsGoneWitness(testbed, victims, all),
-                time -> evictions.carryOut(this, deadline, time));
+                time -> {
+                    evictions.demandPossible();
+                    evictions.carryOut(this, deadline, time);
+                });
     }
 
     @Override

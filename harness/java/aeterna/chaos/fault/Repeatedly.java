@@ -1,8 +1,9 @@
 package aeterna.chaos.fault;
 
 import aeterna.chaos.cluster.Testbed;
-import aeterna.chaos.fault.parts.PreparedAct;
+import aeterna.chaos.fault.parts.PreparedActs;
 import aeterna.chaos.fault.parts.PreparedFault;
+import aeterna.chaos.fault.parts.StuckFault;
 import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Capability;
 import aeterna.chaos.model.Floor;
@@ -13,12 +14,14 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
@@ -36,8 +39,13 @@ public final class Repeatedly implements OneShotFault {
     private final List<OneShotFault> faults;
     private final int times;
     private final Duration every;
+    private final boolean inRounds;
 
-    private Repeatedly(List<OneShotFault> faults, int times, Duration every) {
+    private Repeatedly(List<OneShotFault> faults, int times, Duration every, boolean inRounds) {
+        if (times < 2 || times > 100 || every.isNegative() || every.isZero()) {
+            throw new IllegalArgumentException("a repetition takes 2 to 100 times, and a pause above zero");
+        }
+        this.inRounds = inRounds;
         this.faults = List.copyOf(faults);
         this.times = times;
         this.every = every;
@@ -66,10 +74,15 @@ public final class Repeatedly implements OneShotFault {
 
     /** Each time one of those faults, chosen by chance: the same seed draws the same ones in the same order. */
     public static Repeatedly oneOf(List<OneShotFault> faults, int times, Duration every) {
-        if (times < 2 || times > 100 || every.isNegative() || every.isZero()) {
-            throw new IllegalArgumentException("a repetition takes 2 to 100 times, and a pause above zero");
+        return new Repeatedly(faults, times, every, false);
+    }
+
+    /** As {@link #oneOf(List, int, Duration)}, but no fault is repeated before all have had their turn, so each occurs at least once. */
+    public static Repeatedly eachOf(List<OneShotFault> faults, int times, Duration every) {
+        if (times < faults.size()) {
+            throw new IllegalArgumentException(faults.size() + " faults cannot each occur in " + times + " times");
         }
-        return new Repeatedly(faults, times, every);
+        return new Repeatedly(faults, times, every, true);
     }
 
     /**
@@ -98,33 +111,54 @@ public final class Repeatedly implements OneShotFault {
 
     @Override
     public PreparedFault prepare(Testbed testbed, RandomGenerator chance) {
-        var current = new AtomicReference<>(drawn(chance).prepare(testbed, chance));
+        var turns = turns(chance);
+        var current = new AtomicReference<>(turns.get().prepare(testbed, chance));
         var landed = new AtomicInteger();
         BlastRadius first = current.get().planned().hit();
-        return new PreparedAct(
+        return new PreparedActs(
                 new Injected(first, List.of()),
                 () -> sight(current.get().witness().look(), landed.get()),
-                time -> {
+                (time, again) -> {
                     for (int i = 0; i < times; i++) {
                         if (i > 0) {
                             time.pause(every);
-                            current.set(again(testbed, chance, time));
+                            current.set(next(turns.get(), testbed, chance, time));
+                            again.run();
                         }
                         current.get().inject(time);
                         awaitLanded(current.get(), time);
                         landed.incrementAndGet();
                     }
-                });
+                },
+                () -> {});
     }
 
-    private OneShotFault drawn(RandomGenerator chance) {
-        return faults.size() == 1 ? faults.get(0) : faults.get(chance.nextInt(faults.size()));
+    private Supplier<OneShotFault> turns(RandomGenerator chance) {
+        if (!inRounds) {
+            return () -> faults.size() == 1 ? faults.get(0) : faults.get(chance.nextInt(faults.size()));
+        }
+        var round = new ArrayList<OneShotFault>();
+        return () -> {
+            if (round.isEmpty()) {
+                round.addAll(faults);
+            }
+            return round.remove(chance.nextInt(round.size()));
+        };
     }
 
-    private PreparedFault again(Testbed testbed, RandomGenerator chance, Timekeeper time) throws InterruptedException {
-        var fault = drawn(chance);
-        return time.eventually(every.multipliedBy(PATIENCE), every, () -> fault.prepare(testbed, chance), found -> true)
-                .orElseGet(() -> fault.prepare(testbed, chance));
+    private PreparedFault next(OneShotFault fault, Testbed testbed, RandomGenerator chance, Timekeeper time) {
+        var patience = every.multipliedBy(PATIENCE);
+        try {
+            return time.eventually(patience, every, () -> fault.prepare(testbed, chance), found -> true)
+                    .orElseGet(() -> fault.prepare(testbed, chance));
+        } catch (Problem missing) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw missing;
+            }
+            throw new StuckFault(
+                    "no target was left after " + Words.of(patience) + " to " + fault + ": " + missing.getMessage(),
+                    missing);
+        }
     }
 
     private void awaitLanded(PreparedFault preparedFault, Timekeeper time) throws InterruptedException {

@@ -64,10 +64,21 @@ public final class RollOut implements OneShotFault {
                 .filter(pod -> testbed.podProcesses().count(pod.node(), pod.uid()) == 0)
                 .map(PodStatus::id)
                 .toList();
-        return BlastRadiusCheck.compare(
+        var seen = BlastRadiusCheck.compare(
                 TargetResolver.ids(victims),
                 gone,
                 gone.size() + " of the " + victims.size() + " pods of the old revision are gone");
+        return seen.seen() != Observation.Extent.LANDED && revised(testbed, victims.get(0))
+                ? new Observation(Observation.Extent.REQUESTED, seen.what())
+                : seen;
+    }
+
+    /** Whether the Deployment's controller knows a revision that some of its pods do not have. */
+    private static boolean revised(Testbed testbed, PodStatus victim) {
+        return testbed.cluster().rollouts(victim.namespace()).stream()
+                .anyMatch(rollout -> rollout.name().equals(victim.controller())
+                        && rollout.observed()
+                        && rollout.existing() > rollout.updated());
     }
 
     @Override

@@ -2,7 +2,7 @@ package aeterna.chaos.fault;
 
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.parts.CombinedWitness;
-import aeterna.chaos.fault.parts.PreparedAct;
+import aeterna.chaos.fault.parts.PreparedActs;
 import aeterna.chaos.fault.parts.PreparedFault;
 import aeterna.chaos.model.Capability;
 import aeterna.chaos.model.Floor;
@@ -77,15 +77,18 @@ public final class Together implements HeldFault {
                         new CombinedWitness.CombinedPart(fault.prepare(testbed, chance), fault instanceof HeldFault))
                 .toList();
         var combinedWitness = new CombinedWitness(combinedParts);
-        return new PreparedAct(
+        return new PreparedActs(
                 combinedWitness.planned(),
                 combinedWitness,
-                time -> {
+                (time, again) -> {
                     for (int i = 0; i < combinedParts.size(); i++) {
                         if (i > 0) {
                             time.pause(between);
+                            if (!between.isZero()) {
+                                again.run();
+                            }
                         }
-                        combinedParts.get(i).aimed().inject(time);
+                        combinedParts.get(i).aimed().inject(time, again);
                     }
                 },
                 () -> {

@@ -3,22 +3,18 @@ package aeterna.chaos.gate;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Series;
+import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Verdict;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.PropertyNamingStrategies;
-import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * What runs are compared with: the contents of {@code reports/baseline.json}.
@@ -27,6 +23,8 @@ import tools.jackson.databind.json.JsonMapper;
  * @param provider who made those runs' testbeds
  * @param topology those testbeds' shape
  * @param profile how the stack was configured
+ * @param flavours where each component's image came from; empty if unknown
+ * @param nodeTimers the name of the testbeds' node timers; empty if unknown
  * @param scenarios by name
  */
 public record Baseline(
@@ -34,47 +32,93 @@ public record Baseline(
         String provider,
         String topology,
         String profile,
+        SortedMap<String, String> flavours,
+        String nodeTimers,
         SortedMap<String, ScenarioBaseline> scenarios) {
-    private static final JsonMapper MAPPER = JsonMapper.builder()
-            .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
-            .enable(SerializationFeature.INDENT_OUTPUT)
-            .build();
+    private static final String OWN_BASELINE = "a baseline of its own: ./chaos baseline --baseline FILE makes one.";
 
     public Baseline {
         runs = List.copyOf(runs);
-        Stream.of(provider, topology, profile).forEach(Objects::requireNonNull);
+        Stream.of(provider, topology, profile, nodeTimers).forEach(Objects::requireNonNull);
+        Stream.concat(flavours.values().stream(), scenarios.values().stream()).forEach(Objects::requireNonNull);
+        flavours = Collections.unmodifiableSortedMap(new TreeMap<>(flavours));
         scenarios = Collections.unmodifiableSortedMap(new TreeMap<>(scenarios));
     }
 
+    /** One with unknown flavours and node timers. */
+    public Baseline(
+            List<String> runs,
+            String provider,
+            String topology,
+            String profile,
+            SortedMap<String, ScenarioBaseline> scenarios) {
+        this(runs, provider, topology, profile, new TreeMap<>(), "", scenarios);
+    }
+
     /**
-     * One scenario.
+     * What the trials of one experiment showed.
      *
-     * @param verdict what it ended with
-     * @param measuredMs every trial's times, by promise
+     * @param verdict the worst verdict of a judged trial; VOID if there is none
+     * @param trials how many of the judged trials were HELD; an excused miss is a miss
+     * @param missesKnown false if it has BROKEN trials of format 1 or 2, which did not record the promises that broke
+     * @param promises by id
      */
-    public record ScenarioBaseline(Verdict verdict, SortedMap<String, List<Long>> measuredMs) {
+    public record ScenarioBaseline(
+            Verdict verdict, KeptRate trials, boolean missesKnown, SortedMap<String, PromiseRecord> promises) {
         public ScenarioBaseline {
-            measuredMs = Collections.unmodifiableSortedMap(new TreeMap<>(measuredMs));
+            Objects.requireNonNull(verdict, "a scenario has no verdict");
+            Objects.requireNonNull(trials, "a scenario has no trials");
+            promises.values().forEach(Objects::requireNonNull);
+            promises = Collections.unmodifiableSortedMap(new TreeMap<>(promises));
         }
 
-        private ScenarioBaseline and(ScenarioBaseline other) {
-            var both = new TreeMap<>(measuredMs);
-            other.measuredMs.forEach((promise, times) -> both.merge(
-                    promise,
-                    times,
-                    (mine, its) -> Stream.concat(mine.stream(), its.stream()).toList()));
-            return new ScenarioBaseline(verdict, both);
+        /** One of format 1 or 2: a verdict, and every trial's times by the promise's text. */
+        public ScenarioBaseline(Verdict verdict, SortedMap<String, List<Long>> measuredMs) {
+            this(
+                    verdict,
+                    BaselineFile.trials(verdict, measuredMs),
+                    verdict != Verdict.BROKEN,
+                    BaselineFile.promises(verdict, measuredMs));
         }
 
-        /** What was measured of a promise, trial by trial. */
-        List<Duration> measured(String promise) {
-            return measuredMs.getOrDefault(promise, List.of()).stream()
-                    .map(Duration::ofMillis)
-                    .toList();
+        static ScenarioBaseline of(Series series) {
+            var judged =
+                    series.counted().stream().filter(ScenarioBaseline::judged).toList();
+            var verdicts =
+                    judged.stream().map(history -> history.judged().verdict()).toList();
+            return new ScenarioBaseline(
+                    verdicts.stream().reduce(Verdict.VOID, ScenarioBaseline::worst),
+                    new KeptRate(Collections.frequency(verdicts, Verdict.HELD), verdicts.size()),
+                    true,
+                    PromiseRecord.of(judged));
+        }
+
+        private static boolean judged(History history) {
+            return history.judged().verdict() != Verdict.VOID || history.missedLimit();
+        }
+
+        private static Verdict worst(Verdict one, Verdict other) {
+            return one == Verdict.VOID || other == Verdict.BROKEN ? other : one;
+        }
+
+        private ScenarioBaseline and(ScenarioBaseline later) {
+            var both = new TreeMap<>(promises);
+            later.promises.forEach((id, promise) -> both.merge(id, promise, PromiseRecord::and));
+            return new ScenarioBaseline(
+                    worst(verdict, later.verdict), trials.and(later.trials), missesKnown && later.missesKnown, both);
+        }
+
+        /** Every trial's times, by the promise's latest text. */
+        public SortedMap<String, List<Long>> measuredMs() {
+            var times = new TreeMap<String, List<Long>>();
+            promises.values().stream()
+                    .filter(promise -> !promise.measuredMs().isEmpty())
+                    .forEach(promise -> times.put(promise.text(), promise.measuredMs()));
+            return times;
         }
     }
 
-    /** The baseline that a run makes; throws a {@link Problem} when something in it was VOID, for that is nothing to hold others to. */
+    /** The baseline that a run makes; throws a {@link Problem} when an experiment in it is {@linkplain #unproven unproven}. */
     public static Baseline of(List<History> histories) {
         var unproven = unproven(histories);
         if (!unproven.isEmpty()) {
@@ -86,25 +130,36 @@ public record Baseline(
         return proven(histories);
     }
 
-    /** What a run can add to a baseline: all but what {@linkplain #unproven says nothing} in it. */
+    /**
+     * What a run can add to a baseline: every experiment that is not {@linkplain #unproven unproven}.
+     *
+     * @throws Problem when parts of the run had different flavours or node timers
+     */
     public static Baseline proven(List<History> histories) {
-        var setting = histories.get(0).began().setting();
-        var scenarioBaselines = new TreeMap<String, ScenarioBaseline>();
-        for (var series : Series.of(histories)) {
-            if (saysNothing(series)) {
-                continue;
-            }
-            var measured = new TreeMap<String, List<Long>>();
-            series.measured()
-                    .forEach((promise, times) -> measured.put(
-                            promise, times.stream().map(Duration::toMillis).toList()));
-            scenarioBaselines.put(series.scenario(), new ScenarioBaseline(series.verdict(), measured));
-        }
-        return new Baseline(
-                List.of(setting.run()), setting.provider(), setting.topology(), setting.profile(), scenarioBaselines);
+        var scenarios = new TreeMap<String, ScenarioBaseline>();
+        Series.of(histories).stream()
+                .filter(series -> !saysNothing(series))
+                .forEach(series ->
+                        scenarios.merge(series.scenario(), ScenarioBaseline.of(series), ScenarioBaseline::and));
+        var conditions = histories.stream()
+                .map(history -> empty(history.began().setting()))
+                .reduce((earlier, later) -> earlier.with(later, earlier.runs, earlier.scenarios))
+                .orElseThrow();
+        return conditions.with(conditions, conditions.runs, scenarios);
     }
 
-    /** What was VOID in a run and should not have been, a line for each with the reason: that is nothing to hold others to. */
+    private static Baseline empty(Setting setting) {
+        return new Baseline(
+                List.of(setting.run()),
+                setting.provider(),
+                setting.topology(),
+                setting.profile(),
+                setting.flavours(),
+                setting.conditions().nodeTimers(),
+                new TreeMap<>());
+    }
+
+    /** The experiments of a run that have no judged trial although they should, a line for each with the reason. */
     public static List<String> unproven(List<History> histories) {
         return Series.of(histories).stream()
                 .filter(Baseline::saysNothing)
@@ -114,17 +169,16 @@ public record Baseline(
     }
 
     private static boolean saysNothing(Series series) {
-        return series.verdict() == Verdict.VOID && !series.asExpected();
+        return series.counted().stream().noneMatch(ScenarioBaseline::judged) && !series.asExpected();
     }
 
     /**
-     * This one and another, with the trials of both: so single nights add up to a baseline that tells noise from a change. Where they
-     * {@linkplain #disagreements disagree} this one stays as it is.
+     * This one and a later one, with the trials of both. Where their verdicts differ, the kept-rate says how often.
      *
      * @throws Problem when they are about different things, or have a run in common
      */
     public Baseline and(Baseline other) {
-        demandComparable(other.provider, other.topology, other.profile);
+        demandComparable(other);
         for (var run : other.runs) {
             if (runs.contains(run)) {
                 throw new Problem(
@@ -133,13 +187,26 @@ public record Baseline(
             }
         }
         var both = new TreeMap<>(scenarios);
-        other.scenarios.forEach((name, scenarioBaseline) ->
-                both.merge(name, scenarioBaseline, (mine, its) -> mine.verdict == its.verdict ? mine.and(its) : mine));
-        return new Baseline(
-                Stream.concat(runs.stream(), other.runs.stream()).toList(), provider, topology, profile, both);
+        other.scenarios.forEach((name, scenario) -> both.merge(name, scenario, ScenarioBaseline::and));
+        return with(other, Stream.concat(runs.stream(), other.runs.stream()).toList(), both);
     }
 
-    /** The scenarios with another verdict in the other one, a line for each: one of the two is not what to hold others to. */
+    /** Those runs and scenarios, under the conditions that either of the two knows. */
+    private Baseline with(Baseline other, List<String> allRuns, SortedMap<String, ScenarioBaseline> allScenarios) {
+        demandSameConditions(other);
+        var known = new TreeMap<>(flavours);
+        known.putAll(other.flavours);
+        return new Baseline(
+                allRuns,
+                provider,
+                topology,
+                profile,
+                known,
+                nodeTimers.isEmpty() ? other.nodeTimers : nodeTimers,
+                allScenarios);
+    }
+
+    /** The scenarios with another verdict in the other one, a line for each. */
     public List<String> disagreements(Baseline other) {
         return scenarios.entrySet().stream()
                 .filter(mine -> other.scenarios.containsKey(mine.getKey())
@@ -150,19 +217,49 @@ public record Baseline(
                 .toList();
     }
 
-    /** Throws a {@link Problem} unless a run of that kind can be compared with this baseline. */
-    void demandComparable(String itsProvider, String itsTopology, String itsProfile) {
-        demandSame("provider", provider, itsProvider);
-        demandSame("topology", topology, itsTopology);
-        demandSame("profile", profile, itsProfile);
+    /** Throws a {@link Problem} unless a run in that setting can be compared with this baseline. Unknown conditions match any. */
+    public void demandComparable(Setting setting) {
+        demandComparable(empty(setting));
     }
 
-    private void demandSame(String what, String before, String now) {
+    private void demandComparable(Baseline other) {
+        demandSame("provider", provider, other.provider, "Compare it with ");
+        demandSame("topology", topology, other.topology, "Compare it with ");
+        demandSame("profile", profile, other.profile, "Compare it with ");
+        demandSameConditions(other);
+    }
+
+    private void demandSameConditions(Baseline other) {
+        var differing = flavours.keySet().stream()
+                .filter(component -> other.flavours.containsKey(component)
+                        && !flavours.get(component).equals(other.flavours.get(component)))
+                .toList();
+        demandSame(
+                "flavours",
+                flavours(differing, ", "),
+                other.flavours(differing, ", "),
+                "Run with --flavour " + flavours(differing, " --flavour ") + ", or compare it with ");
+        if (!nodeTimers.isEmpty() && !other.nodeTimers.isEmpty()) {
+            demandSame(
+                    "node timers",
+                    nodeTimers,
+                    other.nodeTimers,
+                    "Run with --timers " + nodeTimers + ", or compare it with ");
+        }
+    }
+
+    private String flavours(List<String> components, String separator) {
+        return components.stream()
+                .map(component -> component + "=" + flavours.get(component))
+                .collect(Collectors.joining(separator));
+    }
+
+    private void demandSame(String what, String before, String now, String fix) {
         if (!before.equals(now)) {
             throw new Problem(
                     "the baseline (" + names() + ") is of the " + what + " '" + before + "', this run is of '" + now
                             + "': they cannot be compared",
-                    "Compare it with a baseline of its own: ./chaos baseline --baseline FILE makes one.");
+                    fix + OWN_BASELINE);
         }
     }
 
@@ -172,30 +269,16 @@ public record Baseline(
     }
 
     /**
-     * Reads a baseline; empty when there is none.
+     * Reads a baseline of any released format; empty when there is none.
      *
      * @throws Problem when the file is no baseline
      */
     public static Optional<Baseline> read(Path file) {
-        if (Files.notExists(file)) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(MAPPER.readValue(Files.readAllBytes(file), Baseline.class));
-        } catch (IOException | JacksonException malformed) {
-            throw new Problem(
-                    file + " is no baseline: "
-                            + String.valueOf(malformed.getMessage())
-                                    .lines()
-                                    .findFirst()
-                                    .orElse(""),
-                    "Fetch it again from version control, or make it anew with `./chaos baseline`.",
-                    malformed);
-        }
+        return Files.notExists(file) ? Optional.empty() : Optional.of(BaselineFile.read(file));
     }
 
     /** The file's text. */
     public String json() {
-        return MAPPER.writeValueAsString(this) + "\n";
+        return BaselineFile.json(this);
     }
 }

@@ -1,139 +1,85 @@
 package aeterna.chaos.gate;
 
-import aeterna.chaos.attribution.Attribution;
-import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
-import aeterna.chaos.model.Series;
-import aeterna.chaos.model.Verdict;
-import aeterna.chaos.model.Words;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.OptionalDouble;
 
 /**
- * What of a run got worse than the baseline; each list holds one line apiece.
+ * The result of comparing a run with the baseline; each list holds one line apiece.
  *
- * @param worse verdicts and recovery times that got worse
- * @param unproven BROKEN in the baseline and VOID now: neither better nor worse
- * @param notCompared in one of the two alone
- * @param comparisons how many recovery times were compared
- * @param untold how many more rest on too few trials, of the run or of the baseline, to tell anything
+ * @param worse verdicts, kept-rates and times that got worse
+ * @param unproven what is required and lacks evidence: missing, VOID, or too few trials
+ * @param notCompared what is not required and could not be compared
+ * @param comparisons how many times were compared
+ * @param untold how many more could not be compared
+ * @param withinTolerance the times that are shown not to be slower by the tolerance
+ * @param noisy how many of those needed a wider tolerance, because of the baseline's noise
+ * @param detectable the smallest slowdown, such as 0.3, that the trials would have detected in each compared time in 80 % of runs
  */
-public record Gate(List<String> worse, List<String> unproven, List<String> notCompared, int comparisons, int untold) {
-    /** More names than this are counted: of a run of one scenario, all others are not compared. */
-    private static final int NAMED = 3;
-
+public record Gate(
+        List<String> worse,
+        List<String> unproven,
+        List<String> notCompared,
+        int comparisons,
+        int untold,
+        List<String> withinTolerance,
+        int noisy,
+        OptionalDouble detectable) {
     public Gate {
         worse = List.copyOf(worse);
         unproven = List.copyOf(unproven);
         notCompared = List.copyOf(notCompared);
+        withinTolerance = List.copyOf(withinTolerance);
+    }
+
+    /** One without details of the compared times. */
+    public Gate(List<String> worse, List<String> unproven, List<String> notCompared, int comparisons, int untold) {
+        this(worse, unproven, notCompared, comparisons, untold, List.of(), 0, OptionalDouble.empty());
     }
 
     /**
-     * Compares a run with a baseline.
+     * Compares a run with a baseline, with the default tolerance. Every experiment of the baseline is required.
      *
-     * @param histories at least one
-     * @throws Problem when they are about different things
+     * @throws aeterna.chaos.model.Problem when they are about different things
      */
     public static Gate of(Baseline baseline, List<History> histories) {
-        var setting = histories.get(0).began().setting();
-        baseline.demandComparable(setting.provider(), setting.topology(), setting.profile());
-        var worse = new ArrayList<String>();
-        var unproven = new ArrayList<String>();
-        var notCompared = new ArrayList<String>();
-        var missing = new TreeSet<>(baseline.scenarios().keySet());
-        var pairs = new ArrayList<Comparison>();
-        for (var series : Series.of(histories)) {
-            var before = baseline.scenarios().get(series.scenario());
-            missing.remove(series.scenario());
-            if (before == null) {
-                notCompared.add(series.scenario() + " is not in the baseline");
-                continue;
-            }
-            if (rank(series.verdict()) > rank(before.verdict())) {
-                worse.add(series.scenario() + ": " + before.verdict() + " became " + series.verdict() + ": "
-                        + series.decisive().judged().because());
-            } else if (series.verdict() == Verdict.VOID && before.verdict() == Verdict.BROKEN) {
-                unproven.add(series.scenario() + ": BROKEN became VOID: "
-                        + series.decisive().judged().because());
-            }
-            series.measured().forEach((promise, times) -> {
-                if (!before.measured(promise).isEmpty()) {
-                    pairs.add(new Comparison(series, promise, before.measured(promise), times));
-                }
-            });
-        }
-        if (!missing.isEmpty()) {
-            notCompared.add(missing.size() + " of the baseline's "
-                    + baseline.scenarios().size()
-                    + " scenarios were not run: "
-                    + missing.stream().limit(NAMED).collect(Collectors.joining(", "))
-                    + (missing.size() > NAMED ? ", …" : ""));
-        }
-        var telling = pairs.stream()
-                .filter(comparison -> Slowdown.telling(comparison.before(), comparison.now()))
-                .toList();
-        var slowdown = new Slowdown(Math.max(1, telling.size()));
-        telling.stream()
-                .filter(comparison -> slowdown.beyondNoise(comparison.before(), comparison.now()))
-                .map(Comparison::toString)
-                .forEach(worse::add);
-        return new Gate(worse, unproven, notCompared, telling.size(), pairs.size() - telling.size());
+        return new GatePolicy(baseline).compare(histories, baseline.scenarios().keySet());
     }
 
-    /** One promise's times in both runs. */
-    private record Comparison(Series series, String promise, List<Duration> before, List<Duration> now) {
-        @Override
-        public String toString() {
-            var from = median(before);
-            var to = median(now);
-            var percent = from.isZero() ? "" : " (+" + (to.toMillis() * 100 / from.toMillis() - 100) + " %)";
-            return series.scenario() + ": " + promise + ": " + Words.of(from) + " became " + Words.of(to) + percent
-                    + ", medians of " + before.size() + " and " + now.size() + " trials"
-                    + slowest().map(split -> "; " + split).orElse("");
-        }
-
-        /** Where the time went in the slowest trial, for promises about outages. */
-        private Optional<Attribution> slowest() {
-            return series.counted().stream()
-                    .flatMap(history -> history.all(Finding.class)
-                            .filter(finding -> finding.promise().equals(promise))
-                            .filter(finding -> !finding.outages().isEmpty())
-                            .flatMap(finding -> Attribution.of(history).stream()))
-                    .max(Comparator.comparing(split -> split.outage().measured()));
-        }
+    /** True when nothing got worse and nothing required is unproven. */
+    public boolean passed() {
+        return exitCode() == 0;
     }
 
-    private static Duration median(List<Duration> times) {
-        var sorted = times.stream().mapToDouble(Duration::toMillis).sorted().toArray();
-        return Duration.ofMillis(Math.round(Slowdown.median(sorted)));
-    }
-
-    private static int rank(Verdict verdict) {
-        return switch (verdict) {
-            case HELD -> 0;
-            case VOID -> 1;
-            case BROKEN -> 2;
-        };
+    /** 1 when something got worse, otherwise 3 when something is unproven, otherwise 0. */
+    public int exitCode() {
+        if (!worse.isEmpty()) {
+            return 1;
+        }
+        return unproven.isEmpty() ? 0 : 3;
     }
 
     /** The result in one line. */
     @Override
     public String toString() {
-        return (passed() ? "passed" : "FAILED: " + worse.size() + " got worse") + "; recovery times compared: "
-                + comparisons
-                + (untold == 0
-                        ? ""
-                        : ", not compared: " + untold + " of fewer than " + Slowdown.TRIALS + " trials (--trials "
-                                + Slowdown.TRIALS + ", in the baseline 10)");
+        return outcome() + "; recovery times compared: " + comparisons
+                + (noisy == 0 ? "" : ", of which too noisy for the tolerance: " + noisy)
+                + (untold == 0 ? "" : ", not compared: " + untold)
+                + "; smallest detectable slowdown: "
+                + (detectable.isPresent() ? percent(detectable.getAsDouble()) : "none");
     }
 
-    /** True when nothing got worse. */
-    public boolean passed() {
-        return worse.isEmpty();
+    private String outcome() {
+        if (!worse.isEmpty()) {
+            return "FAILED: " + worse.size() + " got worse";
+        }
+        if (!unproven.isEmpty()) {
+            return "UNPROVEN: " + unproven.size() + " without enough evidence";
+        }
+        return untold == 0 && notCompared.isEmpty() ? "passed" : "passed only for what was compared";
+    }
+
+    static String percent(double share) {
+        return Math.round(100 * share) + " %";
     }
 }

@@ -1,132 +1,225 @@
 package aeterna.chaos.gate;
 
-import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
- * Whether recoveries became slower beyond their own noise. Three things must be so: the median is slower by a tenth and
- * by a quarter of a second; a Student's t-test on the logarithms says so; and so does Mann-Whitney's rank test, which relies
- * on no shape of the distribution, as far as that many trials let it. Both are corrected for the number of comparisons
- * (Bonferroni), so that a whole gate, and not each of its comparisons, raises a false alarm in less than one of a hundred
- * runs.
+ * The sequential test on one promise's times, in milliseconds. It may be asked again after every trial: its levels are set
+ * by simulation so that a whole gate still raises a false alarm in less than 1 % of runs.
  *
- * @param comparisons how many of them a gate makes, at least 1
+ * @param comparisons how many times the gate compares, at least 1; the levels are divided by it (Bonferroni)
+ * @param tolerance the slowdown that must be ruled out to pass, such as 0.3
+ * @param strict false to widen the tolerance for a time whose baseline is so noisy that no run could rule it out
  */
-record Slowdown(int comparisons) {
-    /** With fewer, one that is slow now and then looks like one that became slow. */
+record Slowdown(int comparisons, double tolerance, boolean strict) {
+    /** With fewer trials, a recovery that is sometimes slow looks like one that became slow. */
     static final int TRIALS = 5;
 
-    /** Of a whole gate. The t-test takes less than its share: recoveries are not quite log-normal. */
     private static final double RANK_LEVEL = 0.01;
 
-    private static final double T_LEVEL = 0.003;
+    /** Far below 1 %, because the test is repeated after every trial and recoveries are not quite log-normal. */
+    private static final double T_LEVEL = 0.001;
+
+    private static final double TAIL_LEVEL = 0.001;
+
+    /** A tail that is this unlikely by chance does not pass, although it does not fail yet. */
+    private static final double SUSPECT_TAIL_LEVEL = 0.05;
+
+    /** The chance, each time the test is asked, that a slowdown as large as the tolerance passes. */
+    private static final double PASS_LEVEL = 0.025;
+
+    private static final double POWER = 0.8;
 
     /** A smaller difference does not matter. */
     private static final double LEAST_RATIO = 1.1;
 
     private static final double LEAST_MILLIS = 250;
 
-    /** Added to every time: a tenth of a second more or less is the probes' own spacing. */
+    /** Added to every time before taking its logarithm: the clients' request spacing is about this long. */
     private static final double GRAIN_MILLIS = 100;
 
-    /** No recovery is known more precisely than that, relative to itself; a few equal times by chance prove nothing. */
+    /** Percentages are of at least this time, since 30 % of an outage of 0.1 s cannot be measured. */
+    private static final double SECOND = 1_000;
+
+    /** A few equal times by chance must not make the noise look smaller than this. */
     private static final double LEAST_DEVIATION = 0.05;
 
-    /** True when there are enough trials of both to tell noise from anything. */
-    static boolean telling(List<Duration> before, List<Duration> now) {
+    /** A shift of this many standard deviations is about the smallest that 30 trials reliably rule out. */
+    private static final double NOISE_MARGIN = 1.3;
+
+    /** The noise of fewer trials is not known well enough to widen a tolerance by. */
+    private static final int NOISE_TRIALS = 20;
+
+    /** What the times show. */
+    enum TimeChange {
+        SLOWER_MEDIAN,
+        SLOWER_TAIL,
+        WITHIN_TOLERANCE,
+        /** The tolerance is not ruled out, but a slowdown beyond the baseline's own noise is. */
+        WITHIN_NOISE,
+        UNDECIDED
+    }
+
+    /** Whether both sides have enough trials to estimate their noise. */
+    static boolean comparable(List<Long> before, List<Long> now) {
         return Math.min(before.size(), now.size()) >= TRIALS;
     }
 
-    /** True when {@code now} is slower; false also when there are too few trials to tell. */
-    boolean beyondNoise(List<Duration> before, List<Duration> now) {
-        if (!telling(before, now)) {
-            return false;
+    TimeChange of(List<Long> before, List<Long> now) {
+        if (!comparable(before, now)) {
+            return TimeChange.UNDECIDED;
         }
-        var logBefore = logarithms(before);
-        var logNow = logarithms(now);
-        return median(logNow) - median(logBefore) >= Math.log(LEAST_RATIO)
-                && Math.exp(median(logNow)) - Math.exp(median(logBefore)) >= LEAST_MILLIS
-                && tTest(logBefore, logNow) <= T_LEVEL / comparisons
-                && rankTest(logBefore, logNow)
-                        <= Math.max(RANK_LEVEL / comparisons, smallestRankTest(before.size(), now.size()));
-    }
-
-    private static double[] logarithms(List<Duration> times) {
-        return times.stream()
-                .mapToDouble(time -> Math.log(time.toNanos() / 1e6 + GRAIN_MILLIS))
-                .sorted()
-                .toArray();
-    }
-
-    static double median(double[] sorted) {
-        var middle = sorted.length / 2;
-        return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
-    }
-
-    /** How probable a difference of means as large as this one is by chance, both having one and the same deviation. */
-    private static double tTest(double[] before, double[] now) {
-        var freedom = before.length + now.length - 2;
-        var deviation = Math.max(LEAST_DEVIATION, Math.sqrt((squares(before) + squares(now)) / freedom));
-        var t = (mean(now) - mean(before)) / (deviation * Math.sqrt(1.0 / before.length + 1.0 / now.length));
-        return TDistribution.of(freedom).survivalProbability(t);
-    }
-
-    private static double mean(double[] values) {
-        var sum = 0.0;
-        for (var value : values) {
-            sum += value;
+        var logs = LogTimes.of(before, now);
+        if (slowerMedian(before, now, logs)) {
+            return TimeChange.SLOWER_MEDIAN;
         }
-        return sum / values.length;
+        var fastBefore = outsideTail(before, before);
+        var chance = outsideTail(before, now).chanceGiven(fastBefore);
+        // Only times that are known to have a tail can raise false alarms at the nominal level.
+        if (chance <= TAIL_LEVEL / (fastBefore.missed() == 0 ? 1 : comparisons) || mostlyFarSlower(before, now)) {
+            return TimeChange.SLOWER_TAIL;
+        }
+        if (chance <= SUSPECT_TAIL_LEVEL) {
+            return TimeChange.UNDECIDED;
+        }
+        if (logs.rulesOut(logs.shiftOf(tolerance))) {
+            return TimeChange.WITHIN_TOLERANCE;
+        }
+        return !strict && before.size() >= NOISE_TRIALS && logs.rulesOut(NOISE_MARGIN * logs.deviationBefore())
+                ? TimeChange.WITHIN_NOISE
+                : TimeChange.UNDECIDED;
     }
 
-    private static double squares(double[] values) {
-        var mean = mean(values);
-        var sum = 0.0;
-        for (var value : values) {
-            sum += (value - mean) * (value - mean);
-        }
-        return sum;
+    /** The smallest slowdown, such as 0.3, that these trials would find in 80 % of runs. The times must be comparable. */
+    double detectable(List<Long> before, List<Long> now) {
+        var logs = LogTimes.of(before, now);
+        var student = logs.student();
+        var quantiles =
+                student.inverseSurvivalProbability(T_LEVEL / comparisons) + student.inverseCumulativeProbability(POWER);
+        var shift = Math.max(Math.log(LEAST_RATIO), quantiles * logs.error());
+        return Math.max(LEAST_MILLIS / logs.reference(), logs.slowdownOf(shift));
     }
 
-    /** The exact one-sided probability; of two equal times the later one counts as not slower. */
-    static double rankTest(double[] before, double[] now) {
-        var notSlower = 0;
-        for (var one : before) {
-            for (var other : now) {
-                notSlower += other <= one ? 1 : 0;
-            }
-        }
-        return atMost(notSlower, before.length, now.length);
+    /** The largest slowdown that these trials have not ruled out. The times must be comparable. */
+    static double possible(List<Long> before, List<Long> now) {
+        var logs = LogTimes.of(before, now);
+        return logs.slowdownOf(
+                logs.shift() + logs.student().inverseSurvivalProbability(PASS_LEVEL) * logs.cautiousError());
     }
 
-    private static double smallestRankTest(int before, int now) {
-        return atMost(0, before, now);
+    private boolean slowerMedian(List<Long> before, List<Long> now, LogTimes logs) {
+        var from = median(before);
+        var to = median(now);
+        return to + GRAIN_MILLIS >= LEAST_RATIO * (from + GRAIN_MILLIS)
+                && to - from >= LEAST_MILLIS
+                && logs.student().survivalProbability(logs.shift() / logs.error()) <= T_LEVEL / comparisons
+                && RankSum.significant(logs.before(), logs.now(), RANK_LEVEL / comparisons);
     }
 
-    /** The share of all orders of the two samples in which no more than that many pairs are the wrong way round. */
-    private static double atMost(int pairs, int before, int now) {
-        // ways[j][u]: orders of the samples so far and j of the other with u pairs the wrong way round.
-        var ways = new double[now + 1][before * now + 1];
-        for (var j = 0; j <= now; j++) {
-            ways[j][0] = 1;
+    /** Five trials are too few for any test without assumptions, so four of five far beyond the whole baseline fail by size. */
+    private static boolean mostlyFarSlower(List<Long> before, List<Long> now) {
+        var far = 3 * before.stream().mapToLong(Long::longValue).max().orElseThrow() + SECOND;
+        return 4 * now.stream().filter(time -> time > far).count() >= 3L * now.size();
+    }
+
+    /** Where the tail begins. */
+    static double tailFrom(List<Long> before) {
+        return 2 * median(before) + SECOND;
+    }
+
+    /** How many of the times are not in the tail. */
+    static KeptRate outsideTail(List<Long> before, List<Long> times) {
+        var from = tailFrom(before);
+        return new KeptRate((int) times.stream().filter(time -> time <= from).count(), times.size());
+    }
+
+    static double median(List<Long> times) {
+        var sorted = times.stream().mapToLong(Long::longValue).sorted().toArray();
+        return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2.0;
+    }
+
+    /** The logarithms of both samples, and what Student's t-test needs of them. */
+    private static final class LogTimes {
+        private final double[] before;
+        private final double[] now;
+        private final double meanBefore;
+        private final double meanNow;
+        private final double varianceNow;
+        private final double pooledVariance;
+
+        private LogTimes(double[] before, double[] now) {
+            this.before = before;
+            this.now = now;
+            meanBefore = Arrays.stream(before).sum() / before.length;
+            meanNow = Arrays.stream(now).sum() / now.length;
+            var squaresNow = squares(now, meanNow);
+            varianceNow = squaresNow / (now.length - 1);
+            pooledVariance = Math.max(
+                    LEAST_DEVIATION * LEAST_DEVIATION,
+                    (squares(before, meanBefore) + squaresNow) / (before.length + now.length - 2));
         }
-        for (var i = 1; i <= before; i++) {
-            var next = new double[now + 1][before * now + 1];
-            next[0][0] = 1;
-            for (var j = 1; j <= now; j++) {
-                for (var u = 0; u <= i * j; u++) {
-                    next[j][u] = next[j - 1][u] + (u >= j ? ways[j][u - j] : 0);
-                }
-            }
-            ways = next;
+
+        static LogTimes of(List<Long> before, List<Long> now) {
+            return new LogTimes(logarithms(before), logarithms(now));
         }
-        var all = 0.0;
-        var few = 0.0;
-        for (var u = 0; u <= before * now; u++) {
-            all += ways[now][u];
-            few += u <= pairs ? ways[now][u] : 0;
+
+        private static double[] logarithms(List<Long> times) {
+            return times.stream()
+                    .mapToDouble(time -> Math.log(time + GRAIN_MILLIS))
+                    .toArray();
         }
-        return few / all;
+
+        private static double squares(double[] values, double mean) {
+            return Arrays.stream(values)
+                    .map(value -> (value - mean) * (value - mean))
+                    .sum();
+        }
+
+        double[] before() {
+            return before;
+        }
+
+        double[] now() {
+            return now;
+        }
+
+        TDistribution student() {
+            return TDistribution.of(before.length + now.length - 2);
+        }
+
+        double shift() {
+            return meanNow - meanBefore;
+        }
+
+        double error() {
+            return Math.sqrt(pooledVariance / before.length + pooledVariance / now.length);
+        }
+
+        /** A steady baseline must not vouch for a run that has become erratic. */
+        double cautiousError() {
+            return Math.sqrt(pooledVariance / before.length + Math.max(pooledVariance, varianceNow) / now.length);
+        }
+
+        double deviationBefore() {
+            return Math.sqrt(squares(before, meanBefore) / (before.length - 1));
+        }
+
+        boolean rulesOut(double shift) {
+            return student().survivalProbability((shift - shift()) / cautiousError()) <= PASS_LEVEL;
+        }
+
+        /** The time that percentages are of. */
+        double reference() {
+            return Math.max(SECOND, Math.exp(meanBefore) - GRAIN_MILLIS);
+        }
+
+        double shiftOf(double slowdown) {
+            return Math.log1p(slowdown * reference() / Math.exp(meanBefore));
+        }
+
+        double slowdownOf(double shift) {
+            return Math.expm1(shift) * Math.exp(meanBefore) / reference();
+        }
     }
 }

@@ -88,12 +88,13 @@ public final class Recipes {
         return recipe;
     }
 
-    /** The one whose image can take the place of an upstream one. */
+    /** The one whose image can take the place of an upstream one, or that is named without a tag, as {@code aeterna-chaos/NAME}. */
     public Optional<Recipe> replacing(String reference) {
         return recipes.values().stream()
-                .filter(recipe -> recipe.real()
-                        .filter(real -> EngineCommand.familiar(real).equals(EngineCommand.familiar(reference)))
-                        .isPresent())
+                .filter(recipe -> reference.equals(Recipe.REPOSITORY + "/" + recipe.name())
+                        || recipe.real()
+                                .filter(real -> EngineCommand.familiar(real).equals(EngineCommand.familiar(reference)))
+                                .isPresent())
                 .findFirst();
     }
 

@@ -1,12 +1,5 @@
 package aeterna.chaos.junit;
 
-import static aeterna.chaos.check.Promises.neverTwoPrimaries;
-import static aeterna.chaos.check.Promises.neverTwoPrimariesBehind;
-import static aeterna.chaos.check.Promises.noAcknowledgedWriteLost;
-import static aeterna.chaos.check.Promises.redundantAgainWithin;
-import static aeterna.chaos.check.Promises.servedAgainWithin;
-
-import aeterna.chaos.client.EndpointSpec.Protocol;
 import aeterna.chaos.fault.Fault;
 import aeterna.chaos.fault.FaultKind;
 import aeterna.chaos.fault.HeldFault;
@@ -16,7 +9,6 @@ import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.Target;
-import aeterna.chaos.own.ClientSpec;
 import aeterna.chaos.own.LeaderSpec;
 import aeterna.chaos.own.OwnManifests;
 import aeterna.chaos.own.OwnStack;
@@ -40,7 +32,7 @@ import java.util.function.Function;
  */
 public record Loss(String name, Function<Target, Fault> fault, BiFunction<OwnStack, Targets, Target> whom) {
     /** How long one usually takes. */
-    static final Duration USUALLY = Duration.ofSeconds(60);
+    static final Duration USUALLY = Duration.ofSeconds(75);
 
     /** A node that is silent for less is not missed yet by Kubernetes. */
     private static final Duration HELD = Duration.ofSeconds(30);
@@ -153,32 +145,13 @@ public record Loss(String name, Function<Target, Fault> fault, BiFunction<OwnSta
                 .steadyWhen(stack.everythingReady())
                 .under(stack.clients())
                 .abortUnless(stack.demandedOfClients())
-                .promise(promises(file))
-                .patience(Duration.ofMinutes(5));
+                .promise(file.allPromises().toArray(Promise[]::new))
+                .waive(file.objectives().waived().toArray(String[]::new))
+                .judgedBy(file.objectives().judging())
+                .patience(file.objectives().timeout());
         var lost = fault.apply(whom.apply(stack, targets));
         return lost instanceof HeldFault held
                 ? experiment.inject(held.untilServed(HELD))
                 : experiment.inject((OneShotFault) lost);
-    }
-
-    static Promise[] promises(StackFile file) {
-        var promises = new ArrayList<>(List.of(
-                servedAgainWithin(file.promises().served()),
-                redundantAgainWithin(file.promises().redundant())));
-        if (!file.promises().nothingLost().isEmpty()) {
-            promises.add(noAcknowledgedWriteLost());
-        }
-        // Only acknowledged writes tell.
-        var databases = file.clients().stream()
-                .filter(client -> client.protocol() == Protocol.POSTGRES
-                        && file.promises().nothingLost().contains(client.name()))
-                .map(ClientSpec::name)
-                .toList();
-        if (databases.size() == 1) {
-            promises.add(neverTwoPrimaries());
-        } else {
-            databases.forEach(name -> promises.add(neverTwoPrimariesBehind(name)));
-        }
-        return promises.toArray(Promise[]::new);
     }
 }

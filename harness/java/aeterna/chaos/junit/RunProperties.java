@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 
 /** The options of {@code ./chaos run} for runs that Maven or an IDE starts: properties such as {@code -Dchaos.trials=5}. */
@@ -56,7 +57,9 @@ final class RunProperties {
                         TrialRequest.number(text("trials", "1")),
                         Boolean.parseBoolean(text("repeatVoid", "true")),
                         TrialRequest.healAfter(text("healAfter", "")),
-                        flag("dryRun")),
+                        flag("dryRun"),
+                        TrialRequest.budget(text("trials", "1"), text("trialBudget", "")),
+                        Optional.empty()),
                 ReportRequest.of(ReportRequest.reports(home, properties), text("into", ""), text("pushMetrics", "")),
                 EveryFault.chosen(text("faults", "")),
                 properties.containsKey("chaos.planned") ? durations(text("planned", "")) : planned);

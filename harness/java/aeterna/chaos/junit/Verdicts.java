@@ -3,6 +3,7 @@ package aeterna.chaos.junit;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.run.Result;
+import java.util.stream.Collectors;
 
 /** Turns verdicts into what JUnit understands. */
 public final class Verdicts {
@@ -16,13 +17,20 @@ public final class Verdicts {
      */
     public static void assertHeld(Result result) {
         var expected = result.history().began().setting().expected();
-        if (expected.metBy(result.verdict())
-                && expected.brokenBesides(result.history()).isEmpty()) {
+        var match = expected.match(result.history());
+        if (match == Expectation.Match.MET) {
             return;
         }
-        if (result.verdict() == Verdict.VOID) {
-            throw new NothingProven("VOID: " + result.because(), result.cause().orElse(null));
+        if (match == Expectation.Match.UNPROVEN) {
+            var why = result.verdict() == Verdict.VOID
+                    ? result.because()
+                    : result.findings().stream()
+                            .filter(finding -> finding.verdict() == Verdict.VOID)
+                            .map(finding -> finding.promise() + ": " + finding.because())
+                            .collect(Collectors.joining("; "));
+            throw new NothingProven("VOID: " + why, result.cause().orElse(null));
         }
+
         throw new AssertionError(
                 result.verdict() + ": " + result.because()
                         + (expected.word() == Expectation.Word.HELD ? "" : " (expected: " + expected + ")"),

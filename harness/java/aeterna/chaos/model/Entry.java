@@ -252,7 +252,7 @@ public sealed interface Entry permits Op, Finding, RunEvent, Entry.Timed {
             implements Fact {
         /** True when it is now the one that decides or takes the writes. */
         public boolean leads() {
-            return role.equals("primary") || role.equals("leader");
+            return role.equals("primary") || role.equals("leader") || role.startsWith("leader of ");
         }
 
         @Override

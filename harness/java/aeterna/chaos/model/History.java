@@ -92,6 +92,12 @@ public record History(List<Entry> entries) {
         return moment(Entry.Healed.class);
     }
 
+    /** When the removal of a held fault began; empty for a one-shot fault. */
+    public OptionalLong removalBegan() {
+        var healed = healedAt();
+        return healed.isEmpty() ? healed : OptionalLong.of(began(Phase.HEAL).orElse(healed.getAsLong()));
+    }
+
     /** Why the run proves nothing; empty when it may prove something. */
     public Optional<String> voided() {
         return first(Entry.Voided.class).map(Entry.Voided::because);
@@ -107,6 +113,27 @@ public record History(List<Entry> entries) {
                                 + last(Entry.PhaseBegan.class)
                                         .map(began -> began.phase().toString())
                                         .orElse("none")));
+    }
+
+    /** Whether a promised limit was exceeded, whatever excuses it and even if the run died before it was judged. */
+    public boolean missedLimit() {
+        return all(Finding.class).anyMatch(Finding::overLimit)
+                || first(RunEvent.RecoveryOverdue.class).isPresent();
+    }
+
+    /**
+     * Whether this is a VOID that another attempt may replace: its cause does not depend on how the stack responded. Repeating any
+     * other attempt would turn misses into passes.
+     */
+    public boolean repeatable() {
+        var judged = judged();
+        if (judged.verdict() != Verdict.VOID || missedLimit()) {
+            return false;
+        }
+        return switch (judged.reason()) {
+            case FAULT_MISSED, PROBER_STALLED, INTERRUPTED, TESTBED_LOST, NONE -> true;
+            default -> injectedAt().isEmpty();
+        };
     }
 
     private OptionalLong moment(Class<? extends Entry> kind) {

@@ -13,6 +13,8 @@ public record Observation(Extent seen, String what) {
         NOTHING,
         /** On some of those aimed at, not on all. */
         PARTLY,
+        /** The cluster accepted the request, and the stack has not completed it, such as a roll-out under way. */
+        REQUESTED,
         /** On all of those aimed at, and nowhere else. */
         LANDED,
         /** On something that was not aimed at. */

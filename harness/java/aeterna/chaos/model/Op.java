@@ -13,7 +13,7 @@ package aeterna.chaos.model;
  * @param key what it wrote or read, unique per write of the run
  * @param error what went wrong; empty when it is OK
  * @param instance which instance acknowledged it, such as a pod's name; empty when the answer did not say
- * @param timeline that instance's timeline; 0 when the answer did not say
+ * @param timeline that instance's timeline; 0 when the answer did not say, {@link #SOLE_LEADER} for a store without timelines
  */
 public record Op(
         String client,
@@ -28,6 +28,9 @@ public record Op(
         String instance,
         int timeline)
         implements Entry {
+    /** The timeline of a store that has none, and in which one instance at a time may acknowledge writes, such as Redis. */
+    public static final int SOLE_LEADER = -1;
+
     /** What a request does to the data. */
     public enum Kind {
         READ,

@@ -1,6 +1,6 @@
 package aeterna.chaos.model;
 
-/** The steps of one run, in order. */
+/** The steps of one run, in order. Histories store a step by its text, so the texts must not change. */
 public enum Phase {
     HEAL_LEFTOVERS(1, "heal leftovers of earlier runs"),
     STEADY(2, "steady?"),

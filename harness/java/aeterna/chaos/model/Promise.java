@@ -16,12 +16,12 @@ public interface Promise {
     }
 
     /** Why that client cannot show whether the promise is kept within the timeout, and the fix; empty if it can. */
-    default Optional<String> unjudgeable(Client client, Duration timeout) {
+    default Optional<String> unjudgeable(Client client, JudgeSettings settings, Duration timeout) {
         return Optional.empty();
     }
 
     /** How long that client must be observed after the fault, and again after its removal, to judge the promise. */
-    default Duration observation(Client client) {
+    default Duration observation(Client client, JudgeSettings settings) {
         return Duration.ZERO;
     }
 

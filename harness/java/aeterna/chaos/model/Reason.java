@@ -1,6 +1,8 @@
 package aeterna.chaos.model;
 
+import java.util.EnumSet;
 import java.util.Locale;
+import java.util.Set;
 
 /** Why a promise or an experiment is not HELD. The codes are stable: expectations and {@code summary.json} use them. */
 public enum Reason {
@@ -69,6 +71,11 @@ public enum Reason {
             case BROKEN -> VIOLATED;
             case VOID -> NO_EVIDENCE;
         };
+    }
+
+    /** The reasons for which an experiment is VOID. */
+    public static Set<Reason> ofVoid() {
+        return EnumSet.range(NOT_APPLICABLE, DRY_RUN);
     }
 
     /** The code, such as {@code never-recovered}. */

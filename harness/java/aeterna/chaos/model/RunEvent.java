@@ -1,5 +1,10 @@
 package aeterna.chaos.model;
 
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+
 /** The entries that format 3 added. */
 public sealed interface RunEvent extends Entry {
     /** A fault that acts several times acted again. Recovery is measured from each act. */
@@ -28,6 +33,21 @@ public sealed interface RunEvent extends Entry {
 
     /** A watch that was lost knows the current state again. */
     record WatchResumed(long at, String watch) implements RunEvent {}
+
+    /**
+     * How long tasks were runnable and not running from {@code began} until {@code at}, as wall-clock time of at most that interval.
+     * Time under a CPU limit and negligible waits are left out.
+     *
+     * @param pods by the pod's uid
+     * @param daemons the tasks of a node outside its pods, by the node's name
+     */
+    record CpuWaited(long began, long at, Map<String, Duration> pods, Map<String, Duration> daemons)
+            implements RunEvent {
+        public CpuWaited {
+            pods = Collections.unmodifiableMap(new TreeMap<>(pods));
+            daemons = Collections.unmodifiableMap(new TreeMap<>(daemons));
+        }
+    }
 
     /** The service levels, recorded with the findings. Missing if no fault was injected. */
     record ServiceMeasured(long at, ServiceLevels levels) implements RunEvent {}

@@ -2,6 +2,7 @@ package aeterna.chaos.model;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -9,12 +10,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * All that a run has of one scenario, trial by trial. A VOID that was repeated is not counted, but stays to be seen; a
- * BROKEN is counted however often the scenario was run.
+ * All that a run has of one scenario, trial by trial. A {@linkplain History#repeatable() repeatable} VOID that was repeated is
+ * not counted, but stays to be seen. Every other attempt is counted, however often the scenario was run.
  *
  * @param histories at least one, in the order in which they were written
  */
 public record Series(List<History> histories) {
+    /** That many trials without a failure bound the failure rate at 10 %, with 95 % confidence. */
+    private static final int CONVINCING_TRIALS = 29;
+
+    /** Releases that wrote an earlier format repeated any VOID. Their runs keep the verdicts that they were given. */
+    private static final int FIRST_FORMAT_KEEPING_MISSES = 3;
+
     public Series {
         histories = List.copyOf(histories);
     }
@@ -47,32 +54,63 @@ public record Series(List<History> histories) {
         return histories.get(histories.size() - 1).began().setting().expected();
     }
 
-    /** The histories that count: of every trial its last attempt, and each that proved something. */
+    /** The histories that count: all but those that were {@linkplain #repeated replaced}. */
     public List<History> counted() {
         return histories.stream().filter(history -> !repeated(history)).toList();
     }
 
-    /** True for a VOID that was repeated later. */
+    /** True for a VOID that a later attempt has replaced. */
     public boolean repeated(History history) {
-        return history.judged().verdict() == Verdict.VOID
-                && histories.stream()
-                        .anyMatch(later -> trial(later).number()
-                                        == trial(history).number()
-                                && trial(later).attempt() > trial(history).attempt());
+        return histories.stream()
+                .filter(later -> trial(later).number() == trial(history).number()
+                        && trial(later).attempt() > trial(history).attempt())
+                .anyMatch(later -> later.began().format() < FIRST_FORMAT_KEEPING_MISSES
+                        ? history.judged().verdict() == Verdict.VOID
+                        : history.repeatable());
     }
 
-    /** The one that decides: what deviates from what was expected before what proved nothing, then the slowest. */
+    /** The one that decides: what deviates from what was expected before what proved nothing, then a miss, then the slowest. */
     public History decisive() {
         return counted().stream()
-                .max(Comparator.<History>comparingInt(this::weight)
+                .max(Comparator.<History, Expectation.Match>comparing(expected()::match)
+                        .thenComparing(history -> history.judged().verdict() != Verdict.HELD)
                         .thenComparing(Series::slowest)
                         .thenComparing(history -> -trial(history).number()))
                 .orElseThrow();
     }
 
-    /** What the decisive one ended with. */
+    /** The attempt that gives the series its verdict: the decisive one, unless that is an unexpected HELD among misses. */
+    public History representative() {
+        var decisive = decisive();
+        return decisive.judged().verdict() != Verdict.HELD
+                ? decisive
+                : counted().stream()
+                        .filter(history -> history.judged().verdict() != Verdict.HELD)
+                        .max(Comparator.comparing(history -> history.judged().verdict() == Verdict.BROKEN))
+                        .orElse(decisive);
+    }
+
+    /** HELD only if every counted attempt was. */
     public Verdict verdict() {
-        return decisive().judged().verdict();
+        return representative().judged().verdict();
+    }
+
+    /** What its number of trials proves; its text is the sentence for reports. */
+    public TrialEvidence evidence() {
+        var verdicts =
+                counted().stream().map(history -> history.judged().verdict()).toList();
+        return new TrialEvidence(
+                Collections.frequency(verdicts, Verdict.HELD),
+                Collections.frequency(verdicts, Verdict.BROKEN),
+                verdicts.size());
+    }
+
+    /**
+     * The sequential test without a baseline: true once a counted attempt is VOID or not as expected, which no further trial can
+     * undo, or once enough were as expected to bound the rate of surprises at 10 %.
+     */
+    public boolean decided() {
+        return !asExpected() || verdict() == Verdict.VOID || counted().size() >= CONVINCING_TRIALS;
     }
 
     /** True when all that counts ended as expected. */
@@ -80,21 +118,17 @@ public record Series(List<History> histories) {
         return expected().metBy(decisive());
     }
 
-    /** What was measured of each promise that has a number, trial by trial; those that could not be measured are left out. */
+    /** What was measured of each promise that has a number, trial by trial, excused misses included. */
     public Map<String, List<Duration>> measured() {
         var measured = new LinkedHashMap<String, List<Duration>>();
         counted().stream()
                 .flatMap(history -> history.all(Finding.class))
-                .filter(finding -> finding.limit().isPresent() && finding.verdict() != Verdict.VOID)
+                .filter(finding ->
+                        finding.limit().isPresent() && (finding.verdict() != Verdict.VOID || finding.overLimit()))
                 .forEach(finding -> finding.measured()
                         .ifPresent(time -> measured.computeIfAbsent(finding.promise(), promise -> new ArrayList<>())
                                 .add(time)));
         return measured;
-    }
-
-    private int weight(History history) {
-        var verdict = history.judged().verdict();
-        return expected().metBy(history) ? 0 : verdict == Verdict.VOID ? 1 : 2;
     }
 
     private static Duration slowest(History history) {

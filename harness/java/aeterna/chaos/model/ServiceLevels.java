@@ -14,8 +14,8 @@ import java.time.Duration;
  * @param requests how many requests of all clients were observed
  * @param failed how many of them were bad
  * @param before the latency in the baseline window
- * @param during the latency from the fault until recovery, or until the fault was removed if that is later
- * @param after the latency from then on
+ * @param during the latency from the fault until the quiet period that ends the observation
+ * @param after the latency in that quiet period
  */
 public record ServiceLevels(
         long baselineFrom,
@@ -30,7 +30,7 @@ public record ServiceLevels(
         Latency during,
         Latency after) {
     /**
-     * The latency of the answered requests of all clients.
+     * How long the requests of all clients took until they were answered, refused or given up.
      *
      * @param answers how many there were; both percentiles are zero without any
      */

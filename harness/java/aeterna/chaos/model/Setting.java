@@ -33,9 +33,9 @@ public record Setting(
         Expectation expected,
         List<String> sources,
         String ownersEnd,
-        Conditions conditions) {
+        ExperimentConditions conditions) {
     public Setting {
-        conditions = conditions == null ? Conditions.UNKNOWN : conditions;
+        conditions = conditions == null ? ExperimentConditions.UNKNOWN : conditions;
         ownersEnd = ownersEnd == null ? "" : ownersEnd;
         trial = trial == null ? Trial.ONLY : trial;
         topology = topology == null ? "" : topology;
@@ -68,7 +68,7 @@ public record Setting(
                 expected,
                 sources,
                 ownersEnd,
-                Conditions.UNKNOWN);
+                ExperimentConditions.UNKNOWN);
     }
 
     /** On a testbed. */

@@ -1,6 +1,7 @@
 package aeterna.chaos.model;
 
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.Optional;
@@ -38,5 +39,13 @@ public final class Words {
             behind = behind.getCause();
         }
         return said.contains(of(behind).replaceFirst("\\.$", "")) ? said : said + ": " + of(behind);
+    }
+
+    /** A share from 0 to 1, such as {@code 0.5 %} or {@code 65.2 %}: three significant digits. */
+    public static String percent(double share) {
+        return BigDecimal.valueOf(100 * share)
+                        .round(new MathContext(3))
+                        .stripTrailingZeros()
+                        .toPlainString() + " %";
     }
 }

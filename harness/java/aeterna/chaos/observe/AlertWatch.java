@@ -5,6 +5,7 @@ import aeterna.chaos.client.Alertmanager.Raised;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Recorder;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -31,6 +32,7 @@ public record AlertWatch(Callable<List<Raised>> raised, Timekeeper time) impleme
     /** One watch under way. */
     private final class AlertState {
         private final Recorder recorder;
+        private boolean lost;
         private Set<Raised> known = Set.of();
         private boolean answered;
 
@@ -39,6 +41,10 @@ public record AlertWatch(Callable<List<Raised>> raised, Timekeeper time) impleme
         }
 
         void tell(List<Raised> raisedNow) {
+            if (lost) {
+                lost = false;
+                recorder.record(new RunEvent.WatchResumed(time.nanos(), RunEvent.WatchLost.ALERTS));
+            }
             var now = new LinkedHashSet<>(raisedNow);
             if (!answered) {
                 answered = true;
@@ -58,7 +64,8 @@ public record AlertWatch(Callable<List<Raised>> raised, Timekeeper time) impleme
         /** Once for each time of silence. */
         void trouble(String why, boolean first) {
             if (first) {
-                recorder.record(new Entry.Trouble(time.nanos(), "alerts", why));
+                lost = true;
+                recorder.record(new RunEvent.WatchLost(time.nanos(), RunEvent.WatchLost.ALERTS, why));
             }
         }
     }

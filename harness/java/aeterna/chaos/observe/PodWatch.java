@@ -6,7 +6,9 @@ import aeterna.chaos.cluster.PodStatus;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Recorder;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.time.Clock;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Writes down every change of every pod in a namespace, at the moment when it is heard.
@@ -17,9 +19,15 @@ public record PodWatch(Cluster cluster, String namespace, Clock clock) implement
     @Override
     public Watch watch(Recorder recorder) {
         var subscription = cluster.listen(namespace, new PodListener() {
+            private final AtomicBoolean lost = new AtomicBoolean();
+
             @Override
             public void seen(PodStatus pod) {
                 recorder.record(entry(pod, pod.terminating()));
+                // After a break the informer lists all pods again.
+                if (lost.getAndSet(false)) {
+                    recorder.record(new RunEvent.WatchResumed(clock.nanos(), RunEvent.WatchLost.PODS));
+                }
             }
 
             @Override
@@ -29,7 +37,9 @@ public record PodWatch(Cluster cluster, String namespace, Clock clock) implement
 
             @Override
             public void missed(String why) {
-                recorder.record(new Entry.Trouble(clock.nanos(), "pod watch", why));
+                if (!lost.getAndSet(true)) {
+                    recorder.record(new RunEvent.WatchLost(clock.nanos(), RunEvent.WatchLost.PODS, why));
+                }
             }
         });
         return subscription::close;

@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * Writes down when the machine that carries the testbed had too little processor time: its own host gave it to others, which is the
- * kernel's steal time, or there was more work than it can do. Silent on machines that have no such counts.
+ * Records when the harness's machine had no idle CPU time, so that the fault waits for a calm machine. Utilisation excuses nothing:
+ * see {@link CpuWaitWatch}. Silent on machines that have no such counts.
  *
  * @param statistics the kernel's, {@code /proc/stat}
  * @param time the runner's own
@@ -19,9 +19,6 @@ import java.time.Duration;
 public record ProcessorWatch(Path statistics, Timekeeper time) implements Observer {
     private static final Duration INTERVAL = Duration.ofMillis(500);
     private static final Duration LIMIT = Duration.ofSeconds(5);
-
-    /** Smaller shares are normal on a virtual machine. */
-    private static final double WORTH_TELLING = 0.02;
 
     /** With less than this idle, processes wait for a processor. */
     private static final double SPARE = 0.05;
@@ -50,11 +47,6 @@ public record ProcessorWatch(Path statistics, Timekeeper time) implements Observ
     }
 
     private static void tell(Recorder recorder, ProcessorTimes before, ProcessorTimes now) {
-        var share = now.share(before, ProcessorTimes::stolen);
-        if (share >= WORTH_TELLING) {
-            var stolen = Duration.ofNanos((long) (share * (now.at() - before.at())));
-            recorder.record(new Entry.Stolen(before.at(), now.at(), stolen));
-        }
         if (now.share(before, ProcessorTimes::idle) < SPARE) {
             recorder.record(new Entry.Saturated(before.at(), now.at()));
         }

@@ -3,6 +3,7 @@ package aeterna.chaos.observe;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Recorder;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
 import java.util.Map;
@@ -36,6 +37,7 @@ public record RoleWatch(String component, Callable<Map<String, String>> roles, T
     /** One watch under way. */
     private final class RoleState {
         private final Recorder recorder;
+        private boolean lost;
         private Map<String, String> known = Map.of();
 
         RoleState(Recorder recorder) {
@@ -43,6 +45,10 @@ public record RoleWatch(String component, Callable<Map<String, String>> roles, T
         }
 
         void tell(Map<String, String> now) {
+            if (lost) {
+                lost = false;
+                recorder.record(new RunEvent.WatchResumed(time.nanos(), RunEvent.WatchLost.roles(component)));
+            }
             var pods = new TreeSet<>(known.keySet());
             pods.addAll(now.keySet());
             for (var pod : pods) {
@@ -58,7 +64,8 @@ public record RoleWatch(String component, Callable<Map<String, String>> roles, T
         /** Once for each time of silence. */
         void trouble(String why, boolean first) {
             if (first) {
-                recorder.record(new Entry.Trouble(time.nanos(), "roles of " + component, why));
+                lost = true;
+                recorder.record(new RunEvent.WatchLost(time.nanos(), RunEvent.WatchLost.roles(component), why));
             }
         }
     }

@@ -72,7 +72,9 @@ record NamedObjects(Cluster cluster, String namespace, String kubectl) {
                     case POSTGRES -> Optional.of(databaseLogin(client));
                     case REDIS -> client.secret().map(name -> redisLogin(client, name));
                     default -> Optional.empty();
-                });
+                },
+                client.exchange(),
+                client.deadline());
     }
 
     /** Many a Redis has a password alone. */

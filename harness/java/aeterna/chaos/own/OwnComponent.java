@@ -13,7 +13,6 @@ import aeterna.chaos.stack.NeedsHelp;
 import aeterna.chaos.stack.NeedsSetup;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.stack.StackContext;
-import aeterna.chaos.time.Timekeeper;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +26,7 @@ final class OwnComponent implements Component, HasSteadyChecks, HasRoles, NeedsS
     private final List<String> deployments;
     private final ClientSide clientSide;
     private final Leaders leaders;
-    private final Timekeeper clock;
+    private final List<SteadyCheck> proofs;
 
     OwnComponent(StackContext context, StackFile file, OwnManifests manifests) {
         this.file = file;
@@ -46,7 +45,14 @@ final class OwnComponent implements Component, HasSteadyChecks, HasRoles, NeedsS
                 ? new OutsideClients(context, file)
                 : new ProbeClients(context, file);
         leaders = new Leaders(NamedObjects.of(context), clientSide.endpoints());
-        clock = context.settings().clock();
+        var endpoints = clientSide.endpoints();
+        proofs = file.clients().stream()
+                .filter(ClientSpec::writes)
+                .<SteadyCheck>map(client -> new WriteProof(
+                        client,
+                        endpoints.get(file.clients().indexOf(client)),
+                        context.settings().clock()))
+                .toList();
     }
 
     @Override
@@ -98,7 +104,7 @@ final class OwnComponent implements Component, HasSteadyChecks, HasRoles, NeedsS
     /** Writes: in a store to which nobody does, a member that came back may never learn that it has all. */
     @Override
     public Optional<String> help() {
-        file.clients().stream().filter(ClientSpec::writes).map(this::keeps).forEach(SteadyCheck::look);
+        proofs.forEach(SteadyCheck::look);
         return Optional.empty();
     }
 
@@ -115,23 +121,11 @@ final class OwnComponent implements Component, HasSteadyChecks, HasRoles, NeedsS
     @Override
     public List<SteadyCheck> steady(Profile profile) {
         return Stream.concat(
-                        file.clients().stream().filter(ClientSpec::writes).map(this::keeps),
+                        proofs.stream(),
                         file.leaders().stream()
                                 .map(leader -> SteadyCheck.named(
                                         "one pod leads " + leader.name(),
                                         () -> new Look(true, leaders.one(leader).name() + " leads " + leader.name()))))
                 .toList();
-    }
-
-    private SteadyCheck keeps(ClientSpec client) {
-        var endpoint = clientSide.endpoints().get(file.clients().indexOf(client));
-        return SteadyCheck.named(client.name() + ": what is written can be read back", () -> {
-            var number = clock.wallTime().toEpochMilli();
-            var seen = endpoint.prove("chaos-proof-" + number, "chaos-never-" + number)
-                    .error();
-            return new Look(
-                    seen.isEmpty(),
-                    seen.isEmpty() ? "written and read back" : client.place().place() + ": " + seen);
-        });
     }
 }

@@ -44,16 +44,16 @@ public record StackDraft(String name, Optional<String> deploy, OwnManifests mani
         }
         lines.addAll(List.of(
                 "promises:",
-                "  served again within: 30s" + GUESSED + "what its users put up with",
-                "  redundant again within: 3m" + GUESSED + "until all of it is whole again"));
+                "  recoveryTime: 30s" + GUESSED + "what its users put up with",
+                "  redundancyTime: 3m" + GUESSED + "until all of it is whole again"));
         var databases = services.stream()
                 .filter(service -> protocol(service).equals("postgres"))
                 .map(StackDraft::named)
                 .toList();
         lines.add(
                 databases.isEmpty()
-                        ? "  # nothing lost: [CLIENT]   for clients that say how they write, and read it back"
-                        : "  nothing lost: [" + String.join(", ", databases) + "]");
+                        ? "  # noDataLoss: [CLIENT]   for clients that say how they write, and read it back"
+                        : "  noDataLoss: [" + String.join(", ", databases) + "]");
         lines.add("# expected: {power-off-zone: \"BROKEN: why\"}   what is known to break, so that it fails no run");
         return String.join("\n", lines) + "\n";
     }
@@ -82,7 +82,7 @@ public record StackDraft(String name, Optional<String> deploy, OwnManifests mani
                                 .orElse("") + "}");
             default ->
                 List.of("  " + named(service) + ": {" + protocol(service) + ": \"" + address + "\"}" + GUESSED
-                        + "it takes connections, and no more is known");
+                        + "the server speaks first; if not, add send: with a request that it answers");
         };
     }
 

@@ -1,8 +1,17 @@
 package aeterna.chaos.own;
 
+import static aeterna.chaos.check.Promises.neverTwoPrimaries;
+import static aeterna.chaos.check.Promises.neverTwoPrimariesBehind;
+import static aeterna.chaos.check.Promises.noAcknowledgedWriteLost;
+import static aeterna.chaos.check.Promises.redundantAgainWithin;
+import static aeterna.chaos.check.Promises.servedAgainWithin;
+
+import aeterna.chaos.check.ImplicitChecks;
+import aeterna.chaos.client.EndpointSpec.Protocol;
 import aeterna.chaos.expect.Expectations;
 import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Promise;
 import aeterna.chaos.probe.ProbeMain;
 import aeterna.chaos.time.DurationText;
 import aeterna.chaos.workload.ClientWork;
@@ -29,6 +38,7 @@ import java.util.stream.Collectors;
  * @param promises what it must keep
  * @param expected which losses are known not to end with HELD
  * @param silence how long clients inside a cluster of others go on without the harness
+ * @param objectives its further promises, and how it is observed
  */
 public record StackFile(
         String name,
@@ -38,20 +48,32 @@ public record StackFile(
         List<LeaderSpec> leaders,
         PromisedTimes promises,
         List<ExpectedVerdict> expected,
-        Duration silence) {
+        Duration silence,
+        ServiceObjectives objectives) {
     /** As many ways in as a testbed has ports for. */
     static final int MOST_CLIENTS = OwnPorts.COUNT;
 
     private static final String EXAMPLE = "docs/own-stack.md has a whole file.";
-    private static final String SERVED = "served again within";
-    private static final String REDUNDANT = "redundant again within";
-    private static final String NOTHING_LOST = "nothing lost";
+
     private static final String SILENCE = "clients end after";
 
     public StackFile {
         clients = List.copyOf(clients);
         leaders = List.copyOf(leaders);
         expected = List.copyOf(expected);
+    }
+
+    /** One without further objectives. */
+    public StackFile(
+            String name,
+            String namespace,
+            Optional<ManifestSource> source,
+            List<ClientSpec> clients,
+            List<LeaderSpec> leaders,
+            PromisedTimes promises,
+            List<ExpectedVerdict> expected,
+            Duration silence) {
+        this(name, namespace, source, clients, leaders, promises, expected, silence, ServiceObjectives.NONE);
     }
 
     /**
@@ -69,7 +91,29 @@ public record StackFile(
 
     /** The same with those clients. */
     StackFile with(List<ClientSpec> others) {
-        return new StackFile(name, namespace, source, others, leaders, promises, expected, silence);
+        return new StackFile(name, namespace, source, others, leaders, promises, expected, silence, objectives);
+    }
+
+    /** Everything that it promises, whatever is lost. */
+    public List<Promise> allPromises() {
+        var all = new ArrayList<>(
+                List.of(servedAgainWithin(promises.served()), redundantAgainWithin(promises.redundant())));
+        if (!promises.nothingLost().isEmpty()) {
+            all.add(noAcknowledgedWriteLost());
+        }
+        // Only acknowledged writes tell.
+        var databases = clients.stream()
+                .filter(client -> client.protocol() == Protocol.POSTGRES
+                        && promises.nothingLost().contains(client.name()))
+                .map(ClientSpec::name)
+                .toList();
+        if (databases.size() == 1) {
+            all.add(neverTwoPrimaries());
+        } else {
+            databases.forEach(database -> all.add(neverTwoPrimariesBehind(database)));
+        }
+        all.addAll(objectives.promises());
+        return all;
     }
 
     /** What its experiments are expected to end with. */
@@ -99,7 +143,11 @@ public record StackFile(
 
     /** What a client does during a fault: it writes where nothing of that may be lost. */
     ClientWork work(ClientSpec client) {
-        return new ClientWork(promises.nothingLost().contains(client.name()), client.every());
+        return new ClientWork(
+                promises.nothingLost().contains(client.name()),
+                client.every(),
+                client.deadline(),
+                client.latencyLimit());
     }
 
     /** Reads a file; throws a {@link Problem} with everything that is wrong with it. */
@@ -116,8 +164,8 @@ public record StackFile(
     /** @param folder what its paths start from */
     static StackFile read(Yaml file, Path folder) {
         var objections = new Objections();
-        objections.attempt(() -> file.only(
-                Set.of("stack", "namespace", "deploy", "clients", "leaders", "promises", "expected", SILENCE)));
+        objections.attempt(() -> file.only(Set.of(
+                "stack", "namespace", "deploy", "clients", "leaders", "promises", "observation", "expected", SILENCE)));
         var name = objections.reading(() -> named(file.get("stack")));
         var namespace = objections.reading(() -> file.find("namespace").map(StackFile::named));
         var source = objections.reading(() -> file.find("deploy")
@@ -136,7 +184,10 @@ public record StackFile(
                     "Name at most " + MOST_CLIENTS + ".");
         }
         var leaders = several(file, "leaders", objections, entry -> LeaderSpec.read(entry, clients));
-        var promises = objections.reading(() -> promises(file.get("promises"), clients));
+        var section = objections.reading(() -> new PromisesSection(file, clients));
+        var promises = section.flatMap(read -> objections.reading(read::times));
+        var objectives = section.flatMap(read ->
+                objections.reading(() -> read.objectives(file.find("leaders").isPresent())));
         var expected = new ArrayList<ExpectedVerdict>();
         objections.attempt(() -> file.find("expected")
                 .ifPresent(losses -> losses.map()
@@ -145,7 +196,7 @@ public record StackFile(
                                 .ifPresent(one -> expected.add(new ExpectedVerdict(losses.key(loss), one))))));
         var silence = objections.reading(() -> file.find(SILENCE).map(StackFile::duration));
         objections.raise(file.file(), "describes no stack", EXAMPLE);
-        return new StackFile(
+        var stack = new StackFile(
                 name.orElseThrow(),
                 namespace.orElseThrow().orElse(name.orElseThrow()),
                 source.orElseThrow(),
@@ -153,7 +204,12 @@ public record StackFile(
                 leaders,
                 promises.orElseThrow(),
                 expected,
-                silence.orElseThrow().orElse(ProbeMain.SILENCE));
+                silence.orElseThrow().orElse(ProbeMain.SILENCE),
+                objectives.orElseThrow());
+        expected.forEach(one -> objections.attempt(() ->
+                Expectations.demandNamed(one.loss(), one.expectation(), stack.allPromises(), ImplicitChecks.IDS)));
+        objections.raise(file.file(), "expects promises to break that it does not make", EXAMPLE);
+        return stack;
     }
 
     /** One entry of a mapping. */
@@ -176,21 +232,6 @@ public record StackFile(
                     "'" + name.text() + "' cannot be a name", "Use lower-case letters, digits and dashes, at most 40.");
         }
         return name.text();
-    }
-
-    private static PromisedTimes promises(Yaml promises, List<ClientSpec> clients) {
-        promises.only(Set.of(SERVED, REDUNDANT, NOTHING_LOST));
-        var kept = promises.find(NOTHING_LOST).map(Yaml::list).orElse(List.of());
-        for (var one : kept) {
-            if (clients.stream().noneMatch(client -> client.name().equals(one.text()) && client.writes())) {
-                throw one.problem(
-                        "no client '" + one.text() + "' writes", "Name clients of this file that say how they write.");
-            }
-        }
-        return new PromisedTimes(
-                duration(promises.get(SERVED)),
-                duration(promises.get(REDUNDANT)),
-                kept.stream().map(Yaml::text).toList());
     }
 
     static Duration duration(Yaml value) {

@@ -1,12 +1,15 @@
 package aeterna.chaos.own;
 
 import aeterna.chaos.client.ClientSession;
+import aeterna.chaos.client.EndpointSpec;
+import aeterna.chaos.client.EndpointTraits;
 import aeterna.chaos.client.OwnEndpoint;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.yaml.Yaml;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -19,6 +22,7 @@ final class WayIn implements OwnEndpoint {
     private final int nodePort;
     private final String address;
     private volatile OwnEndpoint opened;
+    private EndpointSpec openedFrom;
 
     /** @param address where the port of the nodes is reached: host and port */
     WayIn(ClientSpec client, NamedObjects objects, int nodePort, String address) {
@@ -57,7 +61,14 @@ final class WayIn implements OwnEndpoint {
                         port(service, "port"),
                         port(service, "targetPort"),
                         nodePort));
-        opened = objects.endpoint(client, address).endpoint();
+        var spec = objects.endpoint(client, address);
+        synchronized (this) {
+            // An HTTP endpoint remembers the keys that it has to read back, so it is kept for as long as it is right.
+            if (!spec.equals(openedFrom)) {
+                opened = spec.endpoint();
+                openedFrom = spec;
+            }
+        }
     }
 
     /** @param which {@code port}, or {@code targetPort} where that is another */
@@ -80,6 +91,11 @@ final class WayIn implements OwnEndpoint {
     }
 
     @Override
+    public Reply confirm(String written, String neverWritten) {
+        return opened().confirm(written, neverWritten);
+    }
+
+    @Override
     public void deleteAll() throws Exception {
         opened().deleteAll();
     }
@@ -92,6 +108,16 @@ final class WayIn implements OwnEndpoint {
     @Override
     public Map<String, Integer> storedKeys(String prefix) throws Exception {
         return opened().storedKeys(prefix);
+    }
+
+    @Override
+    public Map<String, Integer> storedKeys(String prefix, Predicate<String> wanted, int concurrency) throws Exception {
+        return opened().storedKeys(prefix, wanted, concurrency);
+    }
+
+    @Override
+    public EndpointTraits traits() {
+        return opened().traits();
     }
 
     @Override

@@ -26,6 +26,11 @@ record InsideEndpoint(Probes probes, String client) implements OwnEndpoint {
     }
 
     @Override
+    public Reply confirm(String written, String neverWritten) {
+        return probes.askOne("confirm", client, written, neverWritten);
+    }
+
+    @Override
     public void deleteAll() {
         var reply = probes.askOne("forget", client);
         if (!reply.error().isEmpty()) {

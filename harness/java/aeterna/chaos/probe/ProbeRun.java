@@ -2,19 +2,24 @@ package aeterna.chaos.probe;
 
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.Entry;
-import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.workload.LedgerReader;
 import aeterna.chaos.workload.Workload;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
 
 /** The clients of one run at work in a probe. Thread-safe. */
 final class ProbeRun implements AutoCloseable {
+    /** The harness decides how long it waits for a read-back, and ends the run then. */
+    private static final Duration READ_BACK = Duration.ofDays(1);
+
     private final long number;
     private final Timekeeper time;
     private final EntryLog log = new EntryLog();
     private final Workload.Running clients;
-    private CompletableFuture<List<Entry.ReadBack>> ledger;
+    private final EntryLog ledger = new EntryLog();
+    private Optional<LedgerReader> reader = Optional.empty();
 
     ProbeRun(long number, Workload workload, Timekeeper time) {
         this.number = number;
@@ -37,36 +42,23 @@ final class ProbeRun implements AutoCloseable {
         return new RunAnswer(Reply.ok("", 0), entries, idle && entries.size() < EntryLog.AT_ONCE);
     }
 
-    /** The clients' writes read back, or that this is still under way: it may take longer than a question can wait. */
-    synchronized RunAnswer readBack() {
-        if (ledger == null) {
-            var read = new CompletableFuture<List<Entry.ReadBack>>();
-            ledger = read;
-            time.at(time.nanos(), () -> {
-                try {
-                    read.complete(clients.readBack());
-                } catch (Exception unreadable) {
-                    read.completeExceptionally(unreadable);
-                }
-            });
+    /** What the read-back has recorded from that number on. The first call starts it: it may take longer than a question can wait. */
+    synchronized RunAnswer readBack(long from) {
+        if (reader.isEmpty()) {
+            reader = Optional.of(LedgerReader.start(clients, time, ledger, READ_BACK));
         }
-        if (!ledger.isDone()) {
-            return new RunAnswer(Reply.ok("", 0), List.of(), false);
-        }
-        if (!ledger.isCompletedExceptionally()) {
-            return new RunAnswer(Reply.ok("", 0), List.copyOf(ledger.join()), true);
-        }
-        var why = ledger.handle((none, failure) -> Words.of(failure)).join();
-        // Asked again, it is tried again.
-        ledger = null;
-        return new RunAnswer(Reply.fail(why), List.of(), true);
+        // Looked at before the entries: a reader that is done adds none.
+        var done = reader.orElseThrow().done();
+        var entries = ledger.from(from);
+        return new RunAnswer(Reply.ok("", 0), entries, done && entries.size() < EntryLog.AT_ONCE);
     }
 
     /** A part of an answer; its components are those of {@link ProbeAnswer}. */
     record RunAnswer(Reply reply, List<Entry> entries, boolean over) {}
 
     @Override
-    public void close() {
+    public synchronized void close() {
+        reader.ifPresent(LedgerReader::close);
         clients.close();
     }
 }

@@ -18,12 +18,14 @@ import java.util.concurrent.Executors;
  * <pre>
  * /health                                   whether it runs, for the kubelet
  * /KEY/now                                  its clock
+ * /KEY/version/VERSION                      whether it understands a harness of that version
  * /KEY/start/RUN/PLACE                      all clients begin to work, once for each run
  * /KEY/entries/RUN/FROM/STOP                the history from that number on; STOP is true once the clients shall begin no more requests
- * /KEY/read-back/RUN                        what the clients wrote, as it is found now
+ * /KEY/read-back/RUN/FROM                   what is found of the clients' writes, from that entry on
  * /KEY/end/RUN                              the clients leave
  * /KEY/ping/CLIENT                          whether its way in is open
  * /KEY/prove/CLIENT/WRITTEN/NEVER-WRITTEN   whether what it writes can be read back
+ * /KEY/confirm/CLIENT/WRITTEN/NEVER-WRITTEN the same for a value that was written earlier
  * /KEY/reach/ADDRESS:PORT,…                 whether a connection is answered, for each of them
  * /KEY/forget/CLIENT                        what was written before is deleted
  * </pre>

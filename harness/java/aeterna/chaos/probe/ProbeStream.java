@@ -7,9 +7,10 @@ import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.workload.Workload;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeoutException;
 
 /**
  * The clients in one probe during a run. What they write down is asked for again and again, each time from where the last answer ended,
@@ -22,8 +23,8 @@ final class ProbeStream implements Workload.Running {
     private static final Duration ANSWER = Duration.ofSeconds(10);
     private static final Duration BEGIN = Duration.ofSeconds(30);
 
-    /** A little less than one attempt to read back may take. */
-    private static final Duration ATTEMPT = Duration.ofSeconds(25);
+    /** How long one read-back waits for news; with a last question that is not answered, it still fits into one attempt. */
+    private static final Duration ATTEMPT = Duration.ofSeconds(5);
 
     private final ProbePod pod;
     private final long number;
@@ -38,6 +39,8 @@ final class ProbeStream implements Workload.Running {
     private volatile boolean lost;
     private volatile long heard;
     private long next;
+    private final List<Entry> ledger = new ArrayList<>();
+    private boolean ledgerComplete;
 
     /**
      * Has the clients begin.
@@ -50,7 +53,13 @@ final class ProbeStream implements Workload.Running {
         this.time = time;
         this.recorder = recorder;
         this.probes = probes;
-        process = insist("now").process();
+        var version = insist("version", ProbeWorker.VERSION);
+        if (!version.reply().error().isEmpty()) {
+            throw new Problem(
+                    "the image of the probe in " + pod + " is from another version of the harness",
+                    "Build it again with this version: docs/own-stack.md says how.");
+        }
+        process = version.process();
         clock = ProbeClock.read(time, this::shown);
         var started = insist("start", number, pod.place());
         if (!started.reply().error().isEmpty()) {
@@ -165,25 +174,57 @@ final class ProbeStream implements Workload.Running {
         return over || lost;
     }
 
-    /** Empty for a probe that is lost: the run proves nothing anyway. */
+    /** All that the probe has read so far, as soon as there is something new. What it told before it was lost still counts. */
     @Override
-    public List<Entry.ReadBack> readBack() throws Exception {
-        var told = time.until(
-                ATTEMPT,
-                INTERVAL,
-                () -> ask("read-back", number).filter(ProbeAnswer::over),
-                answer -> answer.isPresent() || lost);
-        if (lost) {
-            return List.of();
+    public List<Entry.ReadBack> readBack() throws InterruptedException {
+        time.until(ATTEMPT, INTERVAL, () -> fetchLedger() || !mayFindMore());
+        synchronized (this) {
+            var latest = new LinkedHashMap<List<String>, Entry.ReadBack>();
+            for (var entry : ledger) {
+                if (entry instanceof Entry.ReadBack read) {
+                    latest.put(List.of(read.client(), read.instance()), read);
+                }
+            }
+            return List.copyOf(latest.values());
         }
-        var answer = told.orElseThrow(() -> new TimeoutException("the probe in " + pod + " is still reading back"));
+    }
+
+    /** True when the probe had something new. */
+    private boolean fetchLedger() throws InterruptedException {
+        var from = ledgerSize();
+        return !lost
+                && ask("read-back", number, from)
+                        .map(answer -> append(from, answer))
+                        .orElse(false);
+    }
+
+    private synchronized int ledgerSize() {
+        return ledger.size();
+    }
+
+    private synchronized boolean append(int from, ProbeAnswer answer) {
         if (!answer.reply().error().isEmpty()) {
             throw new IllegalStateException("in " + pod + ": " + answer.reply().error());
         }
-        return answer.entries().stream()
-                .map(clock::ours)
-                .map(Entry.ReadBack.class::cast)
-                .toList();
+        if (from != ledger.size()) {
+            // An attempt that was given up has appended the same entries meanwhile.
+            return true;
+        }
+        for (var entry : answer.entries()) {
+            if (entry instanceof Entry.Trouble trouble) {
+                recorder.record(new Entry.Trouble(time.nanos(), trouble.where(), "in " + pod + ": " + trouble.what()));
+                ledger.add(trouble);
+            } else {
+                ledger.add(clock.ours(entry));
+            }
+        }
+        ledgerComplete = answer.over();
+        return !answer.entries().isEmpty();
+    }
+
+    @Override
+    public synchronized boolean mayFindMore() {
+        return !ledgerComplete && !lost;
     }
 
     @Override

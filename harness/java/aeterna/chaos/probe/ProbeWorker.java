@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 
 /** What a probe does when it is asked. Whatever is asked may be asked again, as an answer can be lost on its way. Thread-safe. */
 final class ProbeWorker implements AutoCloseable {
+    /** Changes with the plan and the questions: an older image would ignore what it does not know, such as an expected answer. */
+    static final String VERSION = "2";
+
     private final String process = UUID.randomUUID().toString();
     private final ProbePlan plan;
     private final Timekeeper time;
@@ -41,13 +44,16 @@ final class ProbeWorker implements AutoCloseable {
     private ProbeAnswer answerTo(String question, List<String> about) {
         return switch (question) {
             case "now" -> answer(Reply.ok("", 0));
+            case "version" ->
+                answer(about.get(0).equals(VERSION) ? Reply.ok("", 0) : Reply.fail("its version is " + VERSION));
             case "start" -> answer(start(Long.parseLong(about.get(0)), about.get(1)));
             case "entries" ->
                 answer(run(about.get(0)).entries(Long.parseLong(about.get(1)), Boolean.parseBoolean(about.get(2))));
-            case "read-back" -> answer(run(about.get(0)).readBack());
+            case "read-back" -> answer(run(about.get(0)).readBack(Long.parseLong(about.get(1))));
             case "end" -> answer(end(Long.parseLong(about.get(0))));
             case "ping" -> answer(endpoint(about.get(0)).ping());
             case "prove" -> answer(endpoint(about.get(0)).prove(about.get(1), about.get(2)));
+            case "confirm" -> answer(endpoint(about.get(0)).confirm(about.get(1), about.get(2)));
             case "reach" -> reach(about.get(0).split(",", -1));
             case "forget" -> answer(forget(endpoint(about.get(0))));
             default -> throw new IllegalArgumentException("'" + question + "' is no question");

@@ -114,7 +114,8 @@ final class AllureResults {
                 .setTestCaseId(id(scenario))
                 .setFullName(scenario)
                 .setName(began.experiment())
-                .setDescription("Fault: " + began.fault() + "\n\nExpected: " + setting.expected())
+                .setDescription("Fault: " + began.fault() + "\n\nExpected: " + setting.expected() + "\n\nConditions: "
+                        + VerdictConditions.of(setting))
                 .setLabels(List.of(
                         label("suite", scenario.replaceFirst("\\..*", "")),
                         label("framework", "aeterna-chaos"),
@@ -123,7 +124,7 @@ final class AllureResults {
                 .setStage(Stage.FINISHED)
                 .setStatus(status(judged.verdict()))
                 .setStatusDetails(new StatusDetails()
-                        .setMessage(judged.verdict() + ": " + judged.because())
+                        .setMessage(judged.verdict() + ": " + VerdictConditions.withNotes(judged.because(), history))
                         .setTrace("Run it again: " + VerdictLine.again(setting)))
                 .setStart(clock.millis(began.at()))
                 .setStop(clock.millis(clock.last()))

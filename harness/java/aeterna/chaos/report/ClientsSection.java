@@ -106,6 +106,9 @@ final class ClientsSection {
                 .toArray();
         page.raw("<tr><th scope=\"row\">").text(client.name()).raw("<br><small>");
         page.text("every " + Words.of(client.spacing()) + ", deadline " + Words.of(client.deadline()));
+        if (!client.caveat().isEmpty()) {
+            page.raw("<br>").element("strong", "", client.caveat());
+        }
         page.raw("</small></th>");
         page.element("td", "class=\"n\"", outage(history, client));
         for (var outcome : Op.Outcome.values()) {

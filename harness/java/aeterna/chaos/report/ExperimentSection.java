@@ -4,14 +4,15 @@ import aeterna.chaos.html.Html;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Series;
-import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The part of a page that tells of one experiment: its verdict, its promises, and in order what was seen. */
 final class ExperimentSection {
@@ -48,7 +49,14 @@ final class ExperimentSection {
         page.raw("</code> ").text(setting.trial().toString());
         page.raw("</p>\n")
                 .element("p", "class=\"because\"", VerdictLine.because(history))
-                .raw("</summary>\n<p class=\"expected\">");
+                .raw("</summary>\n");
+        var conditions = VerdictConditions.of(setting);
+        if (!conditions.isEmpty()) {
+            page.element("p", "class=\"conditions\"", "Conditions: " + conditions)
+                    .raw("\n");
+        }
+        new ServiceSection(page).write(history);
+        page.raw("<p class=\"expected\">");
         var asExpected = setting.expected().metBy(history);
         page.text("Expected " + setting.expected() + (asExpected ? ", and so it is." : "; "));
         page.raw(asExpected ? "" : "<strong class=\"deviation\">this is not what was expected.</strong>");
@@ -76,29 +84,22 @@ final class ExperimentSection {
         page.raw("<tr><th scope=\"col\">Promise</th><th scope=\"col\">Verdict</th><th scope=\"col\""
                 + " class=\"n\">Promised</th><th scope=\"col\" class=\"n\">Measured</th><th scope=\"col\""
                 + " class=\"n\">±</th><th scope=\"col\">Because</th></tr></thead><tbody>\n");
-        var findings = history.all(Finding.class).toList();
-        for (var finding : findings) {
-            promise(
-                    finding.promise(),
-                    finding.verdict(),
-                    finding.limit().map(Words::of).orElse("–"),
-                    finding.measured().map(Words::of).orElse("–"),
-                    finding.measured().map(any -> Words.of(finding.error())).orElse("–"),
-                    finding.because());
-        }
-        if (findings.isEmpty()) {
-            history.began().promises().forEach(words -> promise(words, Verdict.VOID, "–", "–", "–", "never judged"));
-        }
+        VerdictLine.findings(history).forEach(this::promise);
         page.raw("</tbody></table></div>\n");
     }
 
-    private void promise(String promise, Verdict verdict, String limit, String measured, String error, String because) {
-        page.raw("<tr>").element("th", "scope=\"row\"", promise).raw("<td>");
-        verdictBadge.badge(verdict);
-        page.raw("</td>").element("td", "class=\"n\"", limit).element("td", "class=\"n\"", measured);
-        page.element("td", "class=\"n\"", error)
-                .element("td", "", Html.shorten(because, WORDS))
-                .raw("</tr>\n");
+    private void promise(Finding finding) {
+        page.raw("<tr><th scope=\"row\">").text(finding.promise()).raw("<br>");
+        page.element("small", "", finding.id()).raw("</th><td>");
+        verdictBadge.badge(finding.verdict());
+        if (finding.reason() != Reason.NONE) {
+            page.raw("<br>").element("small", "", finding.reason().code());
+        }
+        page.raw("</td>");
+        Stream.of(finding.limit(), finding.measured(), finding.measured().map(any -> finding.error()))
+                .forEach(time ->
+                        page.element("td", "class=\"n\"", time.map(Words::of).orElse("–")));
+        page.element("td", "", Html.shorten(finding.because(), WORDS)).raw("</tr>\n");
     }
 
     private void timeline(History history, int number) {
@@ -144,7 +145,7 @@ final class ExperimentSection {
                 .text(timelineEvents.size() + " changes: pods, roles, events, the runner's own steps");
         page.raw("</summary><div class=\"wide\"><table class=\"changes\"><thead>");
         page.row("th", List.of("Seconds", "Source", "About", "What")).raw("</thead><tbody>\n");
-        timelineEvents.stream().limit(detail.rows()).forEach(timelineEvent -> {
+        TimelineEvent.atMost(detail.rows(), timelineEvents).forEach(timelineEvent -> {
             page.raw("<tr class=\"" + timelineEvent.mark().toString().toLowerCase(Locale.ROOT) + "\">");
             page.element("td", "class=\"n\"", relative(timelineEvent.at() - zero));
             page.element("td", "", timelineEvent.source())

@@ -61,6 +61,8 @@ final class JUnitXml {
         property(xml, "seed", String.valueOf(setting.seed()));
         property(xml, "provider", setting.provider());
         property(xml, "profile", setting.profile());
+        property(xml, "nodeTimers", setting.conditions().nodeTimers());
+        property(xml, "substitutes", String.join(", ", setting.conditions().substitutes()));
         for (var flavour : Summary.of(histories).flavours().entrySet()) {
             property(xml, "flavour." + flavour.getKey(), flavour.getValue());
         }
@@ -81,9 +83,10 @@ final class JUnitXml {
     }
 
     private static void testcase(XMLStreamWriter xml, Series series) throws XMLStreamException {
-        var history = series.decisive();
+        var history = series.representative();
         var setting = history.began().setting();
         var judged = history.judged();
+        var because = VerdictConditions.withNotes(judged.because(), history);
         var dot = setting.scenario().indexOf('.');
         xml.writeCharacters("\n  ");
         xml.writeStartElement("testcase");
@@ -103,7 +106,7 @@ final class JUnitXml {
             xml.writeCharacters("\n    ");
             xml.writeStartElement(judged.verdict() == Verdict.BROKEN ? "failure" : "error");
             attribute(xml, "type", judged.verdict().toString());
-            attribute(xml, "message", judged.because());
+            attribute(xml, "message", because);
             xml.writeCharacters(legal(findings(history) + "Run it again: " + VerdictLine.again(setting) + "\n"));
             xml.writeEndElement();
         }
@@ -119,7 +122,7 @@ final class JUnitXml {
         xml.writeStartElement("system-out");
         xml.writeCharacters(legal("hypothesis: " + history.began().experiment() + "\nfault: "
                 + history.began().fault() + "\nexpected: " + setting.expected() + "\nverdict: " + judged.verdict()
-                + ": " + judged.because() + "\n" + findings(history)));
+                + ": " + because + "\nconditions: " + VerdictConditions.of(setting) + "\n" + findings(history)));
         xml.writeEndElement();
         xml.writeCharacters("\n  ");
         xml.writeEndElement();

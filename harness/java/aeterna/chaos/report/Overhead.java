@@ -12,7 +12,7 @@ import java.util.Set;
 
 /**
  * How long scenarios took, and how much of that was not spent on what they had to wait for: the act, the hold, the recovery, the
- * linger.
+ * observation.
  *
  * @param scenarios how many
  * @param total of all of them
@@ -79,7 +79,7 @@ record Overhead(int scenarios, Duration total, Duration beyond, Duration most, P
     @Override
     public String toString() {
         return scenarios + (scenarios == 1 ? " scenario" : " scenarios") + " in " + Words.of(total)
-                + "; beyond act, hold, recovery and linger " + Words.of(beyond)
+                + "; beyond act, hold, recovery and observation " + Words.of(beyond)
                 + (scenarios == 1 ? "" : ", at most " + Words.of(most) + " in one") + "\n  the longest of these steps: "
                 + step;
     }

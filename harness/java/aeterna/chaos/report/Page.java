@@ -142,6 +142,9 @@ final class Page {
         fact("Provider", setting.provider());
         fact("Topology", setting.topology());
         fact("Profile", setting.profile());
+        if (!setting.conditions().nodeTimers().isEmpty()) {
+            fact("Node timers", setting.conditions().nodeTimers());
+        }
         page.raw("</dl>\n<p class=\"flavours\">");
         var flavours = Summary.of(histories).flavours();
         var standIns = components(flavours, "offline");
@@ -149,6 +152,15 @@ final class Page {
         if (!standIns.isEmpty()) {
             page.raw("<strong>Stand-ins</strong> (built from package registries): ")
                     .text(standIns)
+                    .raw(". ");
+        }
+        var substitutes = histories.stream()
+                .flatMap(history -> history.began().setting().conditions().substitutes().stream())
+                .distinct()
+                .collect(Collectors.joining(", "));
+        if (!substitutes.isEmpty()) {
+            page.raw("<strong>Substitutes</strong> (written for this project): ")
+                    .text(substitutes)
                     .raw(". ");
         }
         if (!real.isEmpty()) {

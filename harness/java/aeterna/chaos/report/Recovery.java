@@ -1,6 +1,7 @@
 package aeterna.chaos.report;
 
 import aeterna.chaos.attribution.Attribution;
+import aeterna.chaos.attribution.StarvedTime;
 import aeterna.chaos.html.Html;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
@@ -34,7 +35,7 @@ final class Recovery {
                                     "Ended when",
                                     "Timers of ours in it",
                                     "Waited for timers",
-                                    "Short of processors"))
+                                    "Waited for a CPU"))
                     .raw("</thead><tbody>\n");
             for (var share : split.shares()) {
                 page.raw("<tr>").element("th", "scope=\"row\"", share.name());
@@ -50,15 +51,17 @@ final class Recovery {
                             "p",
                             "class=\"quiet\"",
                             "Of " + Words.of(split.outage().measured()) + ", " + Words.of(split.waited())
-                                    + " were certainly spent waiting for timers, and a shortage of processors can have"
-                                    + " cost "
-                                    + Words.of(split.starved()) + " at most.")
+                                    + " were certainly spent waiting for timers. Outside them, waiting for a CPU cost "
+                                    + Words.of(split.starved())
+                                    + (StarvedTime.measured(history) ? "." : " at most, estimated from utilisation."))
                     .raw("\n");
         });
     }
 
-    /** Every trial's times, if there were several. */
+    /** What the number of trials proves, and every trial's times if there were several. */
     void trials(Series series) {
+        page.element("p", "class=\"quiet\"", "The promises were " + series.evidence() + ".")
+                .raw("\n");
         series.measured()
                 .forEach((promise, times) -> Spread.of(times).ifPresent(spread -> {
                     page.element("h3", "", promise + ", over " + spread.trials() + " trials")

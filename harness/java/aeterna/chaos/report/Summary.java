@@ -7,8 +7,10 @@ import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Ledger;
+import aeterna.chaos.model.PromiseIds;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Series;
-import aeterna.chaos.model.Verdict;
+import aeterna.chaos.model.TrialEvidence;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -24,7 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The contents of {@code summary.json}: a stable interface for other programs. Milliseconds are whole
- * numbers; what is not known is null.
+ * numbers, except for latencies; what is not known is null.
  *
  * @param run the run's name
  * @param seed where its choices came from
@@ -49,7 +51,12 @@ public record Summary(
             .enable(SerializationFeature.INDENT_OUTPUT)
             .build();
 
-    /** One experiment, as its decisive trial was. */
+    /**
+     * One experiment, as its decisive trial was.
+     *
+     * @param reason the code of the verdict's reason
+     * @param service null if no fault was injected, and for histories of formats 1 and 2
+     */
     public record ScenarioSummary(
             String name,
             String verdict,
@@ -62,7 +69,56 @@ public record Summary(
             Counts ledger,
             List<Tried> trials,
             Map<String, Spreading> spread,
-            List<Staged> stages) {}
+            List<Staged> stages,
+            EvidenceSummary evidence,
+            String reason,
+            ServiceSummary service,
+            ConditionsSummary conditions) {
+        /** One without evidence, a reason, service levels and conditions. */
+        public ScenarioSummary(
+                String name,
+                String verdict,
+                String expected,
+                String because,
+                String fault,
+                BlastRadius hit,
+                Long floorMs,
+                List<Kept> promises,
+                Counts ledger,
+                List<Tried> trials,
+                Map<String, Spreading> spread,
+                List<Staged> stages) {
+            this(
+                    name,
+                    verdict,
+                    expected,
+                    because,
+                    fault,
+                    hit,
+                    floorMs,
+                    promises,
+                    ledger,
+                    trials,
+                    spread,
+                    stages,
+                    null,
+                    Reason.NONE.code(),
+                    null,
+                    null);
+        }
+    }
+
+    /**
+     * What the number of trials proves.
+     *
+     * @param failureRateAtMost from 0 to 1, with 95 % confidence
+     */
+    public record EvidenceSummary(int kept, int counted, double failureRateAtMost, String text) {
+        static EvidenceSummary of(TrialEvidence evidence) {
+            var rounded = Math.round(evidence.failureRateBelow() * 1_000) / 1_000.0;
+            return new EvidenceSummary(evidence.kept(), evidence.counted(), rounded, evidence.toString());
+        }
+    }
 
     /** A promise's times over several trials: percentiles, and their bounds with 90 % confidence where so few can tell. */
     public record Spreading(
@@ -90,10 +146,45 @@ public record Summary(
             String verdict,
             boolean repeated,
             String because,
-            Map<String, Long> measuredMs) {}
+            Map<String, Long> measuredMs,
+            String reason,
+            ServiceSummary service) {
+        /** One without a reason and service levels. */
+        public Tried(
+                int trial,
+                int attempt,
+                long seed,
+                String verdict,
+                boolean repeated,
+                String because,
+                Map<String, Long> measuredMs) {
+            this(trial, attempt, seed, verdict, repeated, because, measuredMs, Reason.NONE.code(), null);
+        }
+    }
 
     /** One promise, kept or not. */
-    public record Kept(String promise, Long limitMs, Long measuredMs, Long errorMs, String verdict, String because) {}
+    public record Kept(
+            String promise,
+            Long limitMs,
+            Long measuredMs,
+            Long errorMs,
+            String verdict,
+            String because,
+            String id,
+            String reason) {
+        /** One without a reason, whose id follows from its text. */
+        public Kept(String promise, Long limitMs, Long measuredMs, Long errorMs, String verdict, String because) {
+            this(
+                    promise,
+                    limitMs,
+                    measuredMs,
+                    errorMs,
+                    verdict,
+                    because,
+                    PromiseIds.ofText(promise),
+                    Reason.NONE.code());
+        }
+    }
 
     /** How many writes ended how; lost and stale are null when they were never read back. */
     public record Counts(int acknowledged, int unknown, Integer lost, Integer stale) {}
@@ -132,7 +223,7 @@ public record Summary(
     }
 
     private static ScenarioSummary scenario(Series series) {
-        var history = series.decisive();
+        var history = series.representative();
         var began = history.began();
         var judged = history.judged();
         var blastRadius =
@@ -146,11 +237,15 @@ public record Summary(
                 began.fault(),
                 blastRadius.orElseGet(BlastRadius::none),
                 millis(floor.filter(known -> !known.never()).map(Floor::total)),
-                promises(history),
+                VerdictLine.findings(history).stream().map(Summary::kept).toList(),
                 counts(history),
                 series.histories().stream().map(any -> tried(series, any)).toList(),
                 spread(series),
-                stages(history));
+                stages(history),
+                EvidenceSummary.of(series.evidence()),
+                judged.reason().code(),
+                ServiceSummary.of(history).orElse(null),
+                ConditionsSummary.of(history));
     }
 
     private static Map<String, Spreading> spread(Series series) {
@@ -187,7 +282,9 @@ public record Summary(
                 judged.verdict().toString(),
                 series.repeated(history),
                 judged.because(),
-                measured(history));
+                measured(history),
+                judged.reason().code(),
+                ServiceSummary.of(history).orElse(null));
     }
 
     private static Map<String, Long> measured(History history) {
@@ -198,16 +295,6 @@ public record Summary(
         return measured;
     }
 
-    /** A run that died before it was judged has promises all the same. */
-    private static List<Kept> promises(History history) {
-        var findings = history.all(Finding.class).map(Summary::kept).toList();
-        return findings.isEmpty()
-                ? history.began().promises().stream()
-                        .map(promise -> new Kept(promise, null, null, null, Verdict.VOID.toString(), "never judged"))
-                        .toList()
-                : findings;
-    }
-
     private static Kept kept(Finding finding) {
         return new Kept(
                 finding.promise(),
@@ -215,7 +302,9 @@ public record Summary(
                 millis(finding.measured()),
                 millis(finding.measured().map(measured -> finding.error())),
                 finding.verdict().toString(),
-                finding.because());
+                finding.because(),
+                finding.id(),
+                finding.reason().code());
     }
 
     private static Counts counts(History history) {
@@ -228,6 +317,10 @@ public record Summary(
     }
 
     private static Long millis(Optional<Duration> duration) {
-        return duration.map(exact -> exact.plusNanos(500_000).toMillis()).orElse(null);
+        return duration.map(Summary::millis).orElse(null);
+    }
+
+    static long millis(Duration duration) {
+        return duration.plusNanos(500_000).toMillis();
     }
 }

@@ -35,6 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param slot the width of a slot, in seconds
  * @param phases the run's steps
  * @param fault while it was in place; null when nothing was injected
+ * @param windows the baseline and the observation window; empty if the history has none
  * @param lanes one per client
  * @param pods one per pod that changed; what else changed is in the page's table of changes
  * @param quietPods how many pods have no lane, since they did not change
@@ -48,6 +49,7 @@ record Timeline(
         double slot,
         List<NamedSpan> phases,
         NamedSpan fault,
+        List<NamedSpan> windows,
         List<ClientLane> lanes,
         List<PodRow> pods,
         int quietPods,
@@ -115,14 +117,17 @@ record Timeline(
         var shortest = Math.min(1, Math.max(SHORTEST_SLOT, 2 * spacing));
         var slot = Math.max(shortest, Math.ceil((to - from) / slots * 1000) / 1000);
         var pods = PodLanes.of(history, start, end);
+        var windows = windows(history, zero);
+        var baseline = windows.isEmpty() ? 0 : windows.get(0).from();
         return Optional.of(new Timeline(
                 history.injectedAt().isPresent(),
                 from,
                 to,
-                Math.max(from, -Math.max(5, to / 5)),
+                Math.max(from, Math.min(baseline, -Math.max(5, to / 5))),
                 slot,
                 phases(history, zero, last),
                 fault(history, zero, end),
+                windows,
                 clients.stream()
                         .map(client -> lane(history, client, zero, from, to, slot))
                         .toList(),
@@ -132,6 +137,18 @@ record Timeline(
                         .toList(),
                 pods.quiet(),
                 pods.more()));
+    }
+
+    private static List<NamedSpan> windows(History history, long zero) {
+        return ServiceSection.levels(history)
+                .map(levels -> List.of(
+                        window("baseline", levels.baselineFrom() - zero, levels.observedFrom() - zero),
+                        window("observation", levels.observedFrom() - zero, levels.observedUntil() - zero)))
+                .orElse(List.of());
+    }
+
+    private static NamedSpan window(String name, long from, long to) {
+        return new NamedSpan(seconds(from), seconds(to), name, name + ", " + Words.of(Duration.ofNanos(to - from)));
     }
 
     private static List<NamedSpan> spans(List<PodLanes.Stay> stays, long zero) {

@@ -3,11 +3,14 @@ package aeterna.chaos.report;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Op;
+import aeterna.chaos.model.RunEvent;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Something that changed, beside the clients' requests: what the timeline marks and its table tells.
@@ -26,6 +29,8 @@ record TimelineEvent(long at, EventMark mark, String source, String subject, Str
         UNREADY,
         ROLE,
         RUNNER,
+        ACT,
+        WARNING,
         OTHER
     }
 
@@ -90,9 +95,34 @@ record TimelineEvent(long at, EventMark mark, String source, String subject, Str
                 timelineEvents.add(runner(voided.at(), "void: " + voided.because()));
             }
         });
+        history.all(RunEvent.class).flatMap(event -> of(event).stream()).forEach(timelineEvents::add);
         timelineEvents.addAll(primaries(history));
         timelineEvents.sort(Comparator.comparingLong(TimelineEvent::at));
         return timelineEvents;
+    }
+
+    /** The first so many, and beyond them those that bear on the verdict: the timeline draws only what the table has. */
+    static Stream<TimelineEvent> atMost(int rows, List<TimelineEvent> all) {
+        return Stream.concat(
+                all.stream().limit(rows),
+                all.stream()
+                        .skip(rows)
+                        .filter(event -> event.mark() == EventMark.ACT || event.mark() == EventMark.WARNING)
+                        .limit(rows));
+    }
+
+    private static Optional<TimelineEvent> of(RunEvent event) {
+        TimelineEvent shown = null;
+        if (event instanceof RunEvent.ActedAgain) {
+            shown = new TimelineEvent(event.at(), EventMark.ACT, "fault", "", "injected again");
+        } else if (event instanceof RunEvent.FaultStuck stuck) {
+            shown = new TimelineEvent(event.at(), EventMark.WARNING, "fault", "", "stuck: " + stuck.what());
+        } else if (event instanceof RunEvent.WatchLost lost) {
+            shown = new TimelineEvent(event.at(), EventMark.WARNING, "watch", lost.watch(), "lost: " + lost.why());
+        } else if (event instanceof RunEvent.WatchResumed resumed) {
+            shown = new TimelineEvent(event.at(), EventMark.WARNING, "watch", resumed.watch(), "resumed");
+        }
+        return Optional.ofNullable(shown);
     }
 
     /** Who acknowledges writes, as often as that changes: told by the acknowledgements themselves. */

@@ -7,18 +7,24 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.Outage;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Verdict;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** How an experiment ended, in one line. */
 final class VerdictLine {
     private static final int REASONS = 4;
     private static final int REASON = 320;
-    /** The defaults of a run's options: a command need not name them. */
-    private static final Set<String> UNSAID = Set.of("recommended", "three-zones", "");
+
+    // The defaults of a run's options: a command need not name them.
+    private static final String PROFILE = "recommended";
+    private static final String TOPOLOGY = "three-zones";
+    private static final String TIMERS = "tuned";
+    private static final String PROVIDER = "k3s";
 
     /** The catalogue of faults is run by another option than scenarios are. */
     private static final String FAULTS = "EveryFault.";
@@ -38,10 +44,11 @@ final class VerdictLine {
                 .limit(judged.verdict() == Verdict.HELD ? 1 : REASONS)
                 .map(finding -> finding.verdict() == Verdict.BROKEN ? broken(history, finding) : finding.because())
                 .toList();
-        return (judged.verdict() == Verdict.VOID || telling.isEmpty() ? List.of(judged.because()) : telling)
+        var sentences = (judged.verdict() == Verdict.VOID || telling.isEmpty() ? List.of(judged.because()) : telling)
                 .stream()
                         .map(because -> sentence(Html.shorten(because, REASON)))
                         .collect(Collectors.joining(" "));
+        return VerdictConditions.withNotes(sentences, history);
     }
 
     private static String broken(History history, Finding finding) {
@@ -61,6 +68,23 @@ final class VerdictLine {
         return words.isEmpty() ? "" : words.substring(0, 1).toUpperCase(Locale.ROOT) + words.substring(1) + end;
     }
 
+    /** The findings, then each promise that has none because the run ended before it was judged. */
+    static List<Finding> findings(History history) {
+        var findings = history.all(Finding.class).toList();
+        var judged = findings.stream().map(Finding::promise).collect(Collectors.toSet());
+        var unjudged = history.began().promises().stream()
+                .filter(promise -> !judged.contains(promise))
+                .map(promise -> new Finding(
+                        promise,
+                        Verdict.VOID,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Duration.ZERO,
+                        "never judged",
+                        List.of()));
+        return Stream.concat(findings.stream(), unjudged).toList();
+    }
+
     /** What the user of this harness types: a package has the launcher elsewhere, and tells it. */
     static String launcher() {
         return System.getProperty("chaos.command", "./chaos");
@@ -68,12 +92,38 @@ final class VerdictLine {
 
     /** The command that runs this one experiment again, as it was. */
     static String again(Setting setting) {
+        var conditions = setting.conditions();
+        var custom = !conditions.stackFile().isEmpty();
+        var command = launcher() + " run " + experiment(setting) + option("stack", conditions.stackFile(), "")
+                + " --seed " + setting.seed();
+        if (!conditions.context().isEmpty()) {
+            // Pasting the command must not inject a fault without the conditions that guarded the first run.
+            return command
+                    + option("context", conditions.context(), "")
+                    + option("probe-image", conditions.probeImage(), "")
+                    + (conditions.stopConditions() || conditions.probeImage().isEmpty()
+                            ? " # a preview: add your --stop-when options and --yes"
+                            : " --yes");
+        }
+        // Another profile may have another default topology and other default timers.
+        var usual = custom || setting.profile().equals(PROFILE);
+        return command
+                + (custom ? "" : option("profile", setting.profile(), PROFILE))
+                + option("topology", setting.topology(), usual ? TOPOLOGY : "")
+                + option("timers", conditions.nodeTimers(), usual ? TIMERS : "")
+                + option("provider", setting.provider(), PROVIDER);
+    }
+
+    private static String experiment(Setting setting) {
         var scenario = setting.scenario();
-        var what = scenario.startsWith(FAULTS)
+        // A custom stack's name is its profile, and the first part of the names of its experiments.
+        var stack = setting.profile() + ".";
+        if (!setting.conditions().stackFile().isEmpty() && scenario.startsWith(stack)) {
+            return quoted(scenario.substring(stack.length()));
+        }
+        return scenario.startsWith(FAULTS)
                 ? "--faults " + quoted(scenario.substring(FAULTS.length()))
                 : quoted(scenario);
-        return launcher() + " run " + what + " --seed " + setting.seed() + option("profile", setting.profile())
-                + option("topology", setting.topology());
     }
 
     /** Quoted where a shell would take a case's brackets for a pattern. */
@@ -81,7 +131,7 @@ final class VerdictLine {
         return name.matches("[\\w./-]+") ? name : "'" + name.replace("'", "'\\''") + "'";
     }
 
-    private static String option(String name, String value) {
-        return UNSAID.contains(value) ? "" : " --" + name + " " + quoted(value);
+    private static String option(String name, String value, String usual) {
+        return value.isEmpty() || value.equals(usual) ? "" : " --" + name + " " + quoted(value);
     }
 }

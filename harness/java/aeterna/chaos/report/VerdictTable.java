@@ -10,12 +10,14 @@ import aeterna.chaos.model.Words;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** The end of a run on the console: plain text, at most 120 columns wide. */
 public final class VerdictTable {
     /** With the gaps between them 120 columns. */
     private static final int[] WIDTHS = {36, 7, 14, 20, 35};
 
+    private static final int WIDTH = 120;
     private static final int BECAUSE = 280;
     private static final String GAP = "  ";
 
@@ -27,7 +29,7 @@ public final class VerdictTable {
         row(text, "SCENARIO", "VERDICT", "EXPECTED", "MEASURED (PROMISED)", "BECAUSE");
         for (var series : Series.of(histories)) {
             series.histories().stream().filter(series::repeated).forEach(history -> repeated(text, history));
-            var history = series.decisive();
+            var history = series.representative();
             var setting = history.began().setting();
             var judged = history.judged();
             var findings = history.all(Finding.class).toList();
@@ -43,12 +45,22 @@ public final class VerdictTable {
                     text,
                     name(setting),
                     judged.verdict().toString(),
-                    setting.expected().word() + (setting.expected().metBy(history) ? "" : "\n<- UNEXPECTED"),
+                    setting.expected().word() + (series.asExpected() ? "" : "\n<- UNEXPECTED"),
                     String.join("\n", numbers),
-                    Html.shorten(because, BECAUSE));
+                    notes(history) + Html.shorten(because, BECAUSE) + "\n" + series.evidence());
         }
+        VerdictConditions.of(histories)
+                .forEach(conditions -> wrap("Conditions: " + conditions, WIDTH)
+                        .forEach(line -> text.append(line).append('\n')));
         again(text, histories);
         return text.append(Overhead.of(histories)).append('\n').toString();
+    }
+
+    /** They come first, so that they start in the verdict's own line and are never cut off. */
+    private static String notes(History history) {
+        return VerdictConditions.notes(history).stream()
+                .map(note -> note + "\n")
+                .collect(Collectors.joining());
     }
 
     /** A command is only of use in one piece, which no column has room for. */

@@ -19,6 +19,7 @@ final class CheckWatch {
 
     private volatile Timekeeper.Repeating looking = () -> {};
     private volatile Entry.Looked last;
+    private volatile long unsteadyAt = Long.MIN_VALUE;
     private volatile Duration rest = Duration.ZERO;
 
     /**
@@ -38,7 +39,11 @@ final class CheckWatch {
         looking = time.every(Duration.ZERO, interval, () -> {
             try {
                 if (last == null || time.since(last.at()).compareTo(rest) >= 0) {
-                    last = look();
+                    var looked = look();
+                    if (!looked.steady()) {
+                        unsteadyAt = looked.at();
+                    }
+                    last = looked;
                 }
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
@@ -60,6 +65,11 @@ final class CheckWatch {
     boolean steadySince(long nanos) {
         var looked = last;
         return looked != null && looked.steady() && looked.began() >= nanos;
+    }
+
+    /** When a look beside the run last found a check that did not hold. */
+    long unsteadyAt() {
+        return unsteadyAt;
     }
 
     /** Looks once, now: at one check after the other, up to the first that does not hold. */

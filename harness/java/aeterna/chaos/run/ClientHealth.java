@@ -2,20 +2,18 @@ package aeterna.chaos.run;
 
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.JudgeSettings;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Recorder;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Whether the clients are served at this moment, by their latest requests: decides when to go on, and measures nothing. Thread-safe. */
 final class ClientHealth implements Recorder {
-    /** A single answer may be late for reasons of its own, and would leave open what it should end. */
-    private static final int BEYOND = 3;
 
     /** The pause in an overload that is long enough to be its end: four of the looks at the processors. */
     private static final Duration RESTED = Duration.ofSeconds(2);
@@ -23,10 +21,16 @@ final class ClientHealth implements Recorder {
     private final Map<String, ServedClient> clients = new LinkedHashMap<>();
     private Optional<Entry.Saturated> overload = Optional.empty();
 
+    private final JudgeSettings settings;
+
+    ClientHealth(JudgeSettings settings) {
+        this.settings = settings;
+    }
+
     @Override
     public synchronized void record(Entry entry) {
         if (entry instanceof Entry.ClientBegan began && began.client().outside()) {
-            clients.put(began.client().name(), new ServedClient(began.client()));
+            clients.put(began.client().name(), new ServedClient(began.client(), settings));
         } else if (entry instanceof Entry.ClientEnded ended) {
             clients.remove(ended.client());
         } else if (entry instanceof Entry.Saturated saturated) {
@@ -74,10 +78,7 @@ final class ClientHealth implements Recorder {
      */
     synchronized Optional<String> firstUnsettled(long since, long now) {
         return clients.values().stream()
-                .filter(servedClient -> servedClient.recent.stream()
-                        .anyMatch(op -> op.scheduled()
-                                        >= now - servedClient.client.settled().toNanos()
-                                && servedClient.client.late(op)))
+                .filter(servedClient -> servedClient.lateRecently(now))
                 .map(servedClient -> servedClient.client + " could not keep its schedule")
                 .findFirst()
                 .or(() -> firstUnserved(since, now))
@@ -85,58 +86,33 @@ final class ClientHealth implements Recorder {
                         .map(last -> "the testbed's machine had no processor to spare"));
     }
 
+    /** Whether every client gets some answers, however many errors it gets too. */
+    synchronized boolean answered(long now) {
+        return clients.values().stream().allMatch(servedClient -> servedClient.answered(now));
+    }
+
+    /** The first client that has not been within its error budget for the given time, and why; empty if all have. */
+    synchronized Optional<String> firstOverBudget(Function<Client, Duration> quiet, long since, long now) {
+        return clients.values().stream()
+                .filter(servedClient -> now - Math.max(since, servedClient.overBudgetAt)
+                        < quiet.apply(servedClient.client).toNanos())
+                .map(servedClient -> servedClient.client + " is over its error budget" + servedClient.lastError())
+                .findFirst();
+    }
+
+    /** The longest time for which a client has been over its budget since that moment without a window's break. */
+    synchronized Duration longestOverBudget(long since) {
+        return Duration.ofNanos(clients.values().stream()
+                .filter(servedClient -> servedClient.overBudgetAt > since)
+                .mapToLong(servedClient -> servedClient.overBudgetAt - Math.max(since, servedClient.overBudgetFrom))
+                .max()
+                .orElse(0));
+    }
+
     /** Every client that began. */
     synchronized Collection<Client> clients() {
         return clients.values().stream()
                 .map(servedClient -> servedClient.client)
                 .toList();
-    }
-
-    private static final class ServedClient {
-        final Client client;
-        final Deque<Op> recent = new ArrayDeque<>();
-        int oks;
-        String error = "";
-
-        ServedClient(Client client) {
-            this.client = client;
-        }
-
-        void add(Op op) {
-            recent.addLast(op);
-            if (op.ok()) {
-                oks++;
-            } else {
-                error = op.error();
-            }
-        }
-
-        /** All OK for a whole settled window, in its first half as well as in its second: silence is no service. */
-        boolean served(long since, long now) {
-            var window = client.settled().toNanos();
-            var start = trim(now);
-            return start >= since
-                    && recent.stream().allMatch(Op::ok)
-                    && recent.stream().anyMatch(op -> op.scheduled() < start + window / 2)
-                    && recent.stream().anyMatch(op -> op.scheduled() >= start + window / 2);
-        }
-
-        /** All OK in the latest settled window, and some of it due after that moment. */
-        boolean servedBeyond(long moment, long now) {
-            trim(now);
-            return recent.stream().allMatch(Op::ok)
-                    && recent.stream().filter(op -> op.scheduled() >= moment).count() >= BEYOND;
-        }
-
-        /** Forgets what is older than a settled window, and says when that began. */
-        private long trim(long now) {
-            var start = now - client.settled().toNanos();
-            recent.removeIf(op -> op.scheduled() < start);
-            return start;
-        }
-
-        String lastError() {
-            return error.isEmpty() ? "" : ", last error: " + error;
-        }
     }
 }

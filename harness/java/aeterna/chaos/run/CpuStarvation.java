@@ -2,91 +2,123 @@ package aeterna.chaos.run;
 
 import aeterna.chaos.attribution.Attribution;
 import aeterna.chaos.attribution.StarvedTime;
+import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Outage;
+import aeterna.chaos.model.Phase;
+import aeterna.chaos.model.PromiseIds;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.Optional;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What a shortage of processors excuses: a promise that was missed by no more than it can have cost is VOID. It costs nothing
- * while a recovery only waits for a timer, which needs no processor to run out.
+ * What measured waiting for a CPU excuses: a late recovery is VOID if the limit lies within the excuse. The excuse leaves out the
+ * time spent in known timers, and is at most a set share of the delay.
  */
 record CpuStarvation(History history, StarvedTime starvedTime) {
+    /** Waiting makes things late. It does not explain what never happened, or what only the removal of the fault ended. */
+    private static final Set<Reason> EXCUSABLE = EnumSet.of(Reason.LATE, Reason.RELAPSED, Reason.ERRORS);
+
     static CpuStarvation of(History history) {
         return new CpuStarvation(history, StarvedTime.of(history));
     }
 
-    /** The finding, or that nothing was proven when the limit lies within what the shortage can have cost. */
+    /** The finding, or a VOID one if the limit lies within the excuse. */
     Finding weigh(Finding finding) {
-        if (finding.verdict() != Verdict.BROKEN || finding.limit().isEmpty()) {
+        if (finding.verdict() != Verdict.BROKEN || !finding.overLimit() || !EXCUSABLE.contains(finding.reason())) {
             return finding;
         }
-        var limit = finding.limit().get();
-        var late = delays(finding)
-                .filter(delay -> delay.measured().compareTo(limit) > 0)
-                .toList();
-        var worst = late.stream().max(Comparator.comparing(Delay::certain));
-        if (worst.isEmpty()) {
+        var limit = finding.limit().orElseThrow();
+        var worst = delays(finding).max(Comparator.comparing(Delay::certain)).orElseThrow();
+        if (worst.excuse().isZero()) {
             return finding;
         }
-        var broken = worst.get().certain().compareTo(limit) > 0;
-        // The sum is that of the outage which the finding speaks of, if it leads to the same verdict.
-        var delay = late.stream()
-                .filter(one -> !broken || one.certain().compareTo(limit) > 0)
-                .filter(one -> finding.measured().equals(Optional.of(one.measured())))
-                .findFirst()
-                .orElse(worst.get());
-        if (delay.starved().isZero()) {
-            return finding;
-        }
-        var sum = " (measured " + Words.of(delay.measured()) + ": timers " + Words.of(delay.timers())
-                + ", shortage at most " + Words.of(delay.starved()) + "; promised " + Words.of(limit) + ")";
-        if (broken) {
-            // Where only a part of the outage counts, such as that after healing, the sum of the whole explains
-            // nothing.
-            return finding.measured().equals(Optional.of(delay.measured()))
-                    ? finding.but(Verdict.BROKEN, "; too few processors can explain only a part of it" + sum)
-                    : finding;
-        }
-        return finding.but(
-                Verdict.VOID,
-                "; but for up to " + Words.of(delay.starved()) + " of it the testbed's machine was short of processors"
-                        + sum);
+        var sum = " (measured " + Words.of(worst.measured()) + ": timers " + Words.of(worst.timers())
+                + ", waiting for a CPU at most " + Words.of(worst.excuse()) + "; promised " + Words.of(limit) + ")";
+        return worst.certain().compareTo(limit) > 0
+                ? finding.but(Verdict.BROKEN, "; waiting for a CPU explains only a part of it" + sum)
+                : finding.but(Verdict.VOID, "; waiting for a CPU may explain the miss" + sum)
+                        .withReason(Reason.CPU_STARVED);
     }
 
     /**
      * How long something took.
      *
      * @param timers how much of it was certainly spent waiting for timers
-     * @param starved how much of it the shortage can have cost at most
+     * @param excuse how much of it waiting for a CPU excuses
      */
-    private record Delay(Duration measured, Duration timers, Duration starved) {
+    private record Delay(Duration measured, Duration timers, Duration excuse) {
         Duration certain() {
-            return measured.minus(starved);
+            return measured.minus(excuse);
         }
     }
 
     private Stream<Delay> delays(Finding finding) {
-        return finding.outages().isEmpty()
-                // Which stretch was measured is the checker's affair, and so is which timers were in it.
-                ? finding.measured().stream()
-                        .map(length -> new Delay(length, Duration.ZERO, starvedTime.mostWithin(length)))
-                : finding.outages().stream().map(this::delay);
+        var measured = finding.measured().orElseThrow();
+        if (finding.outages().isEmpty()) {
+            var from = countedFrom(finding);
+            return Stream.of(delay(
+                    measured,
+                    Duration.ZERO,
+                    from.isEmpty()
+                            ? Duration.ZERO
+                            : starvedTime.between(from.getAsLong(), from.getAsLong() + measured.toNanos())));
+        }
+        var afterHealing = finding.id().equals("recoveryAfterHealing");
+        return finding.outages().stream()
+                .map(outage -> afterHealing ? since(history.healedAt().orElseThrow(), outage) : delay(outage));
+    }
+
+    /** When the measured time began, for the promises about the progress of a recovery; empty for all others. */
+    private OptionalLong countedFrom(Finding finding) {
+        if (finding.id().equals("redundancyTime")) {
+            return OptionalLong.of(history.healedAt()
+                    .orElseGet(() -> history.last(Entry.InjectionDone.class)
+                            .orElseThrow()
+                            .at()));
+        }
+        return Stream.of("newPodReady", "leaderElection", "rescheduled")
+                        .anyMatch(id -> PromiseIds.covers(id, finding.id()))
+                ? history.injectedAt()
+                : OptionalLong.empty();
+    }
+
+    private Delay since(long healed, Outage outage) {
+        var from = Math.min(outage.to(), Math.max(healed, outage.from()));
+        return delay(
+                Duration.ofNanos(outage.to() - from),
+                Duration.ZERO,
+                ended(outage) ? starvedTime.between(from, outage.to()) : Duration.ZERO);
     }
 
     private Delay delay(Outage outage) {
-        if (outage.open()) {
-            // A shortage makes things late; what never ended is not late.
-            return new Delay(outage.measured(), Duration.ZERO, Duration.ZERO);
+        if (!ended(outage)) {
+            return delay(outage.measured(), Duration.ZERO, Duration.ZERO);
         }
         return Attribution.of(history, outage)
-                .map(split -> new Delay(outage.measured(), split.waited(), split.starved()))
-                .orElseGet(() ->
-                        new Delay(outage.measured(), Duration.ZERO, starvedTime.between(outage.from(), outage.to())));
+                .map(split -> delay(outage.measured(), split.waited(), split.starved()))
+                .orElseGet(
+                        () -> delay(outage.measured(), Duration.ZERO, starvedTime.between(outage.from(), outage.to())));
+    }
+
+    /** Whether a whole window followed it: a service that flaps until the end never recovered. */
+    private boolean ended(Outage outage) {
+        var end = history.began(Phase.READ_BACK).orElse(Long.MAX_VALUE);
+        return !outage.open()
+                && outage.to() < end - history.began().judging().window().toNanos();
+    }
+
+    private Delay delay(Duration measured, Duration timers, Duration waited) {
+        var most = Duration.ofNanos((long) (history.began().judging().cpuExcuse() * measured.toNanos()));
+        return new Delay(measured, timers, Collections.min(List.of(waited, most)));
     }
 }

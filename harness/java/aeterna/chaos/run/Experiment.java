@@ -1,11 +1,14 @@
 package aeterna.chaos.run;
 
+import aeterna.chaos.check.ImplicitChecks;
 import aeterna.chaos.fault.Fault;
 import aeterna.chaos.fault.HeldFault;
 import aeterna.chaos.fault.OneShotFault;
 import aeterna.chaos.model.BlastRadiusLimit;
 import aeterna.chaos.model.Bound;
 import aeterna.chaos.model.Hold;
+import aeterna.chaos.model.JudgeSettings;
+import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.SteadyCheck;
@@ -35,6 +38,8 @@ public final class Experiment {
     private int warmUp = 4;
 
     private BlastRadiusLimit blastRadiusLimit = BlastRadiusLimit.USUAL;
+    private JudgeSettings judging = JudgeSettings.DEFAULT;
+    private List<String> waived = List.of();
 
     private Experiment(String hypothesis) {
         this.hypothesis = hypothesis;
@@ -57,6 +62,8 @@ public final class Experiment {
         budget = other.budget;
         warmUp = other.warmUp;
         blastRadiusLimit = other.blastRadiusLimit;
+        judging = other.judging;
+        waived = other.waived;
     }
 
     /** An experiment that tests whether that is so. */
@@ -155,7 +162,21 @@ public final class Experiment {
         return next;
     }
 
-    /** How long to keep watching for a relapse, once all is well; five seconds unless said otherwise. */
+    /** The numbers by which it is observed and judged, if not the defaults. */
+    public Experiment judgedBy(JudgeSettings settings) {
+        var next = new Experiment(this);
+        next.judging = settings;
+        return next;
+    }
+
+    /** Turns off checks that apply without being promised, by their ids: {@code noDuplicateWrites} for an at-least-once store. */
+    public Experiment waive(String... ids) {
+        var next = new Experiment(this);
+        next.waived = List.of(ids);
+        return next;
+    }
+
+    /** The least time to keep observing once all health checks pass again; five seconds unless said otherwise. */
     public Experiment linger(Duration time) {
         var next = new Experiment(this);
         next.linger = time;
@@ -203,6 +224,11 @@ public final class Experiment {
         demand(!linger.isNegative(), "lingers for a negative time: say .linger(…) of zero or more");
         demand(!budget.isNegative(), "has a budget below zero: say .budget(…) above zero");
         demand(warmUp >= 1, "warms up with nothing: say .warmUp(…) of 1 or more");
+        for (var id : waived) {
+            demand(
+                    ImplicitChecks.IDS.contains(id),
+                    "waives '" + id + "', which is no check. " + Nearest.remedy(id, ImplicitChecks.IDS));
+        }
         return this;
     }
 
@@ -236,8 +262,17 @@ public final class Experiment {
         return hold;
     }
 
-    List<Promise> promises() {
+    /** What is asserted. */
+    public List<Promise> promises() {
         return promises;
+    }
+
+    JudgeSettings judging() {
+        return judging;
+    }
+
+    List<String> waived() {
+        return waived;
     }
 
     List<SteadyCheck> abortUnless() {
@@ -274,6 +309,11 @@ public final class Experiment {
 
     Duration linger() {
         return linger;
+    }
+
+    /** Whether the budget is a limit that the scenario states. */
+    boolean budgeted() {
+        return !budget.isZero();
     }
 
     Duration budget() {

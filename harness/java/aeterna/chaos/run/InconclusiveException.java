@@ -1,14 +1,23 @@
 package aeterna.chaos.run;
 
+import aeterna.chaos.model.Reason;
+
 /** Nothing can be proven any more, and this is why. */
 final class InconclusiveException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    InconclusiveException(String why) {
-        super(why);
+    private final Reason reason;
+
+    InconclusiveException(Reason reason, String why) {
+        this(reason, why, null);
     }
 
-    InconclusiveException(String why, Throwable cause) {
+    InconclusiveException(Reason reason, String why, Throwable cause) {
         super(why, cause);
+        this.reason = reason;
+    }
+
+    Reason reason() {
+        return reason;
     }
 }

@@ -1,51 +1,94 @@
 package aeterna.chaos.run;
 
+import aeterna.chaos.check.ImplicitChecks;
+import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.PromiseIds;
+import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Verdict;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** What became of every promise, and of the whole: one that is broken outweighs one that cannot be judged. */
-record Judgement(Verdict verdict, String because, List<Finding> findings) {
-    /** Every promise held against what was seen; a checker that crashes proves nothing. */
-    static Judgement of(List<Promise> promises, History history) {
-        var missing = CpuStarvation.of(history);
-        var findings = promises.stream()
-                .map(promise -> missing.weigh(judge(promise, history)))
+record Judgement(Verdict verdict, Reason reason, String because, List<Finding> findings) {
+    /** The declared promises in their order, then the implicit checks that are BROKEN. */
+    static Judgement of(Experiment experiment, History history) {
+        var voided = history.first(Entry.Voided.class);
+        var stuck = history.first(RunEvent.FaultStuck.class)
+                .map(fault -> new Entry.Voided(fault.at(), "the fault did not complete", Reason.STUCK));
+        var starvation = CpuStarvation.of(history);
+        var declared = experiment.promises().stream()
+                .map(promise -> {
+                    var finding = judge(promise, history);
+                    var unproven = promise.safety() ? voided : voided.or(() -> stuck);
+                    return unproven.isPresent()
+                            ? onlyFacts(promise, finding, unproven.get())
+                            : promise.safety() ? finding : starvation.weigh(finding);
+                })
                 .toList();
-        var verdict = worst(findings);
-        return new Judgement(verdict, reason(verdict, findings), findings);
+        var implicit = new ArrayList<>(ImplicitChecks.safety(history, declared));
+        if (voided.isEmpty() && stuck.isEmpty()) {
+            implicit.addAll(ImplicitChecks.finalState(declared));
+        }
+        var findings = new ArrayList<>(declared);
+        implicit.stream()
+                .filter(check -> experiment.waived().stream().noneMatch(id -> PromiseIds.covers(id, check.id())))
+                .map(check -> judge(check, history))
+                .filter(finding -> finding.verdict() == Verdict.BROKEN || finding.reason() == Reason.HARNESS_ERROR)
+                .forEach(findings::add);
+        return decidedBy(Verdict.BROKEN, findings)
+                .or(() -> voided.map(why -> new Judgement(Verdict.VOID, reason(why), why.because(), findings)))
+                .or(() -> decidedBy(Verdict.VOID, findings))
+                .orElseGet(() -> new Judgement(Verdict.HELD, Reason.NONE, "every promise was kept", findings));
     }
 
-    /** No promise is judged. */
-    static Judgement none(List<Promise> promises, String because) {
-        var findings = promises.stream()
-                .map(promise -> Finding.of(promise, Verdict.VOID, "not judged: " + because))
-                .toList();
-        return new Judgement(Verdict.VOID, because, findings);
+    /** In an experiment that proves nothing, a safety violation still stands, and a missed limit stays on record. */
+    private static Finding onlyFacts(Promise promise, Finding finding, Entry.Voided why) {
+        if (promise.safety() && finding.verdict() == Verdict.BROKEN) {
+            return finding;
+        }
+        var because = "not judged: " + why.because();
+        var unproven = finding.overLimit()
+                ? Finding.of(
+                        promise,
+                        Verdict.VOID,
+                        finding.measured().orElseThrow(),
+                        because + "; until then: " + finding.because())
+                : Finding.of(promise, Verdict.VOID, because);
+        return unproven.withReason(reason(why));
+    }
+
+    /** Clients in pods of their own void a run without a code, when their records are lost. */
+    private static Reason reason(Entry.Voided why) {
+        return why.reason() == Reason.NONE ? Reason.PROBER_STALLED : why.reason();
     }
 
     private static Finding judge(Promise promise, History history) {
         try {
             return promise.judge(history);
         } catch (RuntimeException crashed) {
-            return Finding.of(promise, Verdict.VOID, "its checker crashed: " + RunNotes.said(crashed));
+            return Finding.of(promise, Verdict.VOID, "its checker crashed: " + RunNotes.said(crashed))
+                    .withReason(Reason.HARNESS_ERROR);
         }
     }
 
-    private static Verdict worst(List<Finding> findings) {
-        var verdicts = findings.stream().map(Finding::verdict).toList();
-        return verdicts.contains(Verdict.BROKEN)
-                ? Verdict.BROKEN
-                : verdicts.contains(Verdict.VOID) ? Verdict.VOID : Verdict.HELD;
-    }
-
-    private static String reason(Verdict verdict, List<Finding> findings) {
-        return findings.stream()
-                .filter(finding -> verdict != Verdict.HELD && finding.verdict() == verdict)
+    /** A stall decides only if nothing else is unproven, because such an attempt is repeated. */
+    private static Optional<Judgement> decidedBy(Verdict verdict, List<Finding> findings) {
+        var deciding = findings.stream()
+                .filter(finding -> finding.verdict() == verdict)
+                .toList();
+        var because = deciding.stream()
                 .map(finding -> finding.promise() + ": " + finding.because())
-                .reduce((first, second) -> first + "; " + second)
-                .orElse("every promise was kept");
+                .collect(Collectors.joining("; "));
+        return deciding.stream()
+                .map(Finding::reason)
+                .min(Comparator.comparing(reason -> reason == Reason.PROBER_STALLED))
+                .map(reason -> new Judgement(verdict, reason, because, findings));
     }
 }

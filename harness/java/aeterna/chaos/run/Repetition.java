@@ -1,55 +1,129 @@
 package aeterna.chaos.run;
 
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.Series;
 import aeterna.chaos.model.Trial;
-import aeterna.chaos.model.Verdict;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * How often an experiment is carried out.
  *
- * @param trials those that are still to be carried out, in order
- * @param repeatVoid whether a VOID is repeated, once; a BROKEN never is
+ * @param trials those that are certain to be carried out, in order
+ * @param repeatVoid whether a {@linkplain History#repeatable() repeatable} VOID is repeated; nothing else ever is
  * @param earlier what an interrupted run had of it already
+ * @param until when to stop adding trials after those; empty to add none
  */
-public record Repetition(List<Trial> trials, boolean repeatVoid, List<History> earlier) {
+public record Repetition(List<Trial> trials, boolean repeatVoid, List<History> earlier, Optional<StoppingRule> until) {
     /** Once. */
     public static final Repetition NONE = of(1, false);
+
+    /** One VOID that stays counted spoils a whole series, so the long series of a sequential test get more repeats. */
+    private static final int SEQUENTIAL_REPEATS = 3;
+
+    /**
+     * When a sequential test ends.
+     *
+     * @param budget no trial begins after the experiment has run for this long
+     * @param decided whether the trials so far are enough
+     */
+    public record StoppingRule(Duration budget, Predicate<Series> decided) {}
 
     public Repetition {
         trials = List.copyOf(trials);
         earlier = List.copyOf(earlier);
     }
 
+    /** Exactly those trials. */
+    public Repetition(List<Trial> trials, boolean repeatVoid, List<History> earlier) {
+        this(trials, repeatVoid, earlier, Optional.empty());
+    }
+
     /** That many trials, at least 1, of which none was carried out yet. */
     public static Repetition of(int trials, boolean repeatVoid) {
-        return new Repetition(
-                IntStream.rangeClosed(1, trials)
-                        .mapToObj(number -> new Trial(number, trials, 1))
-                        .toList(),
-                repeatVoid,
-                List.of());
+        return toComplete(List.of(), trials, repeatVoid);
     }
 
-    /** What is missing to that many trials after what was done of them: those that were not done, and those that were VOID. */
+    /** What is missing to that many trials: those that were not done, and those that ended in a repeatable VOID. */
     public static Repetition toComplete(List<History> earlier, int trials, boolean repeatVoid) {
+        return new Repetition(missing(earlier, trials, trials), repeatVoid, earlier);
+    }
+
+    /** What is missing of the earlier trials, or else a first one, and then more until the rule ends them. */
+    public static Repetition sequential(List<History> earlier, StoppingRule rule, boolean repeatVoid) {
+        return new Repetition(
+                missing(earlier, Math.max(1, lastNumber(earlier)), Trial.OPEN_ENDED),
+                repeatVoid,
+                earlier,
+                Optional.of(rule));
+    }
+
+    /** Whether the earlier attempts are enough, so that nothing is carried out. */
+    public boolean complete() {
+        return next(0, List.of(), Duration.ZERO).isEmpty();
+    }
+
+    private static List<Trial> missing(List<History> earlier, int upTo, int of) {
+        var counted = earlier.isEmpty() ? earlier : new Series(earlier).counted();
         var missing = new ArrayList<Trial>();
-        for (var number = 1; number <= trials; number++) {
-            var wanted = number;
-            var attempts = earlier.stream()
-                    .filter(history -> history.began().setting().trial().number() == wanted)
-                    .toList();
-            if (attempts.stream().allMatch(Repetition::unproven)) {
-                missing.add(new Trial(number, trials, attempts.size() + 1));
+        for (var number = 1; number <= upTo; number++) {
+            if (attempts(counted, number).stream().allMatch(Repetition::replaceable)) {
+                missing.add(new Trial(number, of, attempts(earlier, number).size() + 1));
             }
         }
-        return new Repetition(missing, repeatVoid, earlier);
+        return missing;
     }
 
-    private static boolean unproven(History history) {
-        var verdict = history.judged().verdict();
-        return verdict == Verdict.VOID && !history.began().setting().expected().metBy(verdict);
+    private static List<History> attempts(List<History> histories, int number) {
+        return histories.stream()
+                .filter(history -> history.began().setting().trial().number() == number)
+                .toList();
+    }
+
+    private static int lastNumber(List<History> histories) {
+        return histories.stream()
+                .mapToInt(history -> history.began().setting().trial().number())
+                .max()
+                .orElse(0);
+    }
+
+    private static boolean replaceable(History history) {
+        return history.repeatable() && !history.began().setting().expected().metBy(history);
+    }
+
+    /**
+     * The trial to carry out next; empty when there are enough.
+     *
+     * @param begun how many trials this process has carried out
+     * @param done their attempts
+     * @param elapsed how long they took
+     */
+    Optional<Trial> next(int begun, List<History> done, Duration elapsed) {
+        if (begun > 0
+                && until.filter(rule -> elapsed.compareTo(rule.budget()) >= 0).isPresent()) {
+            return Optional.empty();
+        }
+        if (begun < trials.size()) {
+            return Optional.of(trials.get(begun));
+        }
+        var all = new ArrayList<>(earlier);
+        all.addAll(done);
+        var last = lastNumber(all);
+        return until.filter(rule ->
+                        last < Trial.MOST && !stuck(done) && !rule.decided().test(new Series(all)))
+                .map(rule -> new Trial(last + 1, Trial.OPEN_ENDED, 1));
+    }
+
+    /** The last trial proved nothing even when repeated: more trials would only use up the budget. */
+    private static boolean stuck(List<History> done) {
+        return !done.isEmpty() && done.get(done.size() - 1).repeatable();
+    }
+
+    /** Whether that attempt is repeated, after that many repeats of its trial in this process. */
+    boolean repeats(History attempt, int repeats) {
+        return repeatVoid && replaceable(attempt) && repeats < (until.isPresent() ? SEQUENTIAL_REPEATS : 1);
     }
 }

@@ -1,25 +1,26 @@
 package aeterna.chaos.run;
 
+import aeterna.chaos.check.ServiceMeter;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.journal.Journal;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.Hold;
-import aeterna.chaos.model.Observation;
-import aeterna.chaos.model.Observation.Extent;
 import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
 
 /** One experiment being carried out: the steps of {@link Runner#run}, one method each, in their order. */
 final class Run {
@@ -31,9 +32,6 @@ final class Run {
 
     /** Between two looks at whether a fault stays, each of which goes through all processes of the machine. */
     private static final Duration STAYS = Duration.ofSeconds(3);
-
-    /** While a fault lands, the next look comes after this part of the time that went by. */
-    private static final int LOOKS_IN_TURN = 5;
 
     private final Experiment experiment;
     private final Timekeeper time;
@@ -51,6 +49,11 @@ final class Run {
     private final Progress progress;
     private long landedAt;
 
+    /** When the fault was complete or, later, removed: the observation counts from it. */
+    private long lastEvent;
+
+    private Timekeeper.Repeating overdue = () -> {};
+
     Run(
             Experiment experiment,
             Testbed testbed,
@@ -65,7 +68,7 @@ final class Run {
         this.runContext = runContext;
         this.stops = stops;
         this.progress = progress;
-        var health = new ClientHealth();
+        var health = new ClientHealth(experiment.judging());
         var recording = histories.begin(new Entry.Began(
                 time.nanos(),
                 time.wallTime(),
@@ -73,7 +76,9 @@ final class Run {
                 experiment.toString(),
                 experiment.fault().toString(),
                 experiment.hold(),
-                experiment.promises().stream().map(Promise::toString).toList()));
+                experiment.promises().stream().map(Promise::toString).toList(),
+                Entry.FORMAT,
+                experiment.judging()));
         notes = new RunNotes(recording, health, time);
         aborting = testbed.disposable()
                 ? new AbortConditions(experiment.abortUnless(), time, RunGuard.INTERVAL)
@@ -109,8 +114,10 @@ final class Run {
         var planned = fault.prepare();
         var hit = planned.hit();
         notes.record(new Entry.Previewed(time.nanos(), hit));
-        throw new InconclusiveException("dry run, nothing was touched: would " + experiment.fault() + ": pods "
-                + hit.pods() + ", nodes " + hit.nodes() + ", zones " + hit.zones() + "; steps back: " + planned.undo());
+        throw new InconclusiveException(
+                Reason.DRY_RUN,
+                "dry run, nothing was touched: would " + experiment.fault() + ": pods " + hit.pods() + ", nodes "
+                        + hit.nodes() + ", zones " + hit.zones() + "; steps back: " + planned.undo());
     }
 
     // 1
@@ -125,7 +132,7 @@ final class Run {
         var beginning = new CheckWatch(experiment.demandedOnce(), time, WATCH, notes::record);
         if (!guard.until(experiment.patience(), () -> steadiness.look().steady())
                 || !guard.until(experiment.patience(), () -> beginning.look().steady())) {
-            throw new InconclusiveException("not steady before the fault: " + unsteady());
+            throw new InconclusiveException(Reason.UNSTEADY, "not steady before the fault: " + unsteady());
         }
     }
 
@@ -170,6 +177,9 @@ final class Run {
             }
         }
         clients.start();
+        if (!experiment.budgeted()) {
+            steps.extendBudget(clients.observation().plus(clients.quiet()).multipliedBy(2));
+        }
     }
 
     // 5
@@ -178,7 +188,9 @@ final class Run {
         fault.demandOurs();
         fault.prepare();
         guard.watchTestbed();
+        overdue = clients.watchForOverdue(time.nanos());
         fault.inject();
+        lastEvent = time.nanos();
         if (experiment.hold().kind() != Hold.Kind.ONE_SHOT) {
             steadiness.rest(WHILE_HELD);
         }
@@ -192,41 +204,37 @@ final class Run {
 
     // 6
     void demandLanded() throws Exception {
-        var last = new AtomicReference<>(new Observation(Extent.NOTHING, "the witness never had an answer"));
-        var began = time.nanos();
-        var landed = guard.until(experiment.patience(), () -> {
-            // Ever less often: a pod may take half a minute to end, on a machine that the looks would keep busy.
-            if (fault.sinceSighted().compareTo(time.since(began).dividedBy(LOOKS_IN_TURN)) < 0) {
-                return false;
-            }
-            fault.sight().ifPresent(last::set);
-            if (last.get().seen() == Extent.ELSEWHERE) {
-                throw new InconclusiveException(
-                        "the fault hit the wrong target: " + last.get().what());
-            }
-            return last.get().seen() == Extent.LANDED;
-        });
-        if (!landed) {
-            throw new InconclusiveException("the fault did not land: " + last.get());
-        }
+        fault.demandLanded(guard);
         landedAt = time.nanos();
     }
 
     // 7
     void hold() throws Exception {
         var hold = experiment.hold();
+        if (fault.stuck()) {
+            return;
+        }
         var stayed = new boolean[] {true};
-        var over = guard.until(experiment.longestHold(), () -> {
+        Timekeeper.WaitedFor<Boolean, InconclusiveException> heldLongEnough = () -> {
             var longEnough = time.since(landedAt).compareTo(hold.minimum()) >= 0;
-            var enough = longEnough && (hold.kind() == Hold.Kind.FIXED || clients.served(landedAt));
+            var enough = longEnough
+                    && switch (hold.kind()) {
+                        case FIXED -> true;
+                        case ONE_SHOT -> clients.served(landedAt);
+                        case UNTIL_SERVED -> clients.recovered(lastEvent) && clients.served(landedAt);
+                    };
             if (hold.kind() != Hold.Kind.ONE_SHOT
                     && (enough || fault.sinceSighted().compareTo(STAYS) >= 0)) {
                 stayed[0] = fault.keepUp();
             }
             return stayed[0] && enough;
-        });
+        };
+        // A service that came back just before the timeout gets the time to show that it stays.
+        var over = guard.until(experiment.longestHold(), heldLongEnough)
+                || (clients.served(landedAt) && guard.until(atLeastObserved(Duration.ZERO), heldLongEnough));
         if (!stayed[0]) {
-            throw new InconclusiveException("the witness could not see whether the fault stayed in place");
+            throw new InconclusiveException(
+                    Reason.FAULT_MISSED, "the witness could not see whether the fault stayed in place");
         }
         if (over && clients.served(landedAt)) {
             notes.record(new Entry.Served(time.nanos()));
@@ -252,8 +260,11 @@ final class Run {
     void awaitRedundant() throws Exception {
         aborting.begin();
         var healed = time.nanos();
+        if (experiment.hold().kind() != Hold.Kind.ONE_SHOT) {
+            lastEvent = healed;
+        }
         if (experiment.hold().kind() != Hold.Kind.ONE_SHOT && !guard.until(experiment.patience(), fault::gone)) {
-            throw new InconclusiveException("the damage was still there after healing");
+            throw new InconclusiveException(Reason.FAULT_MISSED, "the damage was still there after healing");
         }
         if (guard.until(experiment.patienceOnceHealed(notes.servedAgain()), () -> steadiness.steadySince(healed))) {
             notes.record(new Entry.Redundant(time.nanos()));
@@ -267,21 +278,42 @@ final class Run {
     }
 
     // 10
-    void linger() throws Exception {
+    void observe() throws Exception {
+        var redundant = time.nanos();
         guard.until(experiment.linger(), () -> false);
+        var left = atLeastObserved(experiment.patienceOnceHealed(notes.servedAgain()))
+                .minus(time.since(lastEvent));
+        var toConfirm = clients.served(lastEvent) ? clients.quiet() : Duration.ZERO;
+        guard.until(
+                Collections.max(List.of(left, toConfirm)),
+                () -> clients.recovered(lastEvent) && steadyAgain(redundant));
         guard.demandTestbedSeen();
+    }
+
+    /** After a relapse the health checks must pass for a quiet period. */
+    private boolean steadyAgain(long redundant) {
+        var unsteady = steadiness.unsteadyAt();
+        return unsteady < redundant
+                || time.since(unsteady).compareTo(experiment.judging().quiet()) > 0;
+    }
+
+    /** No timeout cuts short the time that the promises need. */
+    private Duration atLeastObserved(Duration timeout) {
+        return Collections.max(List.of(timeout, clients.observation().plus(clients.quiet())));
     }
 
     // 11
     void readBack() throws Exception {
         inquiry.end();
+        overdue.close();
         if (steps.whyVoid().isEmpty()) {
             seeToItsEnd();
         }
+        var answered = clients.answered();
         steadiness.end();
         clients.stop();
-        // Clients that were not served in all that time will not have their writes read back either, without help.
-        var patient = steps.whyVoid().isEmpty() && (notes.servedAgain() || helped());
+        // Clients that get no answers will not have their writes read back either, without help.
+        var patient = steps.whyVoid().isEmpty() && (answered || helped());
         clients.readBack(patient ? experiment.patience() : RunNotes.TIDYING);
     }
 
@@ -292,19 +324,17 @@ final class Run {
         return !done.isEmpty();
     }
 
-    /**
-     * What was well before and is not at the very end is seen to its end: clients that stop while they are not served leave an
-     * outage that cannot be judged, and so does a last look at what has relapsed.
-     */
+    /** Sees to its end what began in the last moment of the observation: requests that were still in flight, or a failing check. */
     private void seeToItsEnd() throws Exception {
         var over = time.nanos();
         var served = notes.servedAgain();
         // A look of its own, for the watch's next one may be a second away.
         var steady = notes.history().first(Entry.Redundant.class).isEmpty()
                 || steadiness.look().steady();
+        // An outage that lasts longer than this is BROKEN anyway.
         notes.insist(
                 "workload",
-                experiment.patience(),
+                Collections.min(List.of(experiment.patience(), atLeastObserved(RunNotes.TIDYING))),
                 () -> (!served || clients.decided(over)) && (steady || steadiness.steadySince(over)));
     }
 
@@ -330,13 +360,12 @@ final class Run {
     // 13
     Result judge() {
         notes.record(new Entry.PhaseBegan(time.nanos(), Phase.JUDGE));
-        // Clients know by themselves when what they saw is lost.
-        var judgement = steps.whyVoid()
-                .or(() -> notes.history().voided())
-                .map(why -> Judgement.none(experiment.promises(), why))
-                .orElseGet(() -> Judgement.of(experiment.promises(), notes.history()));
+        var history = notes.history();
+        var judgement = Judgement.of(experiment, history);
+        ServiceMeter.of(history).ifPresent(levels -> notes.record(new RunEvent.ServiceMeasured(time.nanos(), levels)));
         judgement.findings().forEach(notes::record);
-        notes.record(new Entry.Judged(time.nanos(), judgement.verdict(), judgement.because()));
+        notes.record(new Entry.Judged(time.nanos(), judgement.verdict(), judgement.because(), judgement.reason()));
+
         notes.close();
         steps.passInterruptOn();
         return new Result(

@@ -1,6 +1,7 @@
 package aeterna.chaos.run;
 
 import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
 
@@ -67,7 +68,8 @@ final class RunGuard {
             throw stopped;
         } catch (Exception missing) {
             if (++testbedMissed == ENGINE_SILENT) {
-                throw new InconclusiveException("the testbed was lost: " + RunNotes.said(missing), missing);
+                throw new InconclusiveException(
+                        Reason.TESTBED_LOST, "the testbed was lost: " + RunNotes.said(missing), missing);
             }
         }
     }

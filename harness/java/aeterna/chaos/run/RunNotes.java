@@ -4,6 +4,7 @@ import aeterna.chaos.history.Recording;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Recorder;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
@@ -71,7 +72,8 @@ final class RunNotes implements Recorder {
     void demandWritten() throws InconclusiveException {
         var failure = recording.failure();
         if (failure.isPresent()) {
-            throw new InconclusiveException("the history could not be written: " + said(failure.get()), failure.get());
+            throw new InconclusiveException(
+                    Reason.HARNESS_ERROR, "the history could not be written: " + said(failure.get()), failure.get());
         }
     }
 

@@ -2,7 +2,9 @@ package aeterna.chaos.run;
 
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Phase;
+import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
@@ -14,7 +16,7 @@ final class RunSteps {
     private final Timekeeper time;
     private final Progress progress;
     private final AbortConditions aborting;
-    private final Duration budget;
+    private Duration budget;
     private final long began;
 
     private String because;
@@ -61,21 +63,39 @@ final class RunSteps {
             runStep.take();
             shown.close();
         } catch (InconclusiveException inconclusive) {
-            voided(inconclusive.getMessage(), inconclusive.getCause());
+            voided(inconclusive.reason(), inconclusive.getMessage(), inconclusive.getCause());
             shown.failed(inconclusive.getMessage());
         } catch (InterruptedException stopped) {
             voidedByInterrupt("interrupted while it was to " + phase, stopped);
             shown.failed(aborting.because().map(why -> "aborted").orElse("interrupted"));
         } catch (Throwable failed) { // an Error too: the fault must be undone first
             var what = RunNotes.said(failed);
-            voided("could not " + phase + ": " + what, failed);
+            voided(reason(phase, failed), "could not " + phase + ": " + what, failed);
             shown.failed(what);
         }
     }
 
+    /** A {@link Problem} is a refusal that the step foresaw; anything else is an error of the harness. */
+    private Reason reason(Phase phase, Throwable failed) {
+        if (!(failed instanceof Problem)) {
+            return Reason.HARNESS_ERROR;
+        }
+        return switch (phase) {
+            case STEADY, WARM_UP -> Reason.UNSTEADY;
+            case INJECT -> notes.history().injectedAt().isPresent() ? Reason.FAULT_MISSED : Reason.NOT_APPLICABLE;
+            default -> Reason.HARNESS_ERROR;
+        };
+    }
+
+    /** Allows that much more time for all steps. */
+    void extendBudget(Duration more) {
+        budget = budget.plus(more);
+    }
+
     void demandInBudget() throws InconclusiveException {
         if (time.since(began).compareTo(budget) > 0) {
-            throw new InconclusiveException("it hangs: not over within its budget of " + Words.of(budget));
+            throw new InconclusiveException(
+                    Reason.HARNESS_ERROR, "it hangs: not over within its budget of " + Words.of(budget));
         }
     }
 
@@ -92,18 +112,18 @@ final class RunSteps {
         if (abort.isEmpty()) {
             interrupted(otherwise, stopped);
         } else {
-            voided("aborted: " + abort.get(), stopped);
+            voided(Reason.ABORTED, "aborted: " + abort.get(), stopped);
         }
     }
 
     /** Voids the run by an interrupt from outside, which is passed on in the end. */
     void interrupted(String why, InterruptedException stopped) {
         interrupted = true;
-        voided(why, stopped);
+        voided(Reason.INTERRUPTED, why, stopped);
     }
 
-    private void voided(String why, Throwable thrown) {
-        notes.record(new Entry.Voided(time.nanos(), why));
+    private void voided(Reason code, String why, Throwable thrown) {
+        notes.record(new Entry.Voided(time.nanos(), why, code));
         if (because == null) {
             because = why;
             cause = thrown;

@@ -7,12 +7,14 @@ import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Progress;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Series;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -141,15 +143,14 @@ public final class Runner {
     private Result everyTrial(Experiment experiment) {
         var results = new ArrayList<Result>();
         repetition.earlier().forEach(history -> results.add(told(history)));
-        for (var trial : repetition.trials()) {
-            var result = once(experiment, trial);
-            results.add(result);
-            if (worthAnotherAttempt(result)) {
-                results.add(once(experiment, trial.again()));
-            }
-            if (Thread.currentThread().isInterrupted() || stops.because().isPresent()) {
-                break;
-            }
+        var began = time.nanos();
+        var done = new ArrayList<History>();
+        var next = repetition.next(0, done, Duration.ZERO);
+        for (var begun = 1; next.isPresent(); begun++) {
+            var attempts = everyAttempt(experiment, next.get());
+            results.addAll(attempts);
+            attempts.forEach(attempt -> done.add(attempt.history()));
+            next = ended() ? Optional.empty() : repetition.next(begun, done, time.since(began));
         }
         var decisive = new Series(results.stream().map(Result::history).toList()).decisive();
         return results.stream()
@@ -158,12 +159,19 @@ public final class Runner {
                 .orElseThrow();
     }
 
-    private boolean worthAnotherAttempt(Result result) {
-        return repetition.repeatVoid()
-                && result.verdict() == Verdict.VOID
-                && !result.history().began().setting().expected().metBy(Verdict.VOID)
-                && stops.because().isEmpty()
-                && !Thread.currentThread().isInterrupted();
+    private List<Result> everyAttempt(Experiment experiment, Trial first) {
+        var attempts = new ArrayList<Result>();
+        for (var trial = first; ; trial = trial.again()) {
+            var result = once(experiment, trial);
+            attempts.add(result);
+            if (ended() || !repetition.repeats(result.history(), trial.attempt() - first.attempt())) {
+                return attempts;
+            }
+        }
+    }
+
+    private boolean ended() {
+        return Thread.currentThread().isInterrupted() || stops.because().isPresent();
     }
 
     /** What an earlier process found; what it threw is gone with it. */
@@ -176,6 +184,11 @@ public final class Runner {
     private Result once(Experiment experiment, Trial trial) {
         return carryOut(
                 new Run(experiment, testbed, time, journal, histories, runContext.apply(trial), progress, stops));
+    }
+
+    /** The verdict that an experiment's promises give a finished history; nothing is run. */
+    public static Verdict judge(Experiment experiment, History history) {
+        return Judgement.of(experiment, history).verdict();
     }
 
     /**
@@ -200,7 +213,8 @@ public final class Runner {
         var stopped = stops.because();
         if (stopped.isPresent()) {
             run.unlessVoid(Phase.STEADY, () -> {
-                throw new InconclusiveException("not begun after the run was stopped: " + stopped.get());
+                throw new InconclusiveException(
+                        Reason.ABORTED, "not begun after the run was stopped: " + stopped.get());
             });
             return run.judge();
         }
@@ -213,7 +227,7 @@ public final class Runner {
         run.unlessVoid(Phase.HOLD, run::hold);
         run.always(Phase.HEAL, run::heal);
         run.unlessVoid(Phase.REDUNDANT, run::awaitRedundant);
-        run.unlessVoid(Phase.LINGER, run::linger);
+        run.unlessVoid(Phase.LINGER, run::observe);
         run.always(Phase.READ_BACK, run::readBack);
         run.always(Phase.EVIDENCE, run::saveEvidence);
         return run.judge();

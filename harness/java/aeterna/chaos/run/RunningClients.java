@@ -1,10 +1,17 @@
 package aeterna.chaos.run;
 
 import aeterna.chaos.model.Client;
+import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.workload.LedgerReader;
 import aeterna.chaos.workload.Workload;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /** The clients of one run, from their first request until their writes are read back. */
 final class RunningClients {
@@ -42,10 +49,79 @@ final class RunningClients {
         if (!guard.until(
                 shorter(WARM_UP, experiment.patience()),
                 () -> health.firstNotWarmedUp(experiment.warmUp()).isEmpty())) {
-            throw new InconclusiveException("the clients never ran: "
-                    + health.firstNotWarmedUp(experiment.warmUp()).orElse("they began too late"));
+            throw new InconclusiveException(
+                    Reason.UNSTEADY,
+                    "the clients never ran: "
+                            + health.firstNotWarmedUp(experiment.warmUp()).orElse("they began too late"));
         }
+        demandJudgeable();
         settle(started);
+        demandBaseline(started);
+    }
+
+    private void demandJudgeable() throws InconclusiveException {
+        for (var promise : experiment.promises()) {
+            for (var client : health.clients()) {
+                var why = promise.unjudgeable(client, experiment.judging(), experiment.patience());
+                if (why.isPresent()) {
+                    throw new InconclusiveException(Reason.REFUSED, "'" + promise + "' cannot be judged: " + why.get());
+                }
+            }
+        }
+    }
+
+    /** Errors that are there before the fault would be charged to it. */
+    private void demandBaseline(long started) throws Exception {
+        var baseline = experiment.judging().baseline();
+        Supplier<Optional<String>> failing = () -> health.firstOverBudget(client -> baseline, started, time.nanos());
+        if (!guard.until(
+                baseline.plus(shorter(CALM, experiment.patience())),
+                () -> failing.get().isEmpty())) {
+            throw new InconclusiveException(
+                    Reason.UNSTEADY,
+                    "no baseline of " + Words.of(baseline) + " before the fault: "
+                            + failing.get().orElse("it was over too late"));
+        }
+    }
+
+    /** How long the promises want the clients observed after the fault, and again after its removal. */
+    Duration observation() {
+        return health.clients().stream()
+                .flatMap(client -> experiment.promises().stream()
+                        .map(promise -> promise.observation(client, experiment.judging())))
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+    }
+
+    /** The longest quiet period that a client needs. */
+    Duration quiet() {
+        return health.clients().stream()
+                .map(experiment.judging()::quiet)
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+    }
+
+    /** Whether the promised time has passed since an event, and all clients have been within budget for their quiet period. */
+    boolean recovered(long event) {
+        return time.since(event).compareTo(observation()) >= 0
+                && health.firstOverBudget(experiment.judging()::quiet, event, time.nanos())
+                        .isEmpty()
+                && served(event);
+    }
+
+    /** Records it once when a recovery from that moment on has taken longer than promised. */
+    Timekeeper.Repeating watchForOverdue(long since) {
+        var limit = experiment.promises().stream()
+                .flatMap(promise -> promise.servedWithin().stream())
+                .min(Comparator.naturalOrder());
+        var told = new AtomicBoolean();
+        return limit.isEmpty()
+                ? () -> {}
+                : time.every(limit.get(), Duration.ofSeconds(1), () -> {
+                    if (health.longestOverBudget(since).compareTo(limit.get()) > 0 && !told.getAndSet(true)) {
+                        notes.record(new RunEvent.RecoveryOverdue(time.nanos()));
+                    }
+                });
     }
 
     /** Waits until they are calm, but not for ever: what an unsettled machine does to a measurement is in its error. */
@@ -62,6 +138,11 @@ final class RunningClients {
     /** Whether all of them are served, and have been since that moment for long enough to say so. */
     boolean served(long since) {
         return health.served(since, time.nanos());
+    }
+
+    /** Whether all of them get some answers, so that their writes can probably be read back. */
+    boolean answered() {
+        return health.answered(time.nanos());
     }
 
     /** Sends those away that were only to stay as long as the fault. */
@@ -93,11 +174,10 @@ final class RunningClients {
         if (workload == null) {
             return;
         }
-        if (!notes.insist("workload", patience, () -> {
-            workload.readBack().forEach(notes::record);
-            return true;
-        })) {
-            notes.trouble("workload", "the ledger could not be read back within " + Words.of(patience));
+        try (var reader = LedgerReader.start(workload, time, notes, patience)) {
+            if (!time.until(patience, Duration.ofMillis(20), reader::done)) {
+                notes.trouble("workload", "the ledger could not be read back within " + Words.of(patience));
+            }
         }
     }
 

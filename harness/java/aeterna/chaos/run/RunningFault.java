@@ -2,6 +2,7 @@ package aeterna.chaos.run;
 
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.parts.PreparedFault;
+import aeterna.chaos.fault.parts.StuckFault;
 import aeterna.chaos.journal.Healer;
 import aeterna.chaos.journal.Journal;
 import aeterna.chaos.model.BlastRadius;
@@ -9,6 +10,8 @@ import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Observation.Extent;
+import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
@@ -16,9 +19,13 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeSet;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** The fault of one run, from the choice of its victims until it is undone. */
 final class RunningFault {
+    /** While a fault lands, the next look comes after this part of the time that went by. */
+    private static final int LOOKS_IN_TURN = 5;
+
     private final Experiment experiment;
     private final Testbed testbed;
     private final Timekeeper time;
@@ -27,6 +34,7 @@ final class RunningFault {
     private PreparedFault preparedFault;
     private boolean undoOwed;
     private boolean actHangs;
+    private boolean stuck;
     private long sightedAt;
 
     RunningFault(Experiment experiment, Testbed testbed, Timekeeper time, Journal journal, RunNotes notes) {
@@ -42,6 +50,7 @@ final class RunningFault {
         missing.removeAll(testbed.capabilities());
         if (!missing.isEmpty()) {
             throw new InconclusiveException(
+                    Reason.NOT_APPLICABLE,
                     "not applicable: this testbed (" + testbed.provider() + ") cannot do " + missing);
         }
     }
@@ -67,33 +76,75 @@ final class RunningFault {
     private void demandWithinBound(BlastRadius blastRadius) throws InconclusiveException {
         var exceeded = experiment.bound().exceededBy(blastRadius);
         if (exceeded.isPresent()) {
-            throw new InconclusiveException("refused: the fault would hit " + exceeded.get());
+            throw new InconclusiveException(Reason.REFUSED, "refused: the fault would hit " + exceeded.get());
         }
     }
 
     /** Does the damage, once the witness has seen that it is not there yet and the way back is on the disk. */
     void inject() throws Exception {
         var before = sight().orElseThrow(() -> new InconclusiveException(
+                Reason.FAULT_MISSED,
                 "the witness saw nothing before the fault, so it proves nothing" + notes.lastTrouble()));
         if (before.seen() != Extent.NOTHING) {
-            throw new InconclusiveException("the damage was there before the fault: " + before);
+            throw new InconclusiveException(Reason.FAULT_MISSED, "the damage was there before the fault: " + before);
         }
         announce();
         notes.record(new Entry.Injecting(time.nanos(), preparedFault.planned()));
         try {
             time.within(experiment.patience(), () -> {
-                preparedFault.inject(time);
+                preparedFault.inject(time, () -> notes.record(new RunEvent.ActedAgain(time.nanos())));
                 return null;
             });
+        } catch (StuckFault refused) {
+            stuck(refused.getMessage());
         } catch (TimeoutException hung) {
             actHangs = true;
             throw new InconclusiveException(
-                    "the fault was still not injected after " + Words.of(experiment.patience()), hung);
+                    Reason.FAULT_MISSED,
+                    "the fault was still not injected after " + Words.of(experiment.patience()),
+                    hung);
         } catch (InterruptedException leftBehind) {
             actHangs = true;
             throw leftBehind;
         }
         notes.record(new Entry.InjectionDone(time.nanos()));
+    }
+
+    /** Records that the stack does not let the fault complete. */
+    void stuck(String what) {
+        stuck = true;
+        notes.record(new RunEvent.FaultStuck(time.nanos(), what));
+    }
+
+    boolean stuck() {
+        return stuck;
+    }
+
+    /** Waits until the witness sees that it landed, or that the stack never completes what was requested. */
+    void demandLanded(RunGuard guard) throws Exception {
+        var last = new AtomicReference<>(new Observation(Extent.NOTHING, "the witness never had an answer"));
+        var began = time.nanos();
+        var landed = stuck
+                || guard.until(experiment.patience(), () -> {
+                    // Ever less often: a pod may take half a minute to end, on a machine that the looks would keep
+                    // busy.
+                    if (sinceSighted().compareTo(time.since(began).dividedBy(LOOKS_IN_TURN)) < 0) {
+                        return false;
+                    }
+                    sight().ifPresent(last::set);
+                    if (last.get().seen() == Extent.ELSEWHERE) {
+                        throw new InconclusiveException(
+                                Reason.FAULT_MISSED,
+                                "the fault hit the wrong target: " + last.get().what());
+                    }
+                    return last.get().seen() == Extent.LANDED;
+                });
+        if (!landed && last.get().seen() == Extent.REQUESTED) {
+            stuck("not complete after " + Words.of(experiment.patience()) + ": "
+                    + last.get().what());
+        } else if (!landed) {
+            throw new InconclusiveException(Reason.FAULT_MISSED, "the fault did not land: " + last.get());
+        }
     }
 
     private void announce() {
@@ -131,7 +182,8 @@ final class RunningFault {
         actHangs |= kept.isEmpty();
         var observation = sight();
         if (observation.isPresent() && !observation.get().seen().stayed()) {
-            throw new InconclusiveException("the fault did not stay in place: " + observation.get());
+            throw new InconclusiveException(
+                    Reason.FAULT_MISSED, "the fault did not stay in place: " + observation.get());
         }
         return observation.isPresent();
     }

@@ -6,13 +6,14 @@ import aeterna.chaos.model.Recorder;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.workload.Workload;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** The part of a run's workload that leaves before the rest. Thread-safe. */
 final class Surge implements Workload {
-    /** What was asked in the last moment is answered or given up by then, and others after it show when service was back. */
-    private static final Duration AFTERWARDS = Duration.ofSeconds(4);
+    /** Beyond the deadline of what was asked in the last moment: later requests show when service was back. */
+    private static final Duration AFTERWARDS = Duration.ofSeconds(2);
 
     private final Workload workload;
     private final Queue<Client> clients = new ConcurrentLinkedQueue<>();
@@ -42,7 +43,11 @@ final class Surge implements Workload {
     void leave(Timekeeper time, Recorder recorder) {
         left = true;
         if (running != null) {
-            time.at(time.nanos() + AFTERWARDS.toNanos(), running::stop);
+            var deadline = clients.stream()
+                    .map(Client::deadline)
+                    .max(Comparator.naturalOrder())
+                    .orElse(Duration.ZERO);
+            time.at(time.nanos() + deadline.plus(AFTERWARDS).toNanos(), running::stop);
             clients.forEach(client -> recorder.record(new Entry.ClientEnded(time.nanos(), client.name())));
         }
     }

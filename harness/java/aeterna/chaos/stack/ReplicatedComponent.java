@@ -2,6 +2,7 @@ package aeterna.chaos.stack;
 
 import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.Endpoint;
+import aeterna.chaos.client.EndpointTraits;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.Floor;
@@ -69,6 +70,11 @@ public abstract class ReplicatedComponent implements Component, HasPlacement, En
     @Override
     public final Map<String, Integer> storedKeys(String prefix) throws Exception {
         return endpoint.storedKeys(prefix);
+    }
+
+    @Override
+    public final EndpointTraits traits() {
+        return endpoint.traits();
     }
 
     @Override

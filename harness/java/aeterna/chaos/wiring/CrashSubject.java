@@ -12,6 +12,7 @@ import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.JudgeSettings;
 import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Problem;
@@ -126,6 +127,7 @@ public final class CrashSubject {
                     .under(idly())
                     .promise(nothingAtAll())
                     .linger(Duration.ZERO)
+                    .judgedBy(JudgeSettings.DEFAULT.withBaseline(Duration.ZERO))
                     .warmUp(1);
             experiment = chosen instanceof HeldFault held
                     ? experiment.inject(held.holdFor(CrashBench.HOLD))

@@ -71,12 +71,9 @@ record ResumedRun(RunFolder folder, List<History> histories) {
     }
 
     /** The trials of a scenario that no earlier part has proven. */
-    Repetition missing(String scenario, int trials, boolean repeatVoid) {
-        return Repetition.toComplete(
-                histories.stream()
-                        .filter(history -> history.began().setting().scenario().equals(scenario))
-                        .toList(),
-                trials,
-                repeatVoid);
+    Repetition missing(String scenario, TrialRequest trials) {
+        return trials.after(histories.stream()
+                .filter(history -> history.began().setting().scenario().equals(scenario))
+                .toList());
     }
 }

@@ -22,13 +22,20 @@ final class RunProgress implements Progress {
 
     /**
      * @param planned how long each of the scenarios that there will be usually takes; empty when that is not known
-     * @param trials how often each is carried out
+     * @param trials how often each is carried out; 0 when that is not known
      */
     RunProgress(Progress progress, Clock clock, List<Duration> planned, int trials) {
         this.progress = progress;
         this.clock = clock;
         this.planned = List.copyOf(planned);
         this.trials = trials;
+    }
+
+    /** That of a run. How long a sequential test takes is only estimated once one experiment is over. */
+    static RunProgress of(Progress progress, Clock clock, RunRequest request) {
+        var trials = request.trials();
+        return new RunProgress(
+                progress, clock, request.planned(), trials.budget().isPresent() ? 0 : trials.number());
     }
 
     /** The next scenario begins; what to say of it. */
@@ -60,7 +67,7 @@ final class RunProgress implements Progress {
                 .reduce(Duration.ZERO, Duration::plus)
                 .minus(past)
                 .minus(skipped);
-        if (left.isNegative() || left.isZero()) {
+        if (left.isNegative() || left.isZero() || (past.isZero() && trials == 0)) {
             return "";
         }
         var pace = past.isZero() ? trials : (double) clock.since(began).toMillis() / past.toMillis();

@@ -1,6 +1,7 @@
 package aeterna.chaos.wiring;
 
 import aeterna.chaos.aeterna.AeternaStack;
+import aeterna.chaos.check.ImplicitChecks;
 import aeterna.chaos.client.RememberedKeys;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.console.Console;
@@ -12,9 +13,11 @@ import aeterna.chaos.expect.PromisePage;
 import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.journal.Journal;
 import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.Verdict;
@@ -57,6 +60,7 @@ public final class Session {
     private final MachinePace pace;
     private final SchedulingPriority priority;
     private ComponentStack stack;
+    private ExperimentConditions conditions = ExperimentConditions.UNKNOWN;
     private HistoryFile histories;
     private GracefulEnd end;
     private StopConditions stops = StopConditions.none();
@@ -73,8 +77,7 @@ public final class Session {
         page = PromisePage.read(request.home().resolve("docs/promises.md"));
         earlier = ResumedRun.of(request, RUN_NAME.format(time.wallTime()));
         seed = request.trials().seedOr(earlier.seed());
-        runProgress = new RunProgress(
-                progress, time, request.planned(), request.trials().number());
+        runProgress = RunProgress.of(progress, time, request);
         var harness = new Harness(request.home(), request.testbed().name(), request.images(), programs, environment);
         setup = new TestbedSetup(harness, request.testbed(), request.stack(), time, progress, console.out()::println);
         watcher = harness.watcher(time);
@@ -122,6 +125,13 @@ public final class Session {
                         FlawList.of(known, testbed.topology(), progress, time).requireAsKnown(profile.name());
                     }
                 });
+        // Read once: a setting is also needed when the testbed is lost.
+        conditions = RunConditions.of(
+                testbed,
+                request.stack(),
+                stack.flavours().keySet(),
+                stack.settings().images().keySet());
+        request.trials().gate().ifPresent(gate -> gate.baseline().demandComparable(setting("")));
         histories = HistoryFile.open(earlier.folder().history());
         request.report().reports().markLatest(earlier.folder());
         end = GracefulEnd.onSignal(console.err());
@@ -178,7 +188,8 @@ public final class Session {
         var now = time.nanos();
         try (var recording = histories.begin(new Entry.Began(
                 now, time.wallTime(), setting, "(never begun)", "nothing", Hold.oneShot(), List.of()))) {
-            recording.record(new Entry.Judged(now, Verdict.VOID, "the testbed was lost: " + because));
+            recording.record(
+                    new Entry.Judged(now, Verdict.VOID, "the testbed was lost: " + because, Reason.TESTBED_LOST));
         }
     }
 
@@ -250,16 +261,17 @@ public final class Session {
     public Runner runner(String scenario, String... sources) {
         var setting = setting(scenario, sources);
         var trials = request.trials();
-        var missing = earlier.missing(scenario, trials.number(), trials.repeatVoid());
-        if (missing.trials().isEmpty()) {
+        var missing = earlier.missing(scenario, trials);
+        if (missing.complete()) {
             runProgress.skip();
         }
         var runner = new Runner(
                         testbed(), time, journal, histories, trial -> context(setting, trial), runProgress, missing)
                 .stoppedBy(stops);
-        var patient = trials.healAfter()
-                .map(time -> runner.changing(experiment -> experiment.healAfter(time)))
-                .orElse(runner);
+        var patient = runner.changing(experiment -> {
+            expectations.demandNamed(setting.expected(), experiment.promises(), ImplicitChecks.IDS);
+            return trials.healAfter().map(experiment::healAfter).orElse(experiment);
+        });
         return end.running(trials.dryRun() ? patient.dry() : patient);
     }
 
@@ -279,7 +291,8 @@ public final class Session {
                 page.named(sources).stream().map(PromisePage.PageLine::toString).toList(),
                 stack instanceof OwnStack own
                         ? own.probes().map(Probes::run).map(ForeignRun::end).orElse("")
-                        : "");
+                        : "",
+                conditions);
     }
 
     /** Each trial chooses by a seed of its own, which runs it again by itself. */

@@ -4,6 +4,7 @@ import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.model.Evidence;
 import aeterna.chaos.model.Observer;
 import aeterna.chaos.observe.ClusterEvidence;
+import aeterna.chaos.observe.CpuWaitWatch;
 import aeterna.chaos.observe.EventWatch;
 import aeterna.chaos.observe.LastWords;
 import aeterna.chaos.observe.LeaderWatch;
@@ -39,6 +40,7 @@ record StackObservers(List<Observer> observers, List<Evidence> evidence) {
         if (testbed.disposable()) {
             // Elsewhere this machine runs neither the stack nor its clients: its processors excuse nothing.
             observers.add(new ProcessorWatch(Path.of("/proc/stat"), time));
+            observers.add(new CpuWaitWatch(testbed, time));
         }
         observers.addAll(stack.observers(time));
         return new StackObservers(observers, evidence);

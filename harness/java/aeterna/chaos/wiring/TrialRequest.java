@@ -1,25 +1,50 @@
 package aeterna.chaos.wiring;
 
+import aeterna.chaos.gate.GatePolicy;
+import aeterna.chaos.model.History;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Series;
+import aeterna.chaos.run.Repetition;
 import aeterna.chaos.time.DurationText;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 
 /**
  * How each experiment shall be carried out.
  *
  * @param seed where every choice comes from; empty to draw one
- * @param number how many trials of each, at least 1
- * @param repeatVoid whether a trial that is VOID is repeated, once
+ * @param number how many trials of each, at least 1; the least number if there is a budget
+ * @param repeatVoid whether a VOID is repeated if its cause does not depend on the outcome
  * @param healAfter when to heal a fault that stays although clients are still not served; empty for as long as each experiment has patience
  * @param dryRun true to touch nothing, and only say whom the faults would hit
+ * @param budget how long each experiment may add trials until a sequential test decides; empty for a fixed number of trials
+ * @param gate what the run will be compared with; empty if it is not gated
  */
 public record TrialRequest(
-        OptionalLong seed, int number, boolean repeatVoid, Optional<Duration> healAfter, boolean dryRun) {
+        OptionalLong seed,
+        int number,
+        boolean repeatVoid,
+        Optional<Duration> healAfter,
+        boolean dryRun,
+        Optional<Duration> budget,
+        Optional<GatePolicy> gate) {
+    private static final String AUTO = "auto";
+
+    /** Enough for 30 trials of an experiment that takes 90 s. */
+    private static final Duration DEFAULT_BUDGET = Duration.ofMinutes(45);
+
     /** Twice the page's 30 s, and what pods have to be whole elsewhere: healing any earlier would keep such a promise for the stack. */
     private static final Duration EARLIEST = Duration.ofSeconds(60);
+
+    /** A fixed number of trials, without a gate. */
+    public TrialRequest(
+            OptionalLong seed, int number, boolean repeatVoid, Optional<Duration> healAfter, boolean dryRun) {
+        this(seed, number, repeatVoid, healAfter, dryRun, Optional.empty(), Optional.empty());
+    }
 
     /** The seed in a text; empty for an empty one. */
     public static OptionalLong seed(String text) {
@@ -33,12 +58,37 @@ public record TrialRequest(
         }
     }
 
-    /** The number of trials in a text. */
+    /** The number of trials in a text; 1 for {@code auto}, which is the least that it runs. */
     public static int number(String text) {
+        if (text.equals(AUTO)) {
+            return 1;
+        }
         if (!text.matches("[1-9][0-9]{0,2}")) {
-            throw new Problem("'" + text + "' is no number of trials", "Say a whole number from 1 to 999.");
+            throw new Problem("'" + text + "' is no number of trials", "Say a whole number from 1 to 999, or auto.");
         }
         return Integer.parseInt(text);
+    }
+
+    /** The time budget that those texts of the trials and the budget ask for; empty for a fixed number of trials. */
+    public static Optional<Duration> budget(String trials, String budget) {
+        if (trials.equals(AUTO)) {
+            return Optional.of(budget.isEmpty() ? DEFAULT_BUDGET : DurationText.parse(budget));
+        }
+        if (!budget.isEmpty()) {
+            throw new Problem(
+                    "a trial budget has no effect on a fixed number of trials",
+                    "Add --trials auto (for Maven -Dchaos.trials=auto), or leave the budget out.");
+        }
+        return Optional.empty();
+    }
+
+    /** The trials that an experiment still needs after those earlier attempts. */
+    Repetition after(List<History> earlier) {
+        Predicate<Series> decided =
+                series -> gate.map(policy -> policy.decided(series)).orElseGet(series::decided);
+        return budget.map(
+                        time -> Repetition.sequential(earlier, new Repetition.StoppingRule(time, decided), repeatVoid))
+                .orElseGet(() -> Repetition.toComplete(earlier, number, repeatVoid));
     }
 
     /** The time in a text after which to heal; empty for an empty one. */

@@ -2,80 +2,185 @@ package aeterna.chaos.workload;
 
 import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.Endpoint;
+import aeterna.chaos.client.EndpointTraits;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.Client;
-import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Op.Connection;
 import aeterna.chaos.model.Op.Kind;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Recorder;
+import aeterna.chaos.model.Words;
+import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.workload.Connector.Answer;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-/** The clients of one kind at one entrance: one that connects anew for each request, one that does not. */
-final class Clients {
+/**
+ * The clients of one kind at one endpoint: one opens a connection for each request, and one reuses connections. Immutable.
+ *
+ * <pre>AckedWrites.to(endpoint).every(ofMillis(200)).deadline(ofSeconds(5)).latencyLimit(ofSeconds(4))</pre>
+ */
+public final class Clients implements Workload {
     /** A request that takes longer has failed its user. */
-    private static final Duration DEADLINE = Duration.ofSeconds(2);
+    public static final Duration DEFAULT_DEADLINE = Duration.ofSeconds(2);
 
-    /** What is in flight when nothing is answered until the deadline, and a little. */
-    private static final int CAP = 24;
+    /** Room for requests that are past their deadline and still hold a connection, however seldom a client asks. */
+    private static final int LEAST_CAP = 24;
 
-    /** Everything on a busy machine stands still for that long at times: a client that asks often needs room for what is due meanwhile. */
+    /** Everything on a busy machine stands still for that long at times: a client needs room for what is due meanwhile. */
     private static final Duration HICCUP = Duration.ofMillis(500);
 
-    private Clients() {}
+    private static final int MOST_READ_BACK_REQUESTS = 128;
 
-    static Workload of(Kind kind, Endpoint endpoint, Function<Connection, Reader> reader) {
-        return of(kind, endpoint, reader, Clients::spacing);
+    private final Kind kind;
+    private final Endpoint endpoint;
+    private final Optional<Reader> reader;
+    private final Function<Connection, Optional<Duration>> spacing;
+    private final Duration deadline;
+    private final Optional<Duration> latencyLimit;
+
+    private Clients(
+            Kind kind,
+            Endpoint endpoint,
+            Optional<Reader> reader,
+            Function<Connection, Optional<Duration>> spacing,
+            Duration deadline,
+            Optional<Duration> latencyLimit) {
+        this.kind = kind;
+        this.endpoint = endpoint;
+        this.reader = reader;
+        this.spacing = spacing;
+        this.deadline = deadline;
+        this.latencyLimit = latencyLimit;
     }
 
-    static Workload of(
-            Kind kind, Endpoint endpoint, Function<Connection, Reader> reader, Function<Connection, Duration> spacing) {
+    /** With the default timing. Writes are read back through the same endpoint. */
+    static Clients of(Kind kind, Endpoint endpoint) {
+        return new Clients(
+                kind, endpoint, Optional.empty(), connection -> Optional.empty(), DEFAULT_DEADLINE, Optional.empty());
+    }
+
+    /** The same with that time between two requests of each client: the shorter, the more precisely an outage is measured. */
+    public Clients every(Duration time) {
+        requirePositive("spacing", time);
+        return spaced(connection -> time);
+    }
+
+    /** The same with requests that fail when they are not answered in that time. */
+    public Clients deadline(Duration time) {
+        requirePositive("deadline", time);
+        return new Clients(kind, endpoint, reader, spacing, time, latencyLimit).checked();
+    }
+
+    /** The same with slower answers counted as bad requests. It cannot exceed the deadline, so state a longer deadline first. */
+    public Clients latencyLimit(Duration time) {
+        requirePositive("latency limit", time);
+        return new Clients(kind, endpoint, reader, spacing, deadline, Optional.of(time)).checked();
+    }
+
+    Clients spaced(Function<Connection, Duration> times) {
+        return new Clients(kind, endpoint, reader, times.andThen(Optional::of), deadline, latencyLimit);
+    }
+
+    Clients readBackBy(Reader other) {
+        return new Clients(kind, endpoint, Optional.of(other), spacing, deadline, latencyLimit);
+    }
+
+    /** Only the one that reuses connections, as a member of a crowd whose number follows its name. */
+    Workload reusing(int number) {
+        return one(Connection.REUSED, name(Connection.REUSED) + " " + number);
+    }
+
+    private static void requirePositive(String what, Duration time) {
+        if (time.isNegative() || time.isZero()) {
+            throw new IllegalArgumentException("the " + what + " of a client must be above zero, not " + time);
+        }
+    }
+
+    private Clients checked() {
+        if (latencyLimit.filter(limit -> limit.compareTo(deadline) > 0).isPresent()) {
+            throw new IllegalArgumentException("the latency limit of " + endpoint + " exceeds its deadline of "
+                    + Words.of(deadline) + ": lower it, or call deadline() with a longer one first");
+        }
+        return this;
+    }
+
+    /** The endpoint is asked for its traits only now: it may not be reachable while a scenario is declared. */
+    @Override
+    public Running start(Timekeeper time, Recorder recorder) {
         return Workload.together(Arrays.stream(Connection.values())
-                .map(connection -> one(
-                        kind,
-                        endpoint,
-                        connection,
-                        name(kind, endpoint, connection),
-                        reader.apply(connection),
-                        spacing.apply(connection)))
-                .toArray(Workload[]::new));
+                        .filter(connection -> connection == Connection.NEW
+                                || endpoint.traits().reusesConnections())
+                        .map(connection -> one(connection, name(connection)))
+                        .toArray(Workload[]::new))
+                .start(time, recorder);
     }
 
-    /** Another one that reuses its connection, of a crowd whose number follows its name. */
-    static Workload reusing(Kind kind, Endpoint endpoint, Reader reader, Duration spacing, int number) {
-        return one(
-                kind,
-                endpoint,
-                Connection.REUSED,
-                name(kind, endpoint, Connection.REUSED) + " " + number,
-                reader,
-                spacing);
+    @Override
+    public String toString() {
+        return Arrays.stream(Connection.values()).map(this::name).collect(Collectors.joining(" and "));
     }
 
-    private static Workload one(
-            Kind kind, Endpoint endpoint, Connection connection, String name, Reader reader, Duration spacing) {
+    private Workload one(Connection connection, String name) {
+        var traits = endpoint.traits();
+        var every = spacing.apply(connection).orElseGet(() -> defaultSpacing(connection, traits));
+        var cap = Math.min(traits.maxInFlight(), cap(deadline, every));
+        var client = new Client(
+                name, kind, connection, every, deadline, cap, "", "", latencyLimit.orElse(deadline), traits.caveat());
         return new OpenLoop(
-                new Client(name, kind, connection, spacing, DEADLINE, room(spacing)),
-                () -> connector(kind, endpoint, connection),
-                reader);
+                client, () -> connector(kind, endpoint, connection), reader.orElseGet(() -> throughEndpoint(every)));
     }
 
-    private static int room(Duration spacing) {
-        return Math.max(CAP, (int) HICCUP.dividedBy(spacing));
+    /** How many requests may be in flight: all that start within one deadline, and some more. */
+    public static int cap(Duration deadline, Duration spacing) {
+        return (int) Math.max(LEAST_CAP, deadline.plus(HICCUP).dividedBy(spacing));
     }
 
-    private static String name(Kind kind, Endpoint endpoint, Connection connection) {
+    private Reader throughEndpoint(Duration every) {
+        if (kind == Kind.READ) {
+            return Reader.none();
+        }
+        // Reads at least twice as fast as the keys were written, even if every answer takes the whole deadline.
+        var concurrency = (int) Math.min(MOST_READ_BACK_REQUESTS, 2 * (deadline.dividedBy(every) + 1));
+        return new Reader() {
+            @Override
+            public List<Found> read(String prefix) throws Exception {
+                return found(prefix, key -> true);
+            }
+
+            @Override
+            public List<Found> readAgain(String prefix, Set<String> missing) throws Exception {
+                return found(prefix, missing::contains);
+            }
+
+            private List<Found> found(String prefix, Predicate<String> wanted) throws Exception {
+                return List.of(
+                        new Found("through the " + endpoint, true, endpoint.storedKeys(prefix, wanted, concurrency)));
+            }
+        };
+    }
+
+    private String name(Connection connection) {
         return endpoint + " " + kind.name().toLowerCase(Locale.ROOT) + " "
                 + connection.name().toLowerCase(Locale.ROOT);
     }
 
-    /** A new connection costs a login on both sides, which a database feels; one that is there costs next to nothing. */
-    private static Duration spacing(Op.Connection connection) {
-        return connection == Connection.NEW ? Duration.ofMillis(100) : Duration.ofMillis(50);
+    /**
+     * A new connection costs a login on both sides, which a database feels; one that is there costs next to nothing. With a long
+     * deadline a client asks less often, rather than shed requests at the endpoint's limit.
+     */
+    private Duration defaultSpacing(Connection connection, EndpointTraits traits) {
+        var usual = Duration.ofMillis(connection == Connection.NEW ? 100 : 50);
+        var needed = deadline.dividedBy(traits.maxInFlight());
+        return deadline.compareTo(DEFAULT_DEADLINE) > 0 && needed.compareTo(usual) > 0 ? needed : usual;
     }
 
     private static Connector connector(Kind kind, Endpoint endpoint, Connection connection) {

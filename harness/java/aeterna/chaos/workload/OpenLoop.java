@@ -13,7 +13,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Supplier;
 
 /**
@@ -65,8 +64,8 @@ public final class OpenLoop implements Workload {
         private final Timekeeper time;
         private final Recorder recorder;
         private final Connector connection;
-        /** Unique per client and run, and fit for names: lower-case letters, digits and dashes. */
-        private final String prefix;
+        private final LedgerKeys keys;
+        private final ClientLedger ledger;
 
         private final long origin;
         private boolean stopped;
@@ -82,8 +81,8 @@ public final class OpenLoop implements Workload {
             this.recorder = recorder;
             this.connection = connection;
             origin = time.nanos();
-            prefix = client.name().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-") + "-"
-                    + Long.toString(time.wallTime().toEpochMilli(), 36) + "-";
+            keys = LedgerKeys.of(client.name(), time.wallTime());
+            ledger = new ClientLedger(reader, keys.prefix(), time);
         }
 
         void begin() {
@@ -96,7 +95,7 @@ public final class OpenLoop implements Workload {
         }
 
         private void tick(long number, long scheduled) {
-            var sentRequest = new SentRequest(prefix + number, scheduled, time.nanos());
+            var sentRequest = new SentRequest(keys.key(number), scheduled, time.nanos());
             String shed;
             synchronized (this) {
                 if (stopped) {
@@ -158,10 +157,15 @@ public final class OpenLoop implements Workload {
 
         @Override
         public List<Entry.ReadBack> readBack() throws Exception {
-            return reader.read(prefix).stream()
+            return ledger.read().stream()
                     .map(found -> Entry.ReadBack.of(
                             time.nanos(), client.name(), found.instance(), found.authoritative(), found.copies()))
                     .toList();
+        }
+
+        @Override
+        public boolean mayFindMore() {
+            return ledger.lagging();
         }
 
         @Override
@@ -231,6 +235,9 @@ public final class OpenLoop implements Workload {
             void settle(long ended, Answer answer) {
                 if (!first()) {
                     return;
+                }
+                if (client.kind() == Op.Kind.WRITE && answer.outcome() == Outcome.OK) {
+                    ledger.acknowledged(key);
                 }
                 recorder.record(new Op(
                         client.name(),

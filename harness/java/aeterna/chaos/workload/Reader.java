@@ -2,6 +2,7 @@ package aeterna.chaos.workload;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Reads a client's writes back after healing. */
 @FunctionalInterface
@@ -12,6 +13,11 @@ public interface Reader {
      * @throws Exception when a place could not be read; it is asked again
      */
     List<Found> read(String prefix) throws Exception;
+
+    /** Reads again because acknowledged keys were missing. It may leave out all other keys. */
+    default List<Found> readAgain(String prefix, Set<String> missing) throws Exception {
+        return read(prefix);
+    }
 
     /**
      * What was found in one place.

@@ -17,14 +17,19 @@ public final class Reads {
 
     private Reads() {}
 
+    /** As {@link #through(Endpoint)}, with a spacing, a deadline and a latency limit that can be changed. */
+    public static Clients from(Endpoint endpoint) {
+        return Clients.of(Kind.READ, endpoint);
+    }
+
     /** Read over new and over reused connections, thirty a second together. */
     public static Workload through(Endpoint endpoint) {
-        return Clients.of(Kind.READ, endpoint, connection -> Reader.none());
+        return from(endpoint);
     }
 
     /** The same, with that time between two requests of each of the two clients. */
     public static Workload through(Endpoint endpoint, Duration spacing) {
-        return Clients.of(Kind.READ, endpoint, connection -> Reader.none(), connection -> spacing);
+        return from(endpoint).every(spacing);
     }
 
     /**
@@ -38,14 +43,11 @@ public final class Reads {
     public static Workload rising(Endpoint endpoint, Duration spacing, SteadyCheck untouched) {
         return new Rising(
                 wave -> wave == 1
-                        ? Clients.of(
-                                Kind.READ,
-                                endpoint,
-                                connection -> Reader.none(),
-                                connection -> connection == Connection.NEW
+                        ? from(endpoint)
+                                .spaced(connection -> connection == Connection.NEW
                                         ? spacing.multipliedBy(REUSED_FOR_ONE_NEW)
                                         : spacing)
-                        : Clients.reusing(Kind.READ, endpoint, Reader.none(), spacing, wave),
+                        : from(endpoint).every(spacing).reusing(wave),
                 MOST_WAVES,
                 untouched);
     }

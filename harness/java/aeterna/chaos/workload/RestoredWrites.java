@@ -4,7 +4,6 @@ import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.Entrance;
 import aeterna.chaos.client.RestoredCopy;
 import aeterna.chaos.model.Entry;
-import aeterna.chaos.model.Op.Kind;
 import aeterna.chaos.model.Recorder;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.workload.Reader.Found;
@@ -39,10 +38,8 @@ public final class RestoredWrites {
                 var point = new Entry.RestorePoint(time.nanos() + pointAfter.toNanos(), endpoint.toString(), wallTime);
                 recorder.record(point);
                 var restoring = new Restoring(() -> restore.apply(wallTime), time, recorder);
-                var clients = Clients.of(
-                        Kind.WRITE,
-                        endpoint,
-                        connection -> prefix -> List.of(new Found(point.copy(), false, restoring.kept(prefix))));
+                var clients = AckedWrites.to(endpoint)
+                        .readBackBy(prefix -> List.of(new Found(point.copy(), false, restoring.kept(prefix))));
                 return new Restored(clients.start(time, recorder), restoring);
             }
 
@@ -73,6 +70,11 @@ public final class RestoredWrites {
         @Override
         public List<Entry.ReadBack> readBack() throws Exception {
             return clients.readBack();
+        }
+
+        @Override
+        public List<Workload.Running> parts() {
+            return clients.parts();
         }
 
         @Override

@@ -96,6 +96,11 @@ public record Rising(IntFunction<Workload> waves, int most, SteadyCheck untouche
         }
 
         @Override
+        public List<Running> parts() {
+            return all.parts();
+        }
+
+        @Override
         public void close() {
             stop();
             all.close();

@@ -5,28 +5,33 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Several clients at work as one. As thread-safe as its list, which may grow. */
-record RunningTogether(List<Workload.Running> parts) implements Workload.Running {
+record RunningTogether(List<Workload.Running> members) implements Workload.Running {
     @Override
     public void stop() {
-        parts.forEach(Workload.Running::stop);
+        members.forEach(Workload.Running::stop);
     }
 
     @Override
     public boolean idle() {
-        return parts.stream().allMatch(Workload.Running::idle);
+        return members.stream().allMatch(Workload.Running::idle);
     }
 
     @Override
     public List<Entry.ReadBack> readBack() throws Exception {
         var all = new ArrayList<Entry.ReadBack>();
-        for (var part : parts) {
+        for (var part : members) {
             all.addAll(part.readBack());
         }
         return all;
     }
 
     @Override
+    public List<Workload.Running> parts() {
+        return members.stream().flatMap(member -> member.parts().stream()).toList();
+    }
+
+    @Override
     public void close() {
-        parts.forEach(Workload.Running::close);
+        members.forEach(Workload.Running::close);
     }
 }

@@ -26,6 +26,16 @@ public interface Workload {
         /** Reads the clients' writes back, from every place where they must or may be; empty for clients that only read. */
         List<Entry.ReadBack> readBack() throws Exception;
 
+        /** The parts that {@link LedgerReader} reads back independently. A wrapper must return those of what it wraps. */
+        default List<Running> parts() {
+            return List.of(this);
+        }
+
+        /** Whether another {@link #readBack()} of this part may find more than the last one did. */
+        default boolean mayFindMore() {
+            return false;
+        }
+
         /** Stops, and gives all connections back; requests still in flight are left behind. */
         @Override
         void close();

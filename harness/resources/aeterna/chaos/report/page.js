@@ -51,6 +51,7 @@
             this.times = Array.from({length: slots}, (_, slot) => data.from + (slot + 0.5) * data.slot);
             this.rows = [
                 {kind: "phases", name: "step", height: THIN_ROW},
+                ...(data.windows.length ? [{kind: "windows", name: "window", height: THIN_ROW}] : []),
                 {kind: "fault", name: "fault", height: THIN_ROW},
                 ...data.lanes.map((lane, index) => ({kind: "client", name: lane.name, lane, index, height: ROW})),
                 {kind: "cluster", name: "cluster", height: THIN_ROW},
@@ -114,6 +115,9 @@
             if (data.lanes.some(lane => lane.outages.some(outage => outage.limit !== null))) {
                 keys.append(element("span", "key", "\u2506 promised at the latest"));
             }
+            const marks = new Set(this.rows.flatMap(row => row.events || []).map(event => event.mark));
+            if (marks.has("act")) keys.append(element("span", "key", "\u25bc injected again"));
+            if (marks.has("warning")) keys.append(element("span", "key", "\u25b2 watch lost or resumed, fault stuck"));
             bar.append(zooms, keys);
             this.lanesAt = element("div");
             this.readout = element("p", "readout", "Point at the timeline to read it.");
@@ -346,6 +350,7 @@
         drawRows(plot) {
             for (const row of this.rows) {
                 if (row.kind === "phases") this.drawPhases(plot, row);
+                else if (row.kind === "windows") this.drawWindows(plot, row);
                 else if (row.kind === "fault") this.drawFaultRow(plot, row);
                 else if (row.kind === "client") this.drawClient(plot, row);
                 else if (row.kind === "pod") this.drawPod(plot, row);
@@ -366,6 +371,22 @@
                     context.fillText(phase.name, Math.max(0, from) + 4, row.top + row.height / 2);
                 }
             });
+        }
+
+        drawWindows(plot, row) {
+            const context = plot.ctx;
+            for (const span of this.data.windows) {
+                const from = Math.max(-5, this.x(plot, span.from));
+                const to = Math.min(plot.bbox.width / devicePixelRatio + 5, this.x(plot, span.to));
+                if (to < from) continue;
+                context.fillStyle = color(span.name === "baseline" ? "--ready" : "--ok");
+                context.fillRect(from, row.top + 4, Math.max(1, to - from), row.height - 8);
+                context.fillStyle = color("--ink");
+                const label = [span.text, span.name].find(text => context.measureText(text).width + 8 < to - from);
+                if (label) context.fillText(label, Math.max(0, from) + 4, row.top + row.height / 2);
+                // Requests beyond this line were not judged.
+                if (span.name === "observation") context.fillRect(to - 0.5, row.top + 4, 1, this.total - row.top - 4);
+            }
         }
 
         drawFaultRow(plot, row) {
@@ -524,6 +545,13 @@
                 context.strokeStyle = context.fillStyle = color(mark === "ready" ? "--held" : "--unknown");
                 if (mark === "ready") context.fill();
                 else context.stroke();
+            } else if (mark === "act" || mark === "warning") {
+                const tip = mark === "act" ? 6 : -6;
+                context.fillStyle = color(mark === "act" ? "--fault" : "--unknown");
+                context.moveTo(x - 6, y - tip);
+                context.lineTo(x + 6, y - tip);
+                context.lineTo(x, y + tip);
+                context.fill();
             } else if (mark === "role") {
                 context.fillStyle = color("--void");
                 context.moveTo(x, y - 6);
@@ -590,6 +618,8 @@
             const parts = [seconds(time)];
             const phase = this.data.phases.find(candidate => candidate.from <= time && time < candidate.to);
             if (phase) parts.push(phase.name);
+            const within = this.data.windows.find(span => span.from <= time && time < span.to);
+            if (within) parts.push(within.name + " window");
             const near = (plot.scales.x.max - plot.scales.x.min) * 6 / Math.max(1, plot.over.clientWidth);
             const row = plot === this.lanes && this.rows.find(one => one.top <= top && top < one.top + one.height);
             const lanes = row && row.kind === "client" ? [row.lane] : [];

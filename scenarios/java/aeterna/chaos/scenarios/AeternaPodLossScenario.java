@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  * Hypothesis: when an API pod goes, traffic routes again and a new pod is Ready, both within 30 s (HA page, "Simulate
  * Component Failure").
  */
-@ChaosScenario(topology = "three-zones", usually = "20s")
+@ChaosScenario(topology = "three-zones", usually = "45s")
 @FromPage({"9.1", "2.1"})
 @Tag("smoke")
 @Tag("gate")

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  * Hypothesis: after somebody emptied a table, the database is restored to the point in time before that: every write acknowledged
  * before the point is back, and none after it (HA page, "PostgreSQL High Availability", 3.6, and the checklist, 10.8).
  */
-@ChaosScenario(topology = "three-zones", usually = "30s")
+@ChaosScenario(topology = "three-zones", usually = "65s")
 @FromPage({"3.6", "10.8"})
 class BackupRestoreScenario {
     @Test

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
  * Hypothesis: the cache's replica takes over within 30 s; what asynchronous replication loses was acknowledged within a second,
  * and is reported (HA page, "Dragonfly Cache", 6.1 and 6.2).
  */
-@ChaosScenario(topology = "three-zones", usually = "20s")
+@ChaosScenario(topology = "three-zones", usually = "50s")
 @FromPage({"6.1", "6.2"})
 @Tag("gate")
 class CachePrimaryLossScenario {

@@ -1,5 +1,6 @@
 package aeterna.chaos.scenarios;
 
+import static aeterna.chaos.check.Promises.errorRateAtMost;
 import static aeterna.chaos.check.Promises.newPodReadyWithin;
 import static aeterna.chaos.check.Promises.noAcknowledgedWriteLost;
 import static aeterna.chaos.check.Promises.noCollateralRestartsExcept;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Test;
  * Hypothesis: a minute without the Kubernetes API harms no client: databases need not demote themselves for it, and a replica that dies
  * meanwhile is replaced (HA page, "Failover Behavior", 3.5: only an unhealthy primary is replaced; the checklist's load tests, 10.10).
  */
-@ChaosScenario(topology = "three-zones", usually = "85s")
+@ChaosScenario(topology = "three-zones", usually = "115s")
 @FromPage({"3.5", "10.10"})
 class ControlPlaneLossScenario {
     @Test
@@ -38,6 +39,7 @@ class ControlPlaneLossScenario {
                 .inject(outage.holdFor(ofSeconds(60)))
                 .promise(
                         servedAgainWithin(ofSeconds(5)),
+                        errorRateAtMost(0.01),
                         promotionsAtMost(0),
                         noCollateralRestartsExcept(Cache.OPERATOR),
                         redundantAgainWithin(ofMinutes(3)),

@@ -26,7 +26,7 @@ import aeterna.chaos.workload.AckedWrites;
  * Hypothesis: a bad network between the primary's zone and its standbys' slows down and stops nothing: nobody is promoted, nothing
  * restarts, nothing is lost (HA page, "Kubernetes Cluster Requirements", 1.2, which promises less than 10 ms between zones).
  */
-@ChaosScenario(topology = "three-zones", usually = "65s")
+@ChaosScenario(topology = "three-zones", usually = "95s")
 @FromPage("1.2")
 class DegradedNetworkScenario {
     /** A slow network is between all zones, and takes none of them away. */

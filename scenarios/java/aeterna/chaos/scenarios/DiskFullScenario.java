@@ -1,9 +1,11 @@
 package aeterna.chaos.scenarios;
 
+import static aeterna.chaos.check.Promises.alertFiresWithin;
 import static aeterna.chaos.check.Promises.neverTwoPrimaries;
 import static aeterna.chaos.check.Promises.noAcknowledgedWriteLost;
 import static aeterna.chaos.check.Promises.redundantAgainWithin;
 import static aeterna.chaos.check.Promises.servedAfterHealingWithin;
+import static aeterna.chaos.check.Promises.writesMeetTheFault;
 import static aeterna.chaos.junit.Verdicts.assertHeld;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
@@ -19,25 +21,30 @@ import aeterna.chaos.workload.AckedWrites;
 import org.junit.jupiter.api.Test;
 
 /**
- * Hypothesis: when nothing more fits on the primary's volume, nothing that was acknowledged is lost, and all is served 30 s after there
- * is room again (HA page, "Critical Alerts", 8.4: that storage runs out is only watched for).
+ * Hypothesis: when nothing more fits on the primary's volume, an alert says so, nothing that was acknowledged is lost, and all is served
+ * 30 s after there is room again (HA page, "Critical Alerts", 8.4 and 8.5).
  */
-@ChaosScenario(topology = "three-zones", usually = "45s")
+@ChaosScenario(topology = "three-zones", usually = "150s")
 @FromPage({"8.4", "8.5"})
 class DiskFullScenario {
     @Test
     void nothingIsLostWhenThePrimarysVolumeIsFull(AeternaStack stack, Runner runner) {
         assertHeld(runner.run(Experiment.that("no acknowledged write is lost when the primary's volume is full")
-                .steadyWhen(stack.everythingReady(), stack.postgres().standbysStreaming(2))
+                .steadyWhen(
+                        stack.everythingReady(),
+                        stack.postgres().standbysStreaming(2),
+                        stack.steady(stack.monitoring()))
                 .under(
                         AckedWrites.through(stack.api(), ofMillis(200)),
                         AckedWrites.through(stack.pooler(), ofMillis(100)))
                 .inject(FillVolume.of(stack.postgres().primary(), "/var/lib/postgresql/data")
-                        .holdFor(ofSeconds(30)))
+                        .holdFor(ofSeconds(100)))
                 .promise(
                         servedAfterHealingWithin(ofSeconds(30)),
                         redundantAgainWithin(ofMinutes(3)),
                         noAcknowledgedWriteLost(),
-                        neverTwoPrimaries())));
+                        neverTwoPrimaries(),
+                        writesMeetTheFault(),
+                        alertFiresWithin("StorageAlmostFull", ofSeconds(90)))));
     }
 }

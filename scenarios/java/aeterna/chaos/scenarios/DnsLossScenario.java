@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  * Hypothesis: without an answer to any question for a name, what is connected goes on: nobody is promoted, nothing restarts, nothing
  * is lost, and clients are served within 30 s (nothing on the HA page but the load tests that confirm all of it, 10.10).
  */
-@ChaosScenario(topology = "three-zones", usually = "65s")
+@ChaosScenario(topology = "three-zones", usually = "95s")
 @FromPage("10.10")
 class DnsLossScenario {
     @Test

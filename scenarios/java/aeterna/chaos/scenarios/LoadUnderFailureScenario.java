@@ -1,5 +1,6 @@
 package aeterna.chaos.scenarios;
 
+import static aeterna.chaos.check.Promises.aStandbyIsPromoted;
 import static aeterna.chaos.check.Promises.neverTwoPrimaries;
 import static aeterna.chaos.check.Promises.noAcknowledgedWriteLost;
 import static aeterna.chaos.check.Promises.redundantAgainWithin;
@@ -22,14 +23,15 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Hypothesis: ten minutes of load with one loss after another, drawn by chance: each is survived as if it were the only one (HA page,
- * the checklist's load tests, 10.10). The same {@code --seed} draws the same losses.
+ * the checklist's load tests, 10.10). Each kind occurs at least twice, the primary's included. The same {@code --seed} draws the
+ * same order.
  */
 @ChaosScenario(topology = "three-zones", usually = "14m")
 @FromPage("10.10")
 class LoadUnderFailureScenario {
     @Test
     void tenMinutesOfOneLossAfterAnother(AeternaStack stack, Runner runner) {
-        var losses = Repeatedly.oneOf(
+        var losses = Repeatedly.eachOf(
                 List.of(
                         KillPod.of(stack.postgres().primary()).abruptly(),
                         KillPod.of(stack.postgres().anyStandby()).abruptly(),
@@ -52,7 +54,8 @@ class LoadUnderFailureScenario {
                         servedAgainWithin(ofSeconds(30)),
                         redundantAgainWithin(ofMinutes(4)),
                         noAcknowledgedWriteLost(),
-                        neverTwoPrimaries())
+                        neverTwoPrimaries(),
+                        aStandbyIsPromoted())
                 .patience(ofMinutes(20))));
     }
 }

@@ -6,7 +6,7 @@ import static aeterna.chaos.check.Promises.noCollateralRestarts;
 import static aeterna.chaos.check.Promises.promotionsAtMost;
 import static aeterna.chaos.check.Promises.redundantAgainWithin;
 import static aeterna.chaos.check.Promises.servedAfterHealingWithin;
-import static aeterna.chaos.check.Promises.servedAgainWithin;
+import static aeterna.chaos.check.Promises.totalDowntimeAtMost;
 import static aeterna.chaos.junit.Verdicts.assertHeld;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
@@ -26,7 +26,7 @@ import aeterna.chaos.workload.AckedWrites;
  * Hypothesis: a primary that is out of reach for a moment keeps its place: blips of up to 5 s promote nobody and restart nothing (HA
  * page, "Failover Behavior", 3.5: only an unhealthy primary is replaced).
  */
-@ChaosScenario(topology = "three-zones", usually = "50s")
+@ChaosScenario(topology = "three-zones", usually = "65s")
 @FromPage("3.5")
 class NoFalseFailoverScenario {
     @EachOf({"1", "2", "5"})
@@ -48,7 +48,9 @@ class NoFalseFailoverScenario {
         var hypothesis = "a primary that is cut off for " + seconds + " s is replaced once, or not at all";
         assertHeld(runner.run(thePrimaryIsCutOff(hypothesis, seconds, stack, targets)
                 .promise(
-                        servedAgainWithin(ofSeconds(30)),
+                        // The silence is shorter than the limit, so its end may be what ends the outage.
+                        totalDowntimeAtMost(ofSeconds(30)),
+                        servedAfterHealingWithin(ofSeconds(30)),
                         promotionsAtMost(1),
                         neverTwoPrimaries(),
                         redundantAgainWithin(ofMinutes(3)),
@@ -63,7 +65,6 @@ class NoFalseFailoverScenario {
                 .under(
                         AckedWrites.through(stack.api(), ofMillis(200)),
                         AckedWrites.through(stack.pooler(), ofMillis(100)))
-                .inject(IsolateNode.of(node).holdFor(ofSeconds(seconds)))
-                .linger(ofSeconds(20));
+                .inject(IsolateNode.of(node).holdFor(ofSeconds(seconds)));
     }
 }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
  * Hypothesis: when an OPAL server goes, every client of either server has the newest update within 30 s, and none that was
  * acknowledged stays unknown to any of them (HA page, "OPAL Authorization Server", 5.1).
  */
-@ChaosScenario(topology = "three-zones", usually = "20s")
+@ChaosScenario(topology = "three-zones", usually = "50s")
 @FromPage("5.1")
 @Tag("gate")
 class OpalServerLossScenario {

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  * Hypothesis: when a pooler goes, the other one takes its clients within 30 s and nothing is lost (HA page, "Failover Behavior",
  * 3.4).
  */
-@ChaosScenario(topology = "three-zones", usually = "20s")
+@ChaosScenario(topology = "three-zones", usually = "45s")
 @FromPage("3.4")
 @Tag("gate")
 class PoolerLossScenario {

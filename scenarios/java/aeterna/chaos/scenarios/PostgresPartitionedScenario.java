@@ -2,6 +2,7 @@ package aeterna.chaos.scenarios;
 
 import static aeterna.chaos.check.Promises.neverTwoPrimaries;
 import static aeterna.chaos.check.Promises.noAcknowledgedWriteLost;
+import static aeterna.chaos.check.Promises.nothingAcknowledgedDuringFault;
 import static aeterna.chaos.check.Promises.promotionsAtMost;
 import static aeterna.chaos.check.Promises.redundantAgainWithin;
 import static aeterna.chaos.check.Promises.servedAfterHealingWithin;
@@ -17,6 +18,7 @@ import aeterna.chaos.junit.FromPage;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.workload.AckedWrites;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -24,10 +26,11 @@ import org.junit.jupiter.api.Test;
  * is; in either case all is served 30 s after the network is whole again (HA page, "PostgreSQL High Availability", 3.2, and "Failover
  * Behavior", 3.5).
  */
-@ChaosScenario(topology = "three-zones", usually = "55s")
+@ChaosScenario(topology = "three-zones", usually = "90s")
 @FromPage({"3.2", "3.5"})
 class PostgresPartitionedScenario {
     @Test
+    @Tag("gate")
     void nothingIsAcknowledgedThatNoStandbyHas(AeternaStack stack, Runner runner) {
         var postgres = stack.postgres();
         assertHeld(runner.run(servedAfterwards("the primary loses sight of its standbys", stack)
@@ -37,7 +40,8 @@ class PostgresPartitionedScenario {
                         servedAfterHealingWithin(ofSeconds(30)),
                         redundantAgainWithin(ofMinutes(3)),
                         noAcknowledgedWriteLost(),
-                        neverTwoPrimaries())));
+                        neverTwoPrimaries(),
+                        nothingAcknowledgedDuringFault())));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package aeterna.chaos.scenarios;
 
+import static aeterna.chaos.check.Promises.aStandbyIsPromoted;
 import static aeterna.chaos.check.Promises.neverTwoPrimaries;
 import static aeterna.chaos.check.Promises.noAcknowledgedWriteLost;
 import static aeterna.chaos.check.Promises.promotionsAtMost;
@@ -23,10 +24,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Hypothesis: a primary that hangs without dying, as a whole or PostgreSQL alone, is noticed, and writes resume within 30 s: a standby
- * takes over, or the kubelet starts it again first. There are never two primaries (HA page, "Failover Behavior", 3.5).
+ * Hypothesis: a primary that hangs without dying, as a whole or PostgreSQL alone, is noticed, and a standby takes over within 30 s.
+ * There are never two primaries (HA page, "Failover Behavior", 3.5).
  */
-@ChaosScenario(topology = "three-zones", usually = "55s")
+@ChaosScenario(topology = "three-zones", usually = "95s")
 @FromPage("3.5")
 @Tag("gate")
 class PostgresPrimaryHungScenario {
@@ -57,6 +58,7 @@ class PostgresPrimaryHungScenario {
                         redundantAgainWithin(ofMinutes(3)),
                         noAcknowledgedWriteLost(),
                         neverTwoPrimaries(),
-                        promotionsAtMost(1));
+                        promotionsAtMost(1),
+                        aStandbyIsPromoted());
     }
 }

@@ -1,5 +1,6 @@
 package aeterna.chaos.scenarios;
 
+import static aeterna.chaos.check.Promises.aStandbyIsPromoted;
 import static aeterna.chaos.check.Promises.neverTwoPrimaries;
 import static aeterna.chaos.check.Promises.noAcknowledgedWriteLost;
 import static aeterna.chaos.check.Promises.redundantAgainWithin;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
  * Hypothesis: the stack loses its PostgreSQL primary for under 30 s, no acknowledged write, and never has two primaries
  * (HA page, "Failover Behavior" and "Simulate Component Failure").
  */
-@ChaosScenario(topology = "three-zones", usually = "25s")
+@ChaosScenario(topology = "three-zones", usually = "65s")
 @FromPage({"9.2", "3.3", "3.4"})
 @Tag("smoke")
 @Tag("gate")
@@ -54,7 +55,8 @@ class PostgresPrimaryLossScenario {
                         servedAgainWithin(ofSeconds(30)),
                         redundantAgainWithin(ofMinutes(3)),
                         noAcknowledgedWriteLost(),
-                        neverTwoPrimaries())
+                        neverTwoPrimaries(),
+                        aStandbyIsPromoted())
                 .patience(ofMinutes(5));
     }
 }

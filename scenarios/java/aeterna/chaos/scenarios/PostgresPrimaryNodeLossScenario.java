@@ -1,5 +1,6 @@
 package aeterna.chaos.scenarios;
 
+import static aeterna.chaos.check.Promises.aStandbyIsPromoted;
 import static aeterna.chaos.check.Promises.neverTwoPrimaries;
 import static aeterna.chaos.check.Promises.noAcknowledgedWriteLost;
 import static aeterna.chaos.check.Promises.redundantAgainWithin;
@@ -101,6 +102,7 @@ class PostgresPrimaryNodeLossScenario {
                         servedAgainWithin(ofSeconds(30)),
                         redundantAgainWithin(ofMinutes(3)),
                         noAcknowledgedWriteLost(),
-                        neverTwoPrimaries());
+                        neverTwoPrimaries(),
+                        aStandbyIsPromoted());
     }
 }

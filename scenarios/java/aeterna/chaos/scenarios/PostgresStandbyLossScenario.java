@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
  * Hypothesis: commits wait for one of two standbys, so the loss of either stops writes for 5 s at most, promotes nobody and loses
  * nothing (HA page, "PostgreSQL High Availability", 3.1 and 3.2).
  */
-@ChaosScenario(topology = "three-zones", usually = "40s")
+@ChaosScenario(topology = "three-zones", usually = "65s")
 @FromPage({"3.2", "3.1"})
 @Tag("gate")
 class PostgresStandbyLossScenario {

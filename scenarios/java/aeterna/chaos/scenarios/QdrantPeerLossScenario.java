@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
  * Hypothesis: two of three Qdrant peers are a quorum: they have a leader within 5 s, answer searches within 5 s of a crash and
  * 30 s of a silence, and lose no acknowledged point (HA page, "Cluster Consensus", 4.2, and "Qdrant Vector Database", 4.4).
  */
-@ChaosScenario(topology = "three-zones", usually = "35s")
+@ChaosScenario(topology = "three-zones", usually = "60s")
 @FromPage({"4.2", "4.4"})
 @Tag("gate")
 class QdrantPeerLossScenario {

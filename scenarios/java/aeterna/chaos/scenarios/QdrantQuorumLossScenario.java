@@ -1,6 +1,7 @@
 package aeterna.chaos.scenarios;
 
 import static aeterna.chaos.check.Promises.noAcknowledgedWriteLost;
+import static aeterna.chaos.check.Promises.nothingAcknowledgedDuringFault;
 import static aeterna.chaos.check.Promises.redundantAgainWithin;
 import static aeterna.chaos.check.Promises.servedAfterHealingWithin;
 import static aeterna.chaos.junit.Verdicts.assertHeld;
@@ -15,14 +16,16 @@ import aeterna.chaos.junit.FromPage;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.workload.AckedWrites;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Hypothesis: one Qdrant peer of three acknowledges nothing that it cannot keep, and all is whole again after the others are back
  * (HA page, "Cluster Consensus", 4.2, which promises the loss of one peer and no more).
  */
-@ChaosScenario(topology = "three-zones", usually = "45s")
+@ChaosScenario(topology = "three-zones", usually = "90s")
 @FromPage("4.2")
+@Tag("gate")
 class QdrantQuorumLossScenario {
     @Test
     void onePeerAloneAcknowledgesNothingItCannotKeep(AeternaStack stack, Runner runner) {
@@ -36,6 +39,7 @@ class QdrantQuorumLossScenario {
                 .promise(
                         servedAfterHealingWithin(ofSeconds(30)),
                         redundantAgainWithin(ofMinutes(3)),
-                        noAcknowledgedWriteLost())));
+                        noAcknowledgedWriteLost(),
+                        nothingAcknowledgedDuringFault())));
     }
 }

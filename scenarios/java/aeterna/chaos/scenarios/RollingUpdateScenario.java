@@ -1,5 +1,6 @@
 package aeterna.chaos.scenarios;
 
+import static aeterna.chaos.check.Promises.errorRateAtMost;
 import static aeterna.chaos.check.Promises.neverFewerReady;
 import static aeterna.chaos.check.Promises.noAcknowledgedWriteLost;
 import static aeterna.chaos.check.Promises.redundantAgainWithin;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.Test;
  * Hypothesis: a new version of the API is rolled out under load with never fewer replicas than its budget asks for, and so it is when a
  * node is lost in the middle of it (HA page, "Aeterna Deployment", 2.1, and "Pod Disruption Budgets", 2.3).
  */
-@ChaosScenario(topology = "three-zones", usually = "70s")
+@ChaosScenario(topology = "three-zones", usually = "95s")
 @FromPage({"2.1", "2.3"})
 class RollingUpdateScenario {
     @Test
@@ -37,6 +38,7 @@ class RollingUpdateScenario {
                         .inject(RollOut.of(stack.api().everyPod()))
                         .promise(
                                 servedAgainWithin(ofSeconds(2)),
+                                errorRateAtMost(0.01),
                                 neverFewerReady(Api.CONTROLLER, 2),
                                 redundantAgainWithin(ofMinutes(3)),
                                 noAcknowledgedWriteLost())));

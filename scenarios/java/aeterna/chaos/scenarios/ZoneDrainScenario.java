@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * Hypothesis: a zone may be drained node by node: what can run elsewhere does so within 60 s, exactly what has its volume there
  * waits, and all is served (HA page, "Simulate Component Failure", 9.3, whose words are that <i>all</i> pods reschedule).
  */
-@ChaosScenario(topology = "three-zones", usually = "90s")
+@ChaosScenario(topology = "three-zones", usually = "125s")
 @FromPage("9.3")
 class ZoneDrainScenario {
     @Test

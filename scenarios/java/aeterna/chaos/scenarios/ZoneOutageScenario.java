@@ -29,7 +29,7 @@ import aeterna.chaos.workload.Reads;
  * acknowledged is lost, nobody leads twice (HA page, "Zone Distribution", 1.4, "Simulate Component Failure", 9.3,
  * "Qdrant Vector Database", 4.1).
  */
-@ChaosScenario(topology = "three-zones", usually = "80s")
+@ChaosScenario(topology = "three-zones", usually = "150s")
 @FromPage({"1.4", "9.3", "4.1"})
 class ZoneOutageScenario {
     @EachOf({"zone-a", "zone-b", "zone-c"})
@@ -50,12 +50,12 @@ class ZoneOutageScenario {
         assertHeld(runner.run(theOtherZonesServeOn("the others serve while " + zone + " is cut off", stack, fault)));
     }
 
-    private static Target lost(String zone, AeternaStack stack, Targets targets) {
+    static Target lost(String zone, AeternaStack stack, Targets targets) {
         return targets.zone(zone, stack.postgres().primary(), stack.postgres().standbys());
     }
 
     /** The cache and the policy servers are only read: what they replicate asynchronously has scenarios of its own. */
-    private static Experiment theOtherZonesServeOn(String hypothesis, AeternaStack stack, HeldFault fault) {
+    static Experiment theOtherZonesServeOn(String hypothesis, AeternaStack stack, HeldFault fault) {
         return Experiment.that(hypothesis)
                 .steadyWhen(
                         stack.everythingReady(),

@@ -1,11 +1,13 @@
 package aeterna.chaos.cluster.docker;
 
 import aeterna.chaos.cluster.Cluster;
+import aeterna.chaos.cluster.CpuWaitListener;
 import aeterna.chaos.cluster.Machines;
 import aeterna.chaos.cluster.NodeResidue;
 import aeterna.chaos.cluster.PodProcesses;
 import aeterna.chaos.cluster.Prober;
 import aeterna.chaos.cluster.Strain;
+import aeterna.chaos.cluster.Subscription;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.Traffic;
 import aeterna.chaos.cluster.Volumes;
@@ -14,6 +16,7 @@ import aeterna.chaos.model.Image;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Topology;
+import aeterna.chaos.time.Clock;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -45,6 +48,11 @@ record DockerTestbed(
     }
 
     @Override
+    public boolean substituteNodes() {
+        return ownVolumes;
+    }
+
+    @Override
     public boolean disposable() {
         return true;
     }
@@ -62,6 +70,11 @@ record DockerTestbed(
     @Override
     public void provide(Collection<Image> images, Progress progress) {
         registry.fill(images, progress);
+    }
+
+    @Override
+    public Subscription watchCpuWaits(Clock clock, CpuWaitListener listener) {
+        return NodeCpuWaits.watch(netops, clock, listener);
     }
 
     @Override

@@ -2,6 +2,7 @@ package aeterna.chaos.cluster.docker;
 
 import aeterna.chaos.cluster.Subscription;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.time.Clock;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.exception.ConflictException;
 import com.github.dockerjava.api.model.Bind;
@@ -32,6 +33,9 @@ final class Netops implements AutoCloseable {
 
     /** Where the program expects the host's control groups. */
     private static final String GROUPS = "/sys/fs/cgroup:/host-cgroup";
+
+    /** Enough that one of them meets no other work. */
+    private static final int EXCHANGES = 5;
 
     private final DockerEngine dockerEngine;
     private final String testbed;
@@ -97,6 +101,22 @@ final class Netops implements AutoCloseable {
     /** Runs a command of the program until the subscription is closed. */
     Subscription follow(Stream<String> arguments, Consumer<JsonNode> lines, Consumer<String> trouble) {
         return channel().follow(arguments.toList(), lines, trouble);
+    }
+
+    /** By how much the clock here is ahead of the one there: of several exchanges, the quickest errs least, by half its length. */
+    long ahead(Clock clock) {
+        var quickest = Long.MAX_VALUE;
+        var ahead = 0L;
+        for (var exchange = 0; exchange < EXCHANGES; exchange++) {
+            var asked = clock.nanos();
+            var there = run(Stream.of("clock")).get(0).get("monotonic_nanos").asLong();
+            var answered = clock.nanos();
+            if (answered - asked < quickest) {
+                quickest = answered - asked;
+                ahead = asked + quickest / 2 - there;
+            }
+        }
+        return ahead;
     }
 
     private List<JsonNode> ask(List<String> command, boolean detached) {

@@ -21,9 +21,6 @@ import tools.jackson.databind.json.JsonMapper;
 final class NodeProber implements Prober {
     private static final JsonMapper JSON = JsonMapper.shared();
 
-    /** Enough that one of them meets no other work. */
-    private static final int EXCHANGES = 5;
-
     private final Netops netops;
 
     NodeProber(Netops netops) {
@@ -74,28 +71,11 @@ final class NodeProber implements Prober {
                         errand.client().cap()))
                 .toList();
         var clients = errands.stream().map(Errand::client).collect(Collectors.toMap(Client::name, Function.identity()));
-        var ahead = ahead(clock);
+        var ahead = netops.ahead(clock);
         return netops.follow(
                 Stream.of("ops", "--wanted", JSON.writeValueAsString(wanted)),
                 line -> sink.accept(op(line, clients, ahead)),
                 trouble);
-    }
-
-    /** By how much the clock here is ahead of the one there: of several exchanges, the quickest errs least, by half its length. */
-    private long ahead(Clock clock) {
-        var quickest = Long.MAX_VALUE;
-        var ahead = 0L;
-        for (var exchange = 0; exchange < EXCHANGES; exchange++) {
-            var asked = clock.nanos();
-            var there =
-                    netops.run(Stream.of("clock")).get(0).get("monotonic_nanos").asLong();
-            var answered = clock.nanos();
-            if (answered - asked < quickest) {
-                quickest = answered - asked;
-                ahead = asked + quickest / 2 - there;
-            }
-        }
-        return ahead;
     }
 
     private static Op op(JsonNode line, Map<String, Client> clients, long ahead) {

@@ -74,7 +74,8 @@ public final class CombinedWitness implements Witness {
             return new Observation(Extent.NOTHING, what);
         }
         if (!extent.stream().allMatch(Extent::stayed)) {
-            return new Observation(Extent.PARTLY, what);
+            var requested = extent.stream().allMatch(one -> one.stayed() || one == Extent.REQUESTED);
+            return new Observation(requested ? Extent.REQUESTED : Extent.PARTLY, what);
         }
         return new Observation(remedied ? Extent.REMEDIED : Extent.LANDED, what);
     }

@@ -24,20 +24,26 @@ public record Evictions(Testbed testbed, Supplier<List<PodStatus>> left) {
 
     private static final String TERMINATING = "still terminating";
 
-    /** Refuses what could never end, before the first pod is evicted. */
+    private static final String NO_EFFECT = "evicted, and not terminating yet";
+    private static final String NO_ANSWER = "no answer";
+
+    /** Throws a {@link StuckFault} for what could never end, without evicting any pod. */
     public void demandPossible() {
-        left.get()
-                .forEach(pod ->
-                        demandPossible(pod, testbed.cluster().wouldEvict(pod.namespace(), pod.name(), pod.uid())));
+        try {
+            left.get()
+                    .forEach(pod ->
+                            demandPossible(pod, testbed.cluster().wouldEvict(pod.namespace(), pod.name(), pod.uid())));
+        } catch (RuntimeException failed) {
+            // Without an answer the evictions themselves will tell.
+            if (!unanswered(failed)) {
+                throw failed;
+            }
+        }
     }
 
     private static void demandPossible(PodStatus pod, Eviction eviction) {
         if (eviction.answer() == Eviction.Decision.NEVER) {
-            throw new Problem(
-                    pod.id() + " can never be evicted: " + eviction.why(),
-                    eviction.why().contains("more than one PodDisruptionBudget")
-                            ? "Let only one PodDisruptionBudget cover it."
-                            : "Look at its namespace's disruption budgets.");
+            throw new StuckFault(pod.id() + " can never be evicted: " + eviction.why());
         }
     }
 
@@ -49,12 +55,17 @@ public record Evictions(Testbed testbed, Supplier<List<PodStatus>> left) {
      */
     public void carryOut(Object fault, Duration deadline, Timekeeper time) throws InterruptedException {
         var waiting = time.until(deadline, AGAIN, this::evictAll, Map::isEmpty);
-        if (!waiting.isEmpty()) {
-            throw new Problem(
-                    fault + " did not end in " + Words.of(deadline) + ": " + why(waiting),
-                    "A budget that never allows it keeps a node from ever being drained: give the workload another"
-                            + " replica or the budget more room.");
+        if (waiting.isEmpty()) {
+            return;
         }
+        var what = fault + " did not end in " + Words.of(deadline) + ": " + why(waiting);
+        // Only a refusal or a pod that does not end is the stack's doing.
+        if (waiting.entrySet().stream()
+                .anyMatch(
+                        one -> one.getKey().equals(NO_ANSWER) || one.getValue().equals(NO_EFFECT))) {
+            throw new Problem(what, "Check that the API server answers and carries out evictions.");
+        }
+        throw new StuckFault(what);
     }
 
     /** Asks once more for the eviction of all that are left, and returns what each still waits for. */
@@ -69,7 +80,7 @@ public record Evictions(Testbed testbed, Supplier<List<PodStatus>> left) {
                 throw failed;
             }
             // An API server may be short of time while a whole zone moves: it is asked again, as a budget is.
-            waiting.put("no answer", Words.withCause(failed));
+            waiting.put(NO_ANSWER, Words.withCause(failed));
         }
         return waiting;
     }
@@ -81,7 +92,7 @@ public record Evictions(Testbed testbed, Supplier<List<PodStatus>> left) {
     private String evict(PodStatus pod) {
         var eviction = testbed.cluster().evict(pod.namespace(), pod.name(), pod.uid());
         demandPossible(pod, eviction);
-        return eviction.answer() == Eviction.Decision.NOT_NOW ? eviction.why() : TERMINATING;
+        return eviction.answer() == Eviction.Decision.NOT_NOW ? eviction.why() : NO_EFFECT;
     }
 
     private static String why(Map<String, String> waiting) {

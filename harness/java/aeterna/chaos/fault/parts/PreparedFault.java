@@ -20,6 +20,15 @@ public interface PreparedFault {
     void inject(Timekeeper time) throws Exception;
 
     /**
+     * The same for a caller that measures the recovery from each of several acts.
+     *
+     * @param again runs just before each act but the first
+     */
+    default void inject(Timekeeper time, Runnable again) throws Exception {
+        inject(time);
+    }
+
+    /**
      * Does again what the victim undoes by itself while the fault is to stay, such as freeing what was filled; every second or
      * so, each time before the witness looks. Most faults have nothing to do. {@link #planned()} undoes this as well.
      */

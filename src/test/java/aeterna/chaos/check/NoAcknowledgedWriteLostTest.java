@@ -40,7 +40,7 @@ class NoAcknowledgedWriteLostTest {
     void rejectsALostOneAndListsIt() {
         histories.ok(0, 3).readBack("primary", true, Map.of("w-0", 1, "w-2", 1));
         assertThat(judge().verdict()).isEqualTo(Verdict.BROKEN);
-        assertThat(judge().because()).isEqualTo("1 of 3 acknowledged writes are lost: w-1");
+        assertThat(judge().because()).isEqualTo("1 of 3 acknowledged writes are lost: w-1 (written by w)");
     }
 
     @Test
@@ -52,7 +52,7 @@ class NoAcknowledgedWriteLostTest {
     @Test
     void listsTenAtMost() {
         histories.ok(0, 30).readBack("primary", true, Map.of());
-        assertThat(judge().because()).contains("30 of 30").endsWith("and 20 more");
+        assertThat(judge().because()).contains("30 of 30").endsWith("and 20 more (written by w)");
     }
 
     @Test

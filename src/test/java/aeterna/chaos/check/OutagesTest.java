@@ -216,7 +216,7 @@ class OutagesTest {
 
     @Test
     void acceptsWhatIsShortEnough() {
-        var schedule = servedUntilTheAct().fail(20, 68).ok(68, 110).end();
+        var schedule = servedUntilTheAct().fail(20, 68).ok(68, 180).end();
         assertThat(judge(schedule.history()).verdict()).isEqualTo(Verdict.HELD);
     }
 
@@ -279,15 +279,15 @@ class OutagesTest {
 
     @Test
     void whatBeginsAfterTheLedgersTurnIsNotJudged() {
-        var late = servedUntilTheAct().fail(20, 25).ok(25, 60).end().fail(60, 70);
+        var late = servedUntilTheAct().fail(20, 25).ok(25, 160).end().fail(160, 170);
         assertThat(judge(late.history()).verdict()).isEqualTo(Verdict.HELD);
         var across = servedUntilTheAct()
                 .fail(20, 25)
-                .ok(25, 59)
-                .fail(59, 60)
+                .ok(25, 159)
+                .fail(159, 160)
                 .end()
-                .fail(60, 70)
-                .ok(70, 100);
+                .fail(160, 170)
+                .ok(170, 200);
         assertThat(judge(across.history()).because()).contains("served again after 1.1 s");
     }
 
@@ -308,7 +308,7 @@ class OutagesTest {
     private static Finding stalledOutage(int darkTenths, int servedTenths) {
         var schedule = servedUntilTheAct().fail(20, 20 + darkTenths);
         schedule.late(20 + darkTenths, 20 + servedTenths)
-                .ok(20 + servedTenths, 60 + servedTenths)
+                .ok(20 + servedTenths, 160 + servedTenths)
                 .end();
         return judge(schedule.history());
     }

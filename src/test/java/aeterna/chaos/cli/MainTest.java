@@ -134,7 +134,7 @@ class MainTest {
         assertRefused("there is no kind of fault 'freez-zone'", "Did you mean freeze-zone", "bench faults freez-zone");
         assertRefused("there is no scenario 'ZoneOutag'", "Did you mean ZoneOutage", "run ZoneOutag");
         assertRefused("there is no such scenario in the group 'smok'", "./chaos list names", "run --group smok");
-        assertRefused("'0' is no number of trials", "Say a whole number from 1 to 999.", "run --trials 0");
+        assertRefused("'0' is no number of trials", "Say a whole number from 1 to 999, or auto.", "run --trials 0");
         assertRefused(
                 "healing after 5s would keep promises in the stack's place", "Say 60s or more", "run --heal-after 5s");
         assertRefused("--rounds is 0", "Measure at least one round.", "bench faults --rounds 0");

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import aeterna.chaos.fault.FaultKind;
+import aeterna.chaos.gate.Baseline;
+import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.wiring.OwnRequest;
@@ -34,7 +36,15 @@ import picocli.CommandLine.Model.OptionSpec;
 class RunCommandTest {
     /** These ask nothing of the run itself: they choose scenarios, compare its result, prepare the machine. */
     private static final List<String> BESIDE = List.of(
-            "--group", "--gate", "--baseline", "--no-install", "--context", "--yes", "--probe-image", "--stop-when");
+            "--group",
+            "--gate",
+            "--baseline",
+            "--max-slowdown",
+            "--no-install",
+            "--context",
+            "--yes",
+            "--probe-image",
+            "--stop-when");
 
     private static RunRequest request(String... arguments) {
         var command = new RunCommand(CliContext.ofProcess());
@@ -120,11 +130,49 @@ class RunCommandTest {
         held.addAll(BESIDE);
         // That it must be a run that is there is held where runs are made for a test.
         held.add("--into");
+        // It needs --trials auto, and has a test of its own.
+        held.add("--trial-budget");
         assertThat(new CommandLine(new RunCommand(CliContext.ofProcess()))
                         .getCommandSpec()
                         .options())
                 .extracting(OptionSpec::longestName)
                 .containsExactlyInAnyOrderElementsOf(held);
+    }
+
+    @Test
+    void autoTrialsHaveABudgetAndKnowTheGate() {
+        var trials = request(
+                        "--trials=auto",
+                        "--trial-budget=10m",
+                        "--gate",
+                        "--baseline=reports/baseline.json",
+                        "--max-slowdown=50")
+                .trials();
+        assertThat(trials.budget()).contains(Duration.ofMinutes(10));
+        assertThat(trials.gate().orElseThrow().maxSlowdown()).hasValue(0.5);
+        assertThat(request("--trials=auto").trials().gate()).isEmpty();
+        assertThatThrownBy(() -> request("--gate", "--max-slowdown=0.3")).hasMessageContaining("not a percentage");
+    }
+
+    @Test
+    void theGateRequiresTheSelectionOrElseTheBaselinesExperiments() {
+        var policy =
+                new GatePolicy(Baseline.read(Path.of("reports/baseline.json")).orElseThrow());
+        var all = Catalogue.onClassPath().chosen(List.of());
+        var command = new RunCommand(CliContext.ofProcess());
+        assertThat(command.required(policy, all, List.of()))
+                .containsExactlyElementsOf(policy.baseline().scenarios().keySet());
+        new CommandLine(command).parseArgs(all.get(0).toString());
+        assertThat(command.required(policy, all.subList(0, 1), List.of()))
+                .containsExactly(all.get(0).toString());
+    }
+
+    @Test
+    void aProvenFailureOfTheRunOrTheGateOutranksALackOfEvidence() {
+        assertThat(List.of(RunCommand.worst(3, 1), RunCommand.worst(1, 3), RunCommand.worst(0, 1)))
+                .containsOnly(1);
+        assertThat(List.of(RunCommand.worst(3, 0), RunCommand.worst(0, 3))).containsOnly(3);
+        assertThat(RunCommand.worst(0, 0)).isZero();
     }
 
     @Test
@@ -167,6 +215,6 @@ class RunCommandTest {
         assertThat(command.request(Catalogue.onClassPath().chosen(List.of("DegradedNetwork")))
                         .planned())
                 .hasSize(5)
-                .containsOnly(Duration.ofSeconds(65));
+                .containsOnly(Duration.ofSeconds(95));
     }
 }

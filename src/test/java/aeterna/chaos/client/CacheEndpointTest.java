@@ -8,6 +8,7 @@ import aeterna.chaos.model.Op.Outcome;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +61,22 @@ class CacheEndpointTest {
             var reply = clientSession.write("w-0", DEADLINE);
             assertThat(reply.outcome()).isEqualTo(Outcome.FAIL);
             assertThat(reply.error()).startsWith("READONLY");
+        }
+    }
+
+    @Test
+    void anErrorOfAProxyLeavesAWriteUnknown() {
+        redis.trouble = "-ERR upstream failure";
+        try (var clientSession = entrance.open(Op.Connection.NEW)) {
+            assertThat(clientSession.write("w-0", DEADLINE).outcome()).isEqualTo(Outcome.UNKNOWN);
+        }
+    }
+
+    @Test
+    void aStoredWriteIsAcknowledgedEvenIfTheQuestionAfterItIsRefused() {
+        redis.forbidden = Set.of("GET");
+        try (var clientSession = entrance.open(Op.Connection.NEW)) {
+            assertThat(clientSession.write("w-0", DEADLINE)).isEqualTo(Reply.ok("", 0));
         }
     }
 

@@ -58,6 +58,9 @@ final class FakeOpal implements AutoCloseable {
         return subscriptions.get();
     }
 
+    /** Whether it tells its clients of an update although it refuses it. */
+    volatile boolean deliversRefused;
+
     static void join(FakeOpal one, FakeOpal other) {
         one.others.add(other);
         other.others.add(one);
@@ -81,7 +84,7 @@ final class FakeOpal implements AutoCloseable {
             case "GET /data/config" -> said(everything);
             case "GET /healthcheck" -> said(200);
             case "POST /data/config" -> {
-                if (answer == 200) {
+                if (answer == 200 || deliversRefused) {
                     var update = HttpOnce.JSON.readTree(request.getBody().utf8());
                     var id = update.path("id").asString();
                     tell(id);

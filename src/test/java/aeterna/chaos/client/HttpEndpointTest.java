@@ -111,6 +111,12 @@ class HttpEndpointTest {
         answer = http("500 Internal Server Error", "", "{}");
         assertThat(write(Connection.NEW).outcome()).isEqualTo(Outcome.UNKNOWN);
 
+        answer = http("503 Service Unavailable", "", "upstream connect error or disconnect/reset before headers");
+        assertThat(write(Connection.NEW).outcome()).isEqualTo(Outcome.UNKNOWN);
+
+        answer = http("408 Request Timeout", "", "");
+        assertThat(write(Connection.NEW).outcome()).isEqualTo(Outcome.UNKNOWN);
+
         answer = http("302 Found", "Location: /elsewhere\r\n", "");
         assertThat(write(Connection.NEW).outcome()).isEqualTo(Outcome.UNKNOWN);
 

@@ -110,6 +110,19 @@ class OpalEndpointTest {
     }
 
     @Test
+    void aRefusedUpdateThatIsDeliveredIsThere() throws Exception {
+        one.deliversRefused = true;
+        try (var clientSession = entrance.open(Op.Connection.NEW)) {
+            one.answer = 422;
+            assertThat(clientSession.write("w-0", DEADLINE).outcome()).isEqualTo(Outcome.FAIL);
+            one.answer = 200;
+            clientSession.read(DEADLINE);
+
+            assertThat(entrance.storedKeys("w-")).containsEntry("w-0", 1);
+        }
+    }
+
+    @Test
     void aRefusedUpdateIsNotThere() throws Exception {
         try (var clientSession = entrance.open(Op.Connection.NEW)) {
             one.answer = 422;

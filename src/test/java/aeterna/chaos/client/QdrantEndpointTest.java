@@ -158,7 +158,9 @@ class QdrantEndpointTest {
             });
             refusal = 408;
             assertThat(clientSession.write("run-2", DEADLINE).outcome()).isEqualTo(Outcome.UNKNOWN);
-            refusal = 400;
+            refusal = 404;
+            assertThat(clientSession.write("run-4", DEADLINE).outcome()).isEqualTo(Outcome.UNKNOWN);
+            refusal = 422;
             assertThat(clientSession.write("run-3", DEADLINE).outcome()).isEqualTo(Outcome.FAIL);
             refusal = 500;
             assertThat(clientSession.read(DEADLINE).outcome()).isEqualTo(Outcome.FAIL);

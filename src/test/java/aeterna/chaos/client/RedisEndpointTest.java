@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Redis in a stack of one's own, where nothing is known but a login. */
 class RedisEndpointTest {
     private static final Duration DEADLINE = Duration.ofMillis(300);
-    private static final Reply BY_THE_POD = Reply.ok("10.42.0.7", 0);
+    private static final Reply BY_THE_POD = Reply.ok("10.42.0.7", Op.SOLE_LEADER);
 
     private final FakeRedis redis = new FakeRedis();
 
@@ -33,7 +33,8 @@ class RedisEndpointTest {
         return new RedisEndpoint(
                 "cache",
                 "127.0.0.1:" + redis.port(),
-                Optional.of(user + password).filter(any -> !any.isEmpty()).map(any -> new Login(user, password, "")));
+                Optional.of(user + password).filter(any -> !any.isEmpty()).map(any -> new Login(user, password, "")),
+                Timeouts.QUESTION);
     }
 
     @ParameterizedTest

@@ -29,6 +29,7 @@ class SqlEndpointTest {
         "08006, An I/O error occurred while sending to the backend., UNKNOWN",
         "40003, statement completion unknown, UNKNOWN",
         "57P01, terminating connection due to administrator command, UNKNOWN",
+        "53100, PANIC: could not write to log file, UNKNOWN",
         "XX000, internal error, UNKNOWN",
     })
     void saysOnlyWhatIsCertain(String state, String message, Outcome outcome) {

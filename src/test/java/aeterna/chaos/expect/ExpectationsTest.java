@@ -3,6 +3,8 @@ package aeterna.chaos.expect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import aeterna.chaos.check.ImplicitChecks;
+import aeterna.chaos.check.Promises;
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.junit.Verdicts;
 import aeterna.chaos.model.Entry;
@@ -11,6 +13,7 @@ import aeterna.chaos.model.Expectation.Word;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Series;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.run.Result;
@@ -18,6 +21,7 @@ import aeterna.chaos.yaml.Yaml;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -97,7 +101,8 @@ class ExpectationsTest {
     private static History ended(Verdict verdict, Word expected) {
         return new History(List.of(
                 Histories.began("S.m", new Expectation(expected, expected == Word.HELD ? "" : "why")),
-                new Entry.Judged(9, verdict, "because")));
+                new Entry.Judged(
+                        9, verdict, "because", verdict == Verdict.VOID ? Reason.NOT_APPLICABLE : Reason.NONE)));
     }
 
     @ParameterizedTest
@@ -120,11 +125,64 @@ class ExpectationsTest {
     }
 
     private static History late(String expected, Verdict writes) {
+        return late(expected, writes, Entry.FORMAT);
+    }
+
+    private static History late(String expected, Verdict writes, int format) {
+        var usual =
+                Histories.began("S.m", of("S: {any: {any: '" + expected + "'}}").of("S.m", "recommended"));
+        var promises = List.of("writes served again within 30 s", "no acknowledged write lost");
         return new History(List.of(
-                Histories.began("S.m", of("S: {any: {any: '" + expected + "'}}").of("S.m", "recommended")),
-                finding("writes served again within 30 s", Verdict.BROKEN),
-                finding("no acknowledged write lost", writes),
+                new Entry.Began(
+                        0,
+                        usual.wallTime(),
+                        usual.setting(),
+                        usual.experiment(),
+                        usual.fault(),
+                        usual.hold(),
+                        promises,
+                        format),
+                finding(promises.get(0), Verdict.BROKEN),
+                finding(promises.get(1), writes),
                 new Entry.Judged(9, Verdict.BROKEN, "because")));
+    }
+
+    @Test
+    void anUnnamedPromiseMustBeHeldExceptInStoredRuns() {
+        assertThat(Tally.of(List.of(late("BROKEN (recoveryTime): slow", Verdict.VOID)))
+                        .exitCode())
+                .isEqualTo(3);
+        assertThat(Tally.of(List.of(late("BROKEN (served again): slow", Verdict.VOID, 2)))
+                        .exitCode())
+                .isZero();
+    }
+
+    @Test
+    void readsCeilingsAndReasonCodes() {
+        var read = of(
+                "S: {a: {any: 'BROKEN (recoveryTime under 90s, nothing lost): x'}, b: {any: 'NOT APPLICABLE (unsteady): y'}}");
+        assertThat(read.of("S.m", "a").mayBreak()).containsExactly("recoveryTime", "noDataLoss");
+        assertThat(read.of("S.m", "a").ceilings()).isEqualTo(Map.of("recoveryTime", Duration.ofSeconds(90)));
+        assertThat(read.of("S.m", "b").voidReasons()).containsExactly(Reason.UNSTEADY);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "BROKEN (served agian): x | no promise is called 'served agian'",
+                "BROKEN (noDataLoss under 5s): x | 'noDataLoss' measures no time",
+                "BROKEN (recoveryTime under 5 parsecs): x | 5 parsecs",
+                "NOT APPLICABLE (unstedy): x | 'unstedy' is no reason code"
+            })
+    void refusesANameThatMeansNothingWithItsLine(String expected, String message) {
+        var promises = List.of(Promises.servedAgainWithin(Duration.ofSeconds(30)), Promises.noAcknowledgedWriteLost());
+        assertThatThrownBy(() -> {
+                    var read = of("S:\n  any:\n    any: '" + expected + "'");
+                    read.demandNamed(read.of("S.m", "a"), promises, ImplicitChecks.IDS);
+                })
+                .isInstanceOf(Problem.class)
+                .hasMessageContainingAll(":3", message);
     }
 
     private static Finding finding(String promise, Verdict verdict) {
@@ -137,6 +195,8 @@ class ExpectationsTest {
             value = {
                 "BROKEN (served again): slow (3.2): very | HELD | 0",
                 "BROKEN (served again): slow | BROKEN | 1",
+                "BROKEN (recoveryTime): slow | HELD | 0",
+                "BROKEN (recoveryTime): slow | BROKEN | 1",
                 "HELD or BROKEN (served again): slow | BROKEN | 1",
                 "BROKEN (served again, write lost): both | BROKEN | 0",
                 "BROKEN (served again, write lost): both | HELD | 0",

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.cluster.Eviction;
+import aeterna.chaos.cluster.NodeStatus;
 import aeterna.chaos.cluster.PodStatus;
 import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.fakes.FakeWorld;
 import aeterna.chaos.fault.parts.PreparedFault;
+import aeterna.chaos.fault.parts.StuckFault;
 import aeterna.chaos.journal.Healer;
 import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Node;
@@ -193,9 +195,11 @@ class BadTargetTest {
     void aDrainThatCanNeverEndIsNotBegun() {
         world.refusals.put(
                 "app-1", new Eviction(Eviction.Decision.NEVER, "This pod has more than one PodDisruptionBudget"));
-        assertRefused(
-                DrainNode.of(node("node-1"), Duration.ofSeconds(5)),
-                "aeterna/app-1 can never be evicted: This pod has more than one PodDisruptionBudget");
+        var drain = DrainNode.of(node("node-1"), Duration.ofSeconds(5)).prepare(world.testbed(), new Random(1));
+        assertThatThrownBy(() -> drain.inject(time))
+                .isInstanceOf(StuckFault.class)
+                .hasMessage("aeterna/app-1 can never be evicted: This pod has more than one PodDisruptionBudget");
+        assertThat(world.nodes()).noneMatch(NodeStatus::cordoned);
     }
 
     @Test
@@ -228,7 +232,7 @@ class BadTargetTest {
 
     private void assertEndsWith(PreparedFault preparedFault, String words) {
         assertThatThrownBy(() -> preparedFault.inject(time))
-                .isInstanceOf(Problem.class)
+                .isInstanceOf(StuckFault.class)
                 .hasMessageContaining(words);
         preparedFault.planned().undo().forEach(Healer.through(world.testbed())::heal);
     }

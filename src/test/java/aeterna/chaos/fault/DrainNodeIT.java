@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import aeterna.chaos.cluster.NodeStatus;
 import aeterna.chaos.cluster.PodStatus;
 import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.fault.parts.StuckFault;
 import aeterna.chaos.journal.Healer;
 import aeterna.chaos.junit.OnTestbed;
 import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Image;
 import aeterna.chaos.model.Node;
-import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Target;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
@@ -52,11 +52,7 @@ class DrainNodeIT {
     void twoBudgetsForOnePodAreSeenBeforeTheFirstPodIsEvicted(Testbed given, Map<String, Image> images) {
         testbed = given;
         var keeper = keeper(images, budget("one") + budget("another"));
-        assertThatThrownBy(() -> drain(keeper).prepare(testbed, new Random(1)))
-                .isInstanceOf(Problem.class)
-                .hasMessageContainingAll(
-                        "chaos-drain/keeper can never be evicted", "more than one PodDisruptionBudget");
-        assertUntouched(keeper);
+        assertRefused(keeper, "chaos-drain/keeper can never be evicted", "more than one PodDisruptionBudget");
     }
 
     private DrainNode drain(PodStatus keeper) {
@@ -67,7 +63,7 @@ class DrainNodeIT {
         var preparedFault = drain(keeper).prepare(testbed, new Random(1));
         try {
             assertThatThrownBy(() -> preparedFault.inject(time))
-                    .isInstanceOf(Problem.class)
+                    .isInstanceOf(StuckFault.class)
                     .hasMessageContainingAll(words);
         } finally {
             preparedFault.planned().undo().forEach(Healer.through(testbed)::heal);

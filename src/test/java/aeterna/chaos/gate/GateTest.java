@@ -1,188 +1,262 @@
 package aeterna.chaos.gate;
 
+import static aeterna.chaos.fakes.JudgedTrials.dataLoss;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import aeterna.chaos.fakes.Histories;
-import aeterna.chaos.model.Entry;
-import aeterna.chaos.model.Expectation;
-import aeterna.chaos.model.Finding;
-import aeterna.chaos.model.History;
-import aeterna.chaos.model.Outage;
+import aeterna.chaos.fakes.JudgedTrials;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.model.Trial;
+import aeterna.chaos.model.Series;
 import aeterna.chaos.model.Verdict;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class GateTest {
-    private static final String PROMISE = "served again within 30 s";
+    private final JudgedTrials before = new JudgedTrials("run-1", "A.a");
+    private final JudgedTrials now = new JudgedTrials("run-2", "A.a");
 
-    @TempDir
-    private Path folder;
-
-    /** One trial for each time. */
-    private static List<History> trials(String scenario, Verdict verdict, long... millis) {
-        var histories = new ArrayList<History>();
-        for (var i = 0; i < millis.length; i++) {
-            var time = Duration.ofMillis(millis[i]);
-            var from = Duration.ofSeconds(10).toNanos();
-            var outage = new Outage("w", from, from + time.toNanos(), time, Duration.ofMillis(20), false, false);
-            histories.add(new History(List.of(
-                    Histories.began(scenario, new Trial(i + 1, millis.length, 1), Expectation.held()),
-                    Histories.injecting(from + 1),
-                    new Finding(
-                            PROMISE,
-                            verdict,
-                            Optional.of(Duration.ofSeconds(30)),
-                            Optional.of(time),
-                            Duration.ofMillis(20),
-                            "w was served again",
-                            List.of(outage)),
-                    new Entry.Judged(9, verdict, "as it was"))));
-        }
-        return histories;
+    private Gate gate() {
+        return Gate.of(Baseline.of(before.histories()), now.histories());
     }
 
-    private static Baseline baseline() {
-        return Baseline.of(trials("A.a", Verdict.HELD, 3_000, 3_100, 2_900, 3_050, 2_950, 3_000));
+    private boolean decided() {
+        return new GatePolicy(Baseline.of(before.histories())).decided(new Series(now.histories()));
+    }
+
+    private static long[] times(int trials, long around) {
+        return LongStream.range(0, trials).map(i -> around + 50 * (i % 5 - 2)).toArray();
     }
 
     @Test
-    void theSameAgainPasses() {
-        var gate = Gate.of(baseline(), trials("A.a", Verdict.HELD, 3_020, 2_960, 3_080, 2_910, 3_100));
-        assertThat(gate.passed()).isTrue();
-        assertThat(gate.comparisons()).isOne();
-        assertThat(gate.untold()).isZero();
-        assertThat(gate).hasToString("passed; recovery times compared: 1");
-        assertThat(gate.notCompared()).isEmpty();
+    void theSameAgainPassesAndSaysWhatItCouldHaveDetected() {
+        before.recovered(times(10, 3_000));
+        now.recovered(times(5, 3_000));
+        assertThat(gate().exitCode()).isZero();
+        assertThat(gate()).hasToString("passed; recovery times compared: 1; smallest detectable slowdown: 14 %");
+        assertThat(gate().withinTolerance())
+                .containsExactly(
+                        "A.a: recoveryTime: 3 s became 3 s (+0 %), medians of 10 and 5 trials; detectable: 14 %");
+        assertThat(decided()).isTrue();
     }
 
     @Test
-    void slowerRecoveriesAreNamedInOneLineWithWhereTheTimeWent() {
-        var gate = Gate.of(baseline(), trials("A.a", Verdict.HELD, 3_900, 4_000, 3_800, 3_950, 3_850));
-        assertThat(gate.passed()).isFalse();
-        assertThat(gate.worse())
-                .containsExactly("A.a: served again within 30 s: 3 s became 3.9 s (+30 %), medians of 6 and 5 trials;"
+    void aSlowerMedianFailsAlsoUnderARaisedLimit() {
+        before.recovered(times(10, 3_000));
+        now.limit(45).recovered(times(5, 3_900));
+        assertThat(gate().exitCode()).isOne();
+        assertThat(gate().worse())
+                .containsExactly("A.a: recoveryTime: 3 s became 3.9 s (+30 %), medians of 10 and 5 trials;"
                         + " meanwhile nobody was seen to fail, nor to take over");
     }
 
-    @Test
-    void tooFewTrialsAreSaidToTellNothing() {
-        var gate = Gate.of(baseline(), trials("A.a", Verdict.HELD, 29_000, 29_000));
-        assertThat(gate)
-                .hasToString(
-                        "passed; recovery times compared: 0, not compared: 1 of fewer than 5 trials (--trials 5, in"
-                                + " the baseline 10)");
+    @ParameterizedTest
+    @ValueSource(ints = {5, 10, 29})
+    void fourOfFiveTrialsSixTimesSlowerFail(int baselineTrials) {
+        before.recovered(times(baselineTrials, 5_000));
+        now.recovered(29_000, 29_000, 4_800, 29_000, 29_000);
+        assertThat(gate().exitCode()).isOne();
+        assertThat(gate().worse()).singleElement().asString().contains("4 took over 11 s, in the baseline 0");
     }
 
     @Test
-    void aVerdictThatGotWorseIsNamed() {
-        assertThat(Gate.of(baseline(), trials("A.a", Verdict.BROKEN, 31_000))
-                        .worse()
-                        .get(0))
-                .isEqualTo("A.a: HELD became BROKEN: as it was");
-        assertThat(Gate.of(baseline(), trials("A.a", Verdict.VOID, 1_000)).worse())
-                .containsExactly("A.a: HELD became VOID: as it was");
-        var broken = Baseline.of(trials("A.a", Verdict.BROKEN, 31_000));
-        assertThat(Gate.of(broken, trials("A.a", Verdict.HELD, 3_000)).passed()).isTrue();
-        var unproven = Gate.of(broken, trials("A.a", Verdict.VOID, 3_000));
-        assertThat(unproven.passed()).isTrue();
-        assertThat(unproven.unproven()).containsExactly("A.a: BROKEN became VOID: as it was");
+    void aBaselineOfOneTrialPassesNoTime() {
+        before.recovered(390);
+        now.recovered(times(5, 29_000));
+        assertThat(gate().exitCode()).isEqualTo(3);
+        assertThat(gate().unproven())
+                .singleElement()
+                .asString()
+                .contains("0.39 s became 29 s", "the baseline has fewer than 5");
+        assertThat(gate())
+                .hasToString("UNPROVEN: 1 without enough evidence; recovery times compared: 0, not compared: 1;"
+                        + " smallest detectable slowdown: none");
+        assertThat(decided()).as("more trials of the run do not help").isTrue();
+        assertThat(new GatePolicy(Baseline.of(before.histories())).unprovable(List.of("A.a", "B.b")))
+                .containsExactly("A.a", "B.b");
     }
 
     @Test
-    void whatIsOnlyInOneOfThemIsSaid() {
-        assertThat(Gate.of(baseline(), trials("B.b", Verdict.HELD, 3_000)).notCompared())
-                .containsExactly("B.b is not in the baseline", "1 of the baseline's 1 scenarios were not run: A.a");
+    void noisyTimesAreUnprovenUntilTheToleranceIsRuledOut() {
+        before.recovered(16_000, 20_000, 25_000, 18_000, 28_000);
+        now.recovered(17_000, 21_000, 26_000, 19_000);
+        assertThat(decided()).isFalse();
+        now.recovered(29_000);
+        assertThat(decided()).isFalse();
+        assertThat(gate().unproven())
+                .singleElement()
+                .asString()
+                .contains("may be up to 46 % slower, and 30 % is tolerated");
+        assertThat(new GatePolicy(Baseline.of(before.histories()), OptionalDouble.of(0.5))
+                        .compare(now.histories(), List.of("A.a"))
+                        .passed())
+                .isTrue();
+    }
+
+    @Test
+    void aLongNoisyBaselineWidensTheDefaultToleranceAndTheGateSaysSo() {
+        for (var i = 0; i < 4; i++) {
+            before.recovered(2_000, 4_000, 7_000, 11_000, 15_000);
+            now.recovered(2_000, 4_000, 7_000, 11_000, 15_000);
+        }
+        assertThat(gate().passed()).isTrue();
+        assertThat(gate().toString()).contains("of which too noisy for the tolerance: 1");
+        assertThat(gate().withinTolerance())
+                .singleElement()
+                .asString()
+                .contains("slower, which is within the baseline's noise");
+        var strict = new GatePolicy(Baseline.of(before.histories()), OptionalDouble.of(0.3));
+        assertThat(strict.compare(now.histories(), List.of("A.a")).exitCode()).isEqualTo(3);
+    }
+
+    @Test
+    void aFirstBrokenIsWorse() {
+        before.recovered(3_000);
+        now.recovered(3_000, 31_000);
+        assertThat(gate().worse()).containsExactly("A.a: HELD became BROKEN: as it was");
+    }
+
+    @Test
+    void aVoidIsUnprovenAndNotWorse() {
+        before.recovered(times(10, 3_000));
+        now.recovered(times(5, 3_000)).trial(now.recovery(Verdict.VOID, Optional.empty()));
+        assertThat(gate().exitCode()).isEqualTo(3);
+        assertThat(gate().unproven()).containsExactly("A.a: HELD became VOID: as it was");
+    }
+
+    @Test
+    void excusedMissesCountInTimesAndKeptRates() {
+        before.recovered(times(10, 20_000));
+        var excused = now.recovery(Verdict.VOID, Optional.of(Duration.ofSeconds(40)));
+        now.trial(excused, dataLoss(Verdict.HELD));
+        assertThat(gate().exitCode()).isEqualTo(3);
+        for (var i = 0; i < 4; i++) {
+            now.trial(excused, dataLoss(Verdict.HELD));
+        }
+        assertThat(gate().worse())
+                .contains("A.a: kept in 0 of 5 trials, in the baseline in 10 of 10")
+                .anyMatch(line -> line.contains("20 s became 40 s"));
+    }
+
+    @Test
+    void newDataLossInAnExperimentThatWasBrokenAlreadyIsWorse() {
+        before.recovered(times(5, 40_000));
+        now.recovered(times(5, 40_000));
+        assertThat(gate().passed()).isTrue();
+        now.trial(now.recovery(40_000), dataLoss(Verdict.BROKEN));
+        assertThat(gate().worse())
+                .containsExactly("A.a: noDataLoss is BROKEN, and never was in the baseline: the ledger says so");
+    }
+
+    @Test
+    void anOldBaselineCannotVouchForAPromiseWithoutATime() {
+        var old = new Baseline.ScenarioBaseline(
+                Verdict.BROKEN,
+                new TreeMap<>(Map.of(
+                        "served again within 30 s",
+                        LongStream.of(times(5, 40_000)).boxed().toList())));
+        var baseline =
+                new Baseline(List.of("r"), "fake", "two-nodes", "recommended", new TreeMap<>(Map.of("A.a", old)));
+        now.recovered(times(5, 40_000));
+        assertThat(Gate.of(baseline, now.histories()).passed()).isTrue();
+        now.trial(now.recovery(40_000), dataLoss(Verdict.BROKEN));
+        assertThat(Gate.of(baseline, now.histories()).unproven())
+                .singleElement()
+                .asString()
+                .contains("noDataLoss is BROKEN");
+    }
+
+    @Test
+    void aPromiseThatIsNoLongerJudgedIsUnproven() {
+        before.recovered(times(5, 40_000));
+        now.recovered(times(5, 40_000)).trial(now.recovery(40_000), dataLoss(Verdict.VOID));
+        assertThat(gate().unproven())
+                .containsExactly("A.a: noDataLoss is in the baseline, and this run judged it in 5 of 6 trials");
+    }
+
+    @Test
+    void lateThatBecomesNeverIsWorse() {
+        before.recovered(times(5, 40_000));
+        now.recovered(times(5, 40_000)).trial(now.recovery(Verdict.BROKEN, Optional.empty()), dataLoss(Verdict.HELD));
+        assertThat(gate().worse())
+                .containsExactly("A.a: recoveryTime: never finished in 1 of 6 trials, and always did in the baseline");
+    }
+
+    @Test
+    void aLowerKeptRatePassesOnlyWhileChanceExplainsIt() {
+        before.recovered(times(18, 29_000)).recovered(31_000, 31_000);
+        now.recovered(times(4, 29_000)).recovered(31_000);
+        assertThat(gate().exitCode()).isZero();
+        now.recovered(31_000, 31_000);
+        assertThat(gate().exitCode()).isEqualTo(3);
+        assertThat(decided()).isFalse();
+        now.recovered(times(5, 31_000));
+        assertThat(gate().worse()).contains("A.a: kept in 4 of 12 trials, in the baseline in 18 of 20");
+    }
+
+    @Test
+    void onlyRequiredExperimentsNeedEvidence() {
+        var other = new JudgedTrials("run-1", "B.b").recovered(3_000).histories();
+        var policy = new GatePolicy(Baseline.of(
+                Stream.concat(before.recovered(times(5, 3_000)).histories().stream(), other.stream())
+                        .toList()));
+        var run = now.recovered(times(5, 3_000)).histories();
+        assertThat(Gate.of(policy.baseline(), run).unproven())
+                .containsExactly("1 of 2 required experiments were not run: B.b");
+        assertThat(policy.compare(run, List.of("A.a")).passed()).isTrue();
+        assertThat(policy.compare(run, List.of()).exitCode()).isEqualTo(3);
+
+        var more = Stream.concat(run.stream(), new JudgedTrials("run-2", "C.c").recovered(3_000).histories().stream())
+                .toList();
+        assertThat(policy.compare(more, List.of("A.a", "C.c")).unproven())
+                .containsExactly("C.c is not in the baseline");
+        assertThat(policy.compare(more, List.of("A.a")).toString()).startsWith("passed only for what was compared");
+    }
+
+    @Test
+    void otherFlavoursOrNodeTimersAreRefusedWithTheFixUnlessUnknown() {
+        before.recovered(3_000);
+        now.under("offline", "").recovered(3_000);
+        assertThat(gate().worse()).isEmpty();
+        now.under("offline", "stock").recovered(3_000);
+        assertThatThrownBy(this::gate).isInstanceOfSatisfying(Problem.class, refused -> {
+            assertThat(refused).hasMessageContaining("node timers 'tuned', this run is of 'stock'");
+            assertThat(refused.remedy()).startsWith("Run with --timers tuned, or");
+        });
+        var real = new JudgedTrials("run-2", "A.a")
+                .under("real", "tuned")
+                .recovered(3_000)
+                .histories();
+        assertThatThrownBy(() -> Gate.of(Baseline.of(before.histories()), real))
+                .isInstanceOfSatisfying(Problem.class, refused -> {
+                    assertThat(refused)
+                            .hasMessageContaining("flavours 'postgres=offline', this run is of 'postgres=real'");
+                    assertThat(refused.remedy()).startsWith("Run with --flavour postgres=offline, or");
+                });
     }
 
     @Test
     void aBaselineOfAnotherTopologyProfileOrProviderIsRefused() {
-        var other = baseline();
-        var histories = trials("A.a", Verdict.HELD, 3_000);
-        assertThatThrownBy(() -> Gate.of(
-                        new Baseline(List.of("r"), "kind", other.topology(), other.profile(), other.scenarios()),
-                        histories))
+        var scenarios = Baseline.of(before.recovered(3_000).histories()).scenarios();
+        var run = now.recovered(3_000).histories();
+        assertThatThrownBy(
+                        () -> Gate.of(new Baseline(List.of("r"), "kind", "two-nodes", "recommended", scenarios), run))
                 .isInstanceOf(Problem.class)
                 .hasMessage(
                         "the baseline (run r) is of the provider 'kind', this run is of 'fake': they cannot be compared");
-        assertThatThrownBy(() -> Gate.of(
-                        new Baseline(List.of("r"), "fake", "two-zones", other.profile(), other.scenarios()), histories))
+        assertThatThrownBy(
+                        () -> Gate.of(new Baseline(List.of("r"), "fake", "two-zones", "recommended", scenarios), run))
                 .hasMessageContaining("topology 'two-zones'");
-        assertThatThrownBy(() -> Gate.of(
-                        new Baseline(List.of("r"), "fake", other.topology(), "as-documented", other.scenarios()),
-                        histories))
+        assertThatThrownBy(
+                        () -> Gate.of(new Baseline(List.of("r"), "fake", "two-nodes", "as-documented", scenarios), run))
                 .hasMessageContaining("profile 'as-documented'");
-    }
-
-    @Test
-    void aRunThatProvedNothingIsNoBaseline() {
-        assertThatThrownBy(() -> Baseline.of(trials("A.a", Verdict.VOID, 3_000)))
-                .isInstanceOf(Problem.class)
-                .hasMessage("the run run-1 is no baseline: A.a was VOID in it: as it was");
-    }
-
-    @Test
-    void whatWasVoidIsLeftOutAndNamed() {
-        var unproven = trials("A.a", Verdict.VOID, 3_000);
-        assertThat(Baseline.proven(unproven).scenarios()).isEmpty();
-        assertThat(Baseline.unproven(unproven)).containsExactly("A.a was VOID in it: as it was");
-        assertThat(Baseline.unproven(trials("A.a", Verdict.BROKEN, 31_000))).isEmpty();
-    }
-
-    @Test
-    void nightsAddUpToABaselineThatTellsNoiseFromAChange() {
-        var nights = baseline().and(of("run-2", "A.a", Verdict.HELD)).and(of("run-3", "B.b", Verdict.BROKEN));
-        assertThat(nights.runs()).containsExactly("run-1", "run-2", "run-3");
-        assertThat(nights.scenarios().get("A.a").measured(PROMISE)).hasSize(7).endsWith(Duration.ofSeconds(3));
-        assertThat(nights.scenarios().get("B.b").verdict()).isEqualTo(Verdict.BROKEN);
-        assertThat(nights.names()).isEqualTo("runs run-1, run-2, run-3");
-    }
-
-    @Test
-    void aRunIsNotAddedTwiceNorToABaselineOfSomethingElse() {
-        var baseline = baseline();
-        assertThatThrownBy(() -> baseline.and(baseline))
-                .isInstanceOf(Problem.class)
-                .hasMessage("the run run-1 is in the baseline already: its trials would count twice");
-        var elsewhere = new Baseline(List.of("run-2"), "fake", "two-zones", baseline.profile(), baseline.scenarios());
-        assertThatThrownBy(() -> baseline.and(elsewhere)).hasMessageContaining("this run is of 'two-zones'");
-    }
-
-    @Test
-    void whereARunDisagreesTheBaselineStaysAsItIs() {
-        var other = of("run-2", "A.a", Verdict.BROKEN);
-        assertThat(baseline().and(other).scenarios()).isEqualTo(baseline().scenarios());
-        assertThat(baseline().disagreements(other))
-                .containsExactly("A.a: HELD in the baseline, BROKEN in the run run-2");
-        assertThat(baseline().disagreements(baseline())).isEmpty();
-    }
-
-    /** A baseline of one trial of 3 s, made by that run. */
-    private static Baseline of(String run, String scenario, Verdict verdict) {
-        var made = Baseline.of(trials(scenario, verdict, 3_000));
-        return new Baseline(List.of(run), made.provider(), made.topology(), made.profile(), made.scenarios());
-    }
-
-    @Test
-    void aBaselineIsReadBackAsItWasWrittenAndNothingElseIsOne() throws IOException {
-        var file = folder.resolve("baseline.json");
-        assertThat(Baseline.read(file)).isEmpty();
-        Files.writeString(file, baseline().json());
-        assertThat(Baseline.read(file)).contains(baseline());
-        Files.writeString(file, "{\"run\": 7");
-        assertThatThrownBy(() -> Baseline.read(file))
-                .isInstanceOf(Problem.class)
-                .hasMessageContaining("baseline.json is no baseline: ");
-        Files.writeString(file, "{}");
-        assertThatThrownBy(() -> Baseline.read(file)).isInstanceOf(Problem.class);
     }
 }

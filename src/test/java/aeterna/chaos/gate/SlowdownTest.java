@@ -2,15 +2,17 @@ package aeterna.chaos.gate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
+import aeterna.chaos.gate.Slowdown.TimeChange;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.DoubleSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** How often it is wrong, by simulation of whole gates with fixed seeds. */
@@ -40,21 +42,25 @@ class SlowdownTest {
         }
     }
 
-    private static List<Duration> times(int trials, DoubleSupplier draw) {
-        return Stream.generate(() -> Duration.ofNanos(Math.round(draw.getAsDouble() * 1e6)))
+    private static List<Long> times(int trials, DoubleSupplier draw) {
+        return Stream.generate(() -> Math.round(draw.getAsDouble()))
                 .limit(trials)
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    private static boolean slower(TimeChange change) {
+        return change == TimeChange.SLOWER_MEDIAN || change == TimeChange.SLOWER_TAIL;
     }
 
     private static int falseAlarms(Shape shape, int before, int now) {
         var random = new Random(8);
-        var slowdown = new Slowdown(COMPARISONS);
+        var slowdown = new Slowdown(COMPARISONS, 0.3, false);
         DoubleSupplier draw = () -> shape.draw(random);
         var alarms = 0;
         for (var gate = 0; gate < GATES; gate++) {
             var alarm = false;
             for (var i = 0; i < COMPARISONS; i++) {
-                alarm |= slowdown.beyondNoise(times(before, draw), times(now, draw));
+                alarm |= slower(slowdown.of(times(before, draw), times(now, draw)));
             }
             alarms += alarm ? 1 : 0;
         }
@@ -69,32 +75,44 @@ class SlowdownTest {
         assertThat(falseAlarms(shape, 12, 4)).as("too few trials").isZero();
     }
 
-    @ParameterizedTest
-    @CsvSource({"5, 5, 0.03, 0.99", "5, 5, 0.05, 0.8", "10, 5, 0.05, 0.99", "20, 5, 0.08, 0.9", "7, 7, 0.05, 0.99"})
-    void aThirtyPercentSlowerMedianIsFound(int before, int now, double noise, double power) {
+    @Test
+    void theDetectableSlowdownIsFoundInFourRunsOfFive() {
         var random = new Random(9);
-        var slowdown = new Slowdown(COMPARISONS);
-        var found = 0;
-        for (var gate = 0; gate < GATES; gate++) {
-            found += slowdown.beyondNoise(
-                            times(before, () -> 3_000 * Math.exp(noise * random.nextGaussian())),
-                            times(now, () -> 3_900 * Math.exp(noise * random.nextGaussian())))
-                    ? 1
-                    : 0;
-        }
-        assertThat((double) found / GATES).isGreaterThan(power);
+        var slowdown = new Slowdown(COMPARISONS, 0.3, false);
+        DoubleSupplier draw = () -> 20_000 * Math.exp(0.18 * random.nextGaussian());
+        var detectable = DoubleStream.generate(() -> slowdown.detectable(times(29, draw), times(10, draw)))
+                .limit(200)
+                .average()
+                .orElseThrow();
+        var found = Stream.generate(() ->
+                        slowdown.of(times(29, draw), times(10, () -> (1 + detectable) * draw.getAsDouble())))
+                .limit(GATES)
+                .filter(SlowdownTest::slower)
+                .count();
+        assertThat((double) found / GATES).isBetween(0.75, 0.85);
     }
 
     @Test
     void whatIsFasterOrTooLittleSlowerIsNoSlowdown() {
-        var random = new Random(10);
-        var before = times(20, () -> 3_000 + random.nextDouble());
-        assertThat(new Slowdown(1).beyondNoise(before, times(20, () -> 2_000 + random.nextDouble())))
-                .isFalse();
-        assertThat(new Slowdown(1).beyondNoise(before, times(20, () -> 3_200 + random.nextDouble())))
-                .isFalse();
-        assertThat(new Slowdown(1).beyondNoise(before, times(20, () -> 3_500 + random.nextDouble())))
-                .isTrue();
+        var slowdown = new Slowdown(1, 0.3, false);
+        var before = times(20, () -> 3_000);
+        assertThat(slowdown.of(before, times(20, () -> 2_000))).isEqualTo(TimeChange.WITHIN_TOLERANCE);
+        assertThat(slowdown.of(before, times(20, () -> 3_200))).isEqualTo(TimeChange.WITHIN_TOLERANCE);
+        assertThat(slowdown.of(before, times(20, () -> 3_500))).isEqualTo(TimeChange.SLOWER_MEDIAN);
+        assertThat(slowdown.of(times(5, () -> 0), times(5, () -> 100))).isEqualTo(TimeChange.WITHIN_TOLERANCE);
+        assertThat(slowdown.of(times(999, () -> 3_000), times(999, () -> 3_500)))
+                .isEqualTo(TimeChange.SLOWER_MEDIAN);
+    }
+
+    @Test
+    void aSlowerTailFailsAlthoughTheMedianIsTheSame() {
+        var slowdown = new Slowdown(COMPARISONS, 0.3, false);
+        var before = times(29, () -> 5_000);
+        var now = times(12, () -> 5_000);
+        now.add(29_000L);
+        assertThat(slowdown.of(before, now)).isEqualTo(TimeChange.UNDECIDED);
+        now.addAll(times(6, () -> 29_000));
+        assertThat(slowdown.of(before, now)).isEqualTo(TimeChange.SLOWER_TAIL);
     }
 
     @Test
@@ -102,10 +120,10 @@ class SlowdownTest {
         var low = new double[] {1, 2, 3, 4, 5};
         var high = new double[] {6, 7, 8, 9, 10};
         // 252 orders of five and five; of the 70 of four and four, four have two pairs or fewer the wrong way round.
-        assertThat(Slowdown.rankTest(low, high)).isEqualTo(1 / 252.0, Offset.offset(1e-12));
-        assertThat(Slowdown.rankTest(high, low)).isEqualTo(1.0, Offset.offset(1e-12));
-        assertThat(Slowdown.rankTest(new double[] {1, 2, 3, 6}, new double[] {4, 5, 7, 8}))
+        assertThat(RankSum.chance(low, high)).isEqualTo(1 / 252.0, Offset.offset(1e-12));
+        assertThat(RankSum.chance(high, low)).isEqualTo(1.0, Offset.offset(1e-12));
+        assertThat(RankSum.chance(new double[] {1, 2, 3, 6}, new double[] {4, 5, 7, 8}))
                 .isEqualTo(4 / 70.0, Offset.offset(1e-12));
-        assertThat(Slowdown.rankTest(new double[] {1, 1}, new double[] {1, 1})).isEqualTo(1.0, Offset.offset(1e-12));
+        assertThat(RankSum.chance(new double[] {1, 1}, new double[] {1, 1})).isEqualTo(1.0, Offset.offset(1e-12));
     }
 }

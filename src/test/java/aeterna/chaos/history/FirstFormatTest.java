@@ -10,6 +10,7 @@ import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.Verdict;
 import aeterna.chaos.report.Summary;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -68,11 +70,15 @@ class FirstFormatTest {
     }
 
     @Test
-    void judgedAgainEveryPromiseIsFoundAsItWas() {
+    void judgedAgainEveryPromiseMeasuresWhatItDid() {
         var judged = histories().subList(0, 3).stream()
                 .flatMap(history -> history.all(Finding.class).map(finding -> {
                     var again = PROMISES.get(finding.promise()).judge(history);
-                    assertThat(again.verdict()).as(finding.promise()).isEqualTo(finding.verdict());
+                    // These runs ended before a whole window had shown the recovery, which is no proof today.
+                    var tooShort = finding.id().startsWith("recovery");
+                    assertThat(again.verdict())
+                            .as(finding.promise())
+                            .isEqualTo(tooShort ? Verdict.VOID : finding.verdict());
                     assertThat(again.measured()).as(finding.promise()).isEqualTo(finding.measured());
                     assertThat(again.error()).as(finding.promise()).isEqualTo(finding.error());
                     return again.promise();
@@ -84,12 +90,33 @@ class FirstFormatTest {
     @Test
     void isReportedAndGatedAsItWas() throws IOException {
         var json = JsonMapper.shared();
-        assertThat(json.readTree(Summary.of(histories()).json()))
-                .isEqualTo(json.readTree(Files.readString(file("summary.json"))));
+        assertKeeps(
+                json.readTree(Summary.of(histories()).json()), json.readTree(Files.readString(file("summary.json"))));
         var baseline = Baseline.read(file("baseline.json")).orElseThrow();
-        assertThat(Baseline.proven(histories())).isEqualTo(baseline);
+        var remade = Baseline.proven(histories()).scenarios();
+        assertThat(remade).containsOnlyKeys(baseline.scenarios().keySet());
+        baseline.scenarios().forEach((name, migrated) -> {
+            assertThat(migrated.verdict()).isEqualTo(remade.get(name).verdict());
+            assertThat(migrated.trials()).isEqualTo(remade.get(name).trials());
+            assertThat(migrated.measuredMs()).isEqualTo(remade.get(name).measuredMs());
+            assertThat(remade.get(name).promises()).containsAllEntriesOf(migrated.promises());
+        });
         assertThat(Gate.of(baseline, histories()).worse()).isEmpty();
         assertThat(Tally.of(histories()).exitCode()).isOne();
+    }
+
+    /** Objects may have gained keys; everything that was there is unchanged. */
+    private static void assertKeeps(JsonNode now, JsonNode then) {
+        if (then.isObject()) {
+            then.properties().forEach(key -> assertKeeps(now.path(key.getKey()), key.getValue()));
+        } else if (then.isArray()) {
+            assertThat(now.size()).isEqualTo(then.size());
+            for (var i = 0; i < then.size(); i++) {
+                assertKeeps(now.get(i), then.get(i));
+            }
+        } else {
+            assertThat(now).isEqualTo(then);
+        }
     }
 
     @Test

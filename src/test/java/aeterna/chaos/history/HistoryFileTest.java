@@ -91,6 +91,7 @@ class HistoryFileTest {
                         List.of(new Outage("write", 1, 2, seconds, seconds, false, true))))
                 .add(new Entry.ClientEnded(11, "write"))
                 .add(new RunEvent.ActedAgain(11))
+                .add(new RunEvent.CpuWaited(10, 11, Map.of("uid-1", seconds), Map.of("node-1", seconds)))
                 .add(new RunEvent.FaultStuck(11, "no new pod is Ready"))
                 .add(new RunEvent.RecoveryOverdue(11))
                 .add(new RunEvent.WatchLost(11, RunEvent.WatchLost.PODS, "connection reset"))

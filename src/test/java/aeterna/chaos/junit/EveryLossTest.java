@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.fakes.FakeApiServer;
 import aeterna.chaos.fakes.FakePrograms;
+import aeterna.chaos.gate.Baseline;
+import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Problem;
@@ -28,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -114,6 +117,27 @@ class EveryLossTest {
                                 .pods())
                         .isNotEmpty()
                         .allMatch(pod -> pod.startsWith("shop/web-")));
+        assertThat(server.acts).isEmpty();
+    }
+
+    @Test
+    void aBaselineThatCannotBeComparedIsRefusedBeforeAnyExperiment() {
+        var usual = request(true, new There("staging", ""));
+        var gate = new GatePolicy(new Baseline(List.of("run-1"), "k3s", "staging", "shop", new TreeMap<>()));
+        var trials = new TrialRequest(
+                OptionalLong.of(7), 1, false, Optional.empty(), true, Optional.empty(), Optional.of(gate));
+        var gated = new RunRequest(
+                usual.home(),
+                usual.testbed(),
+                usual.images(),
+                usual.stack(),
+                trials,
+                usual.report(),
+                List.of(),
+                List.of());
+        assertThatThrownBy(() -> open(gated))
+                .isInstanceOf(Problem.class)
+                .hasMessageContaining("provider 'k3s', this run is of 'existing'");
         assertThat(server.acts).isEmpty();
     }
 

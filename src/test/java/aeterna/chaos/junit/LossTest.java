@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -71,7 +70,7 @@ class LossTest {
 
     private static List<String> primaries(Path folder, String text) throws IOException {
         var file = StackFile.read(Files.writeString(folder.resolve("stack.yaml"), text));
-        return Stream.of(Loss.promises(file))
+        return file.allPromises().stream()
                 .map(Promise::toString)
                 .filter(promise -> promise.startsWith("never two"))
                 .toList();

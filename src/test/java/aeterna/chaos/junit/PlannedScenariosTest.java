@@ -23,15 +23,15 @@ class PlannedScenariosTest {
     @Test
     void everyCaseCounts() {
         assertThat(planned("aeterna.chaos.scenarios.DegradedNetworkScenario"))
-                .isEqualTo(Collections.nCopies(5, Duration.ofSeconds(65)));
+                .isEqualTo(Collections.nCopies(5, Duration.ofSeconds(95)));
         assertThat(planned("aeterna.chaos.scenarios.PostgresStandbyLossScenario"))
-                .containsExactly(Duration.ofSeconds(40), Duration.ofSeconds(40));
+                .containsExactly(Duration.ofSeconds(65), Duration.ofSeconds(65));
     }
 
     @Test
     void whatIsFilteredOutAndWhatIsNoScenarioDoesNot() {
         assertThat(planned("aeterna.chaos.scenarios.PostgresStandbyLossScenario", "smoke"))
-                .containsExactly(Duration.ofSeconds(40));
+                .containsExactly(Duration.ofSeconds(65));
         assertThat(planned(PlannedScenariosTest.class.getName())).isEmpty();
         assertThat(planned(EveryLoss.class.getName())).isEmpty();
     }

@@ -52,6 +52,15 @@ class RunPropertiesTest {
     }
 
     @Test
+    void autoTrialsHaveABudget() {
+        var properties = new Properties();
+        properties.setProperty("chaos.trials", "auto");
+        properties.setProperty("chaos.trialBudget", "60s");
+        assertThat(RunProperties.request(properties, List.of()).trials().budget())
+                .contains(MINUTE);
+    }
+
+    @Test
     void aProviderIsChosenByItsNameOrLeftToTheHarness() {
         assertThat(request("chaos.provider", "auto").testbed().provider()).isEqualTo("k3s");
         assertThatThrownBy(() -> request("chaos.provider", "kidn")).isInstanceOfSatisfying(Problem.class, unknown -> {

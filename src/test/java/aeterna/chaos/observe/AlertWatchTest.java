@@ -6,6 +6,7 @@ import aeterna.chaos.client.Alertmanager.Raised;
 import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.RunEvent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +60,7 @@ class AlertWatchTest {
             time.pass(Duration.ofSeconds(5));
         }
         assertThat(observed()).noneMatch(line -> line.contains("over"));
-        assertThat(entries).filteredOn(Entry.Trouble.class::isInstance).hasSize(1);
+        assertThat(entries).filteredOn(RunEvent.WatchLost.class::isInstance).hasSize(1);
     }
 
     @Test

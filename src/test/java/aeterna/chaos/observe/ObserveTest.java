@@ -9,6 +9,7 @@ import aeterna.chaos.fakes.FakeCluster;
 import aeterna.chaos.fakes.FakeMachines;
 import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.RunEvent;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,7 +42,7 @@ class ObserveTest {
                                 5_000_000, "aeterna/api-1", "api-1-1", 0, "ReplicaSet/x", "node-1", true, false),
                         new Entry.PodSeen(
                                 10_000_000, "aeterna/api-1", "api-1-1", 0, "ReplicaSet/x", "node-1", false, true),
-                        new Entry.Trouble(10_000_000, "pod watch", "away"));
+                        new RunEvent.WatchLost(10_000_000, "pod watch", "away"));
         assertThat(cluster.listener).isNull();
     }
 
@@ -85,7 +86,7 @@ class ObserveTest {
     }
 
     @Test
-    void tooLittleProcessorTimeIsWrittenDown(@TempDir Path folder) throws Exception {
+    void anIntervalWithoutIdleTimeIsRecorded(@TempDir Path folder) throws Exception {
         var statistics = Files.writeString(folder.resolve("stat"), "cpu  100 0 100 800 0 0 0 10 7 0\ncpu0 1 2 3\n");
         var entries = new ArrayList<Entry>();
         try (var watch = new ProcessorWatch(statistics, time).watch(entries::add)) {
@@ -96,10 +97,7 @@ class ObserveTest {
             Files.writeString(statistics, "cpu  240 0 209 815 5 0 0 41 99 0\n");
             time.pass(Duration.ofMillis(500));
         }
-        assertThat(entries)
-                .containsExactly(
-                        new Entry.Stolen(0, 500_000_000, Duration.ofMillis(150)),
-                        new Entry.Saturated(500_000_000, 1_000_000_000));
+        assertThat(entries).containsExactly(new Entry.Saturated(500_000_000, 1_000_000_000));
         assertThat(new ProcessorWatch(folder.resolve("none"), time).watch(entries::add))
                 .isNotNull();
     }
@@ -226,9 +224,10 @@ class ObserveTest {
         }
 
         assertThat(entries)
-                .hasSize(2)
+                .hasSize(3)
                 .first()
-                .isEqualTo(new Entry.Trouble(5_000_000_000L, "roles of postgres", "no answer in time"));
-        assertThat(entries.get(1)).isInstanceOf(Entry.RoleChanged.class);
+                .isEqualTo(new RunEvent.WatchLost(5_000_000_000L, "roles of postgres", "no answer in time"));
+        assertThat(entries.get(1)).isInstanceOf(RunEvent.WatchResumed.class);
+        assertThat(entries.get(2)).isInstanceOf(Entry.RoleChanged.class);
     }
 }

@@ -19,6 +19,7 @@ class StackSchemaTest {
             strings = {
                 "examples/website/stack.yaml",
                 "examples/feeds/stack.yaml",
+                "images/misbehaving/stack.yaml",
                 "src/test/own-stacks/charted.yaml",
                 "src/test/own-stacks/overlaid.yaml"
             })
@@ -34,6 +35,7 @@ class StackSchemaTest {
         assertKeys("clients: {web: {unheard-of: 1}}", "properties", "clients", "additionalProperties", "properties");
         assertKeys("deploy: {unheard-of: 1}", "properties", "deploy", "properties");
         assertKeys("promises: {unheard-of: 1}", "properties", "promises", "properties");
+        assertKeys("promises: {}\nobservation: {unheard-of: 1}", "properties", "observation", "properties");
         assertKeys("leaders: {db: {unheard-of: 1}}", "properties", "leaders", "additionalProperties", "properties");
     }
 

@@ -18,6 +18,7 @@ import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Image;
+import aeterna.chaos.model.JudgeSettings;
 import aeterna.chaos.model.Observation.Extent;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Progress;
@@ -164,6 +165,7 @@ class SabotageIT {
                 .promise(Promises.servedAgainWithin(Duration.ofSeconds(30)))
                 .patience(PATIENCE)
                 .linger(Duration.ZERO)
+                .judgedBy(JudgeSettings.DEFAULT.withBaseline(Duration.ZERO))
                 .warmUp(1);
         experiment = fault instanceof HeldFault held
                 ? experiment.inject(held.holdFor(PATIENCE))

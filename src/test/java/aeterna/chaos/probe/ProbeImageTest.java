@@ -56,10 +56,7 @@ class ProbeImageTest {
                 var port = port(said);
                 for (var protocol : Protocol.values()) {
                     var answer = JsonText.read(ask(port, "/key/ping/" + protocol), ProbeAnswer.class);
-                    // A server that hangs up at once serves those alone who only want a connection.
-                    assertThat(answer.reply().error().isEmpty())
-                            .as("%s: %s", protocol, answer.reply())
-                            .isEqualTo(protocol == Protocol.TCP);
+                    assertThat(answer.reply().error()).as("%s", protocol).isNotEmpty();
                 }
                 var started = JsonText.read(ask(port, "/key/start/1/zone-a"), ProbeAnswer.class);
                 assertThat(started.reply().error()).contains("cannot work through the postgres from zone-a");

@@ -8,10 +8,13 @@ import aeterna.chaos.cluster.PodStatus;
 import aeterna.chaos.cluster.Prober;
 import aeterna.chaos.cluster.Prober.Attempt;
 import aeterna.chaos.cluster.Prober.Reached;
+import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.Ledger;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Place;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.workload.LedgerReader;
 import aeterna.chaos.workload.Workload;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -20,6 +23,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -95,6 +99,38 @@ class ProbesTest {
         });
         assertThat(rig.voided()).isEmpty();
         running.close();
+    }
+
+    @Test
+    void aProbeReportsALossAtOnceAndThenWhatArrivesLate() throws Exception {
+        var running = start(rig.opened());
+        finish(running, Duration.ofSeconds(5));
+        var lost = rig.ops().get(0).key();
+        var late = rig.ops().get(1).key();
+        rig.stored.removeAll(List.of(lost, late));
+
+        try (var reader = LedgerReader.start(running, rig.time, rig.entries::add, Duration.ofMinutes(5))) {
+            rig.time.pass(Duration.ofSeconds(2));
+            assertThat(lostKeys()).containsOnly(lost, late);
+            rig.stored.add(late);
+            assertThat(rig.time.until(Duration.ofMinutes(1), Duration.ofSeconds(1), reader::done))
+                    .isTrue();
+        }
+        assertThat(lostKeys()).containsOnly(lost);
+    }
+
+    private Set<String> lostKeys() {
+        var histories = new Histories();
+        rig.entries.forEach(histories::add);
+        return Ledger.of(histories.history()).lost();
+    }
+
+    @Test
+    void aProbeOfAnotherVersionIsRefused() {
+        var probes = rig.opened();
+        rig.returning = answer -> answer.replace("\"error\":\"\"", "\"error\":\"'version' is no question\"");
+
+        assertThatThrownBy(() -> start(probes)).hasMessageContaining("is from another version of the harness");
     }
 
     @Test

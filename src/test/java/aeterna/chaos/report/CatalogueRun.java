@@ -126,7 +126,7 @@ final class CatalogueRun {
         if (!held.isZero()) {
             run.healed(act + held.toNanos());
         }
-        run.after(act, dark.toMillis() + 100, 16_000, 140_000);
+        run.after(act, Math.max(dark.toMillis() + 100, held.toMillis() - 200), 16_000, 140_000);
         return run.judge();
     }
 

@@ -32,7 +32,7 @@ class OverheadTest {
                 .isEqualTo(new Overhead(
                         2, Duration.ofSeconds(110), Duration.ofSeconds(24), Duration.ofSeconds(19), Phase.READ_BACK));
         assertThat(Overhead.of(List.of(quick)))
-                .hasToString("1 scenario in 40 s; beyond act, hold, recovery and linger 5 s\n"
+                .hasToString("1 scenario in 40 s; beyond act, hold, recovery and observation 5 s\n"
                         + "  the longest of these steps: steady?");
     }
 

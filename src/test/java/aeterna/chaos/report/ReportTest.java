@@ -246,7 +246,7 @@ class ReportTest {
                 .contains("<- UNEXPECTED")
                 .contains("To run again what was BROKEN:\n  ./chaos run ZoneLossScenario.twoZonesCarryOn --seed 42\n")
                 .containsPattern("\n"
-                        + "3 scenarios in \\S+ s; beyond act, hold, recovery and linger \\S+ s, at most \\S+ s in"
+                        + "3 scenarios in \\S+ s; beyond act, hold, recovery and observation \\S+ s, at most \\S+ s in"
                         + " one\n")
                 .doesNotContain("\u001b");
     }
@@ -288,7 +288,8 @@ class ReportTest {
     @Test
     void aTornHistoryIsVoidWhereverItWasTorn() throws IOException {
         var bytes = Files.readAllBytes(run.history());
-        for (var end : new int[] {bytes.length - 1, bytes.length - 500, bytes.length / 2, 900}) {
+        var early = Files.readString(run.history()).indexOf('\n') + 100;
+        for (var end : new int[] {bytes.length - 1, bytes.length - 500, bytes.length / 2, early}) {
             Files.write(run.history(), Arrays.copyOf(bytes, end));
             var report = Report.read(run);
             report.write();

@@ -10,6 +10,7 @@ import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Op.Outcome;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import java.time.Duration;
 import java.util.List;
@@ -46,7 +47,7 @@ class SummaryTest {
                         Duration.ZERO,
                         "one",
                         List.of()))
-                .add(new Entry.Judged(9, Verdict.BROKEN, "too late"))
+                .add(new Entry.Judged(9, Verdict.BROKEN, "too late", Reason.LATE))
                 .history();
         var died = new History(List.of(Histories.began("Other.died", Expectation.held())));
 
@@ -62,24 +63,35 @@ class SummaryTest {
                "hit": {"pods": ["aeterna/postgres-1"], "nodes": ["node-1"], "zones": ["zone-a"]}, "floor_ms": 15000,
                "promises": [
                 {"promise": "served again within 30 s", "limit_ms": 30000, "measured_ms": 47300, "error_ms": 20,
-                 "verdict": "BROKEN", "because": "w was served again after 47.3 s"},
+                 "verdict": "BROKEN", "because": "w was served again after 47.3 s", "id": "recoveryTime", "reason": "violated"},
                 {"promise": "never two primaries", "limit_ms": null, "measured_ms": null, "error_ms": null,
-                 "verdict": "HELD", "because": "one"}],
+                 "verdict": "HELD", "because": "one", "id": "singlePrimary", "reason": "none"}],
                "ledger": {"acknowledged": 2, "unknown": 1, "lost": 1, "stale": 1},
                "trials": [
                 {"trial": 1, "attempt": 1, "seed": 7, "verdict": "BROKEN", "repeated": false, "because": "too late",
-                 "measured_ms": {"served again within 30 s": 47300}}], "spread": {}, "stages": []},
+                 "measured_ms": {"served again within 30 s": 47300}, "reason": "late", "service": null}],
+               "spread": {}, "stages": [],
+              "evidence": {"kept": 0, "counted": 1, "failure_rate_at_most": 1.0,
+                "text": "kept in 0 of 1: the failure rate is at least 5 % (95 % confidence)"},
+              "reason": "late", "service": null,
+               "conditions": {"node_timers": null, "stock_detection_adds_ms": null, "stock_eviction_adds_ms": null,
+                "flavours": {"postgres": "offline"}, "substitutes": [], "stack_file": null, "context": null, "notes": []}},
               {"name": "Other.died", "verdict": "VOID", "expected": "HELD",
                "because": "the history ends before it was judged, in the step: none",
                "fault": "break the fake", "hit": {"pods": [], "nodes": [], "zones": []}, "floor_ms": null,
                "promises": [
                 {"promise": "served again within 30 s", "limit_ms": null, "measured_ms": null, "error_ms": null,
-                 "verdict": "VOID", "because": "never judged"}],
+                 "verdict": "VOID", "because": "never judged", "id": "recoveryTime", "reason": "no-evidence"}],
                "ledger": {"acknowledged": 0, "unknown": 0, "lost": 0, "stale": 0},
                "trials": [
                 {"trial": 1, "attempt": 1, "seed": 7, "verdict": "VOID", "repeated": false,
                  "because": "the history ends before it was judged, in the step: none", \
-                  "measured_ms": {}}], "spread": {}, "stages": []}]}
+                  "measured_ms": {}, "reason": "none", "service": null}],
+               "spread": {}, "stages": [],
+              "evidence": {"kept": 0, "counted": 1, "failure_rate_at_most": 1.0, "text": "kept in 0 of 1: nothing is proven"},
+              "reason": "none", "service": null,
+               "conditions": {"node_timers": null, "stock_detection_adds_ms": null, "stock_eviction_adds_ms": null,
+                "flavours": {"postgres": "offline"}, "substitutes": [], "stack_file": null, "context": null, "notes": []}}]}
             """));
     }
 }

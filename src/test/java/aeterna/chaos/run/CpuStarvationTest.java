@@ -8,6 +8,7 @@ import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.Outage;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Stage;
 import aeterna.chaos.model.Verdict;
 import java.time.Duration;
@@ -35,14 +36,16 @@ class CpuStarvationTest {
                 Optional.of(Duration.ofMillis(millis)),
                 Duration.ZERO,
                 "elected",
-                List.of());
+                List.of(),
+                "leaderElection.db",
+                Reason.LATE);
     }
 
     @Test
     void aLimitThatWasMissedByLessThanWasStolenIsNoBrokenPromise() {
         var weighed = aFifth().weigh(found(Verdict.BROKEN, 6_000));
         assertThat(weighed.verdict()).isEqualTo(Verdict.VOID);
-        assertThat(weighed.because()).contains("elected; but for up to 1.2 s");
+        assertThat(weighed.because()).contains("waiting for a CPU at most 1.2 s");
     }
 
     @Test
@@ -65,12 +68,11 @@ class CpuStarvationTest {
         assertThat(aFifth().weigh(found(Verdict.HELD, 4_999)).verdict()).isEqualTo(Verdict.HELD);
     }
 
-    /** Nothing was idle from 20 s to 24 s, half a second at a time. */
+    /** Tasks waited for a CPU from 20 s to 24 s, half a second at a time. */
     private static CpuStarvation busyForFourSeconds() {
         var history = new Histories().act(10_000);
         for (int millis = 20_000; millis < 24_000; millis += 500) {
-            history.add(new Entry.Stolen(millis * 1_000_000L, (millis + 500) * 1_000_000L, Duration.ofMillis(100)))
-                    .add(new Entry.Saturated(millis * 1_000_000L, (millis + 500) * 1_000_000L));
+            history.add(new Entry.Stolen(millis * 1_000_000L, (millis + 500) * 1_000_000L, Duration.ofMillis(500)));
         }
         return CpuStarvation.of(history.history());
     }
@@ -83,7 +85,9 @@ class CpuStarvationTest {
                 Optional.of(Duration.ofSeconds(8)),
                 Duration.ZERO,
                 "too late",
-                List.of(outages));
+                List.of(outages),
+                "recoveryTime",
+                Reason.LATE);
     }
 
     private static Outage outage(int fromSecond, int toSecond) {
@@ -102,16 +106,18 @@ class CpuStarvationTest {
         var weighed = busyForFourSeconds().weigh(outages(outage(18, 26)));
         assertThat(weighed.verdict()).isEqualTo(Verdict.VOID);
         assertThat(weighed.because())
-                .isEqualTo("too late; but for up to 4 s of it the testbed's machine was short of processors"
-                        + " (measured 8 s: timers 0 s, shortage at most 4 s; promised 5 s)");
+                .isEqualTo("too late; waiting for a CPU may explain the miss"
+                        + " (measured 8 s: timers 0 s, waiting for a CPU at most 4 s; promised 5 s)");
     }
 
-    /** The second one is the harder to excuse, and is not the one that the finding speaks of. */
     @Test
-    void theSumIsThatOfTheOutageWhichTheFindingNames() {
-        var weighed = busyForFourSeconds().weigh(outages(outage(18, 26), outage(23, 29)));
-        assertThat(weighed.verdict()).isEqualTo(Verdict.VOID);
-        assertThat(weighed.because()).contains("(measured 8 s: timers 0 s, shortage at most 4 s; promised 5 s)");
+    void theExcuseIsAtMostHalfOfTheOutage() {
+        var starved = CpuStarvation.of(new Histories()
+                .act(10_000)
+                .add(new Entry.Stolen(10_000_000_000L, 40_000_000_000L, Duration.ofSeconds(30)))
+                .history());
+        assertThat(starved.weigh(outages(outage(12, 22))).reason()).isEqualTo(Reason.CPU_STARVED);
+        assertThat(starved.weigh(outages(outage(12, 23))).verdict()).isEqualTo(Verdict.BROKEN);
     }
 
     @Test
@@ -155,9 +161,10 @@ class CpuStarvationTest {
 
     private static final Duration HALF_A_MINUTE = Duration.ofSeconds(30);
 
-    /** From 10 s to 50 s nobody was served; no processor was idle for 16 s of it, from that second on. */
+    /** From 10 s to 50 s nobody was served; tasks waited for a CPU for 16 s of it, from that second on. */
     private static Finding fortySeconds(Histories history, int busyFrom) {
-        history.add(new Entry.Saturated(busyFrom * 1_000_000_000L, (busyFrom + 16) * 1_000_000_000L));
+        history.add(
+                new Entry.Stolen(busyFrom * 1_000_000_000L, (busyFrom + 16) * 1_000_000_000L, Duration.ofSeconds(16)));
         var finding = new Finding(
                 "served again within 30 s",
                 Verdict.BROKEN,
@@ -165,7 +172,9 @@ class CpuStarvationTest {
                 Optional.of(Duration.ofSeconds(40)),
                 Duration.ZERO,
                 "too late",
-                List.of(outage(10, 50)));
+                List.of(outage(10, 50)),
+                "recoveryTime",
+                Reason.LATE);
         return CpuStarvation.of(history.history()).weigh(finding);
     }
 
@@ -182,15 +191,16 @@ class CpuStarvationTest {
         var weighed = fortySeconds(lockRanOut(), 12);
         assertThat(weighed.verdict()).isEqualTo(Verdict.BROKEN);
         assertThat(weighed.because())
-                .isEqualTo("too late; too few processors can explain only a part of it"
-                        + " (measured 40 s: timers 15 s, shortage at most 3 s; promised 30 s)");
+                .isEqualTo("too late; waiting for a CPU explains only a part of it"
+                        + " (measured 40 s: timers 15 s, waiting for a CPU at most 3 s; promised 30 s)");
     }
 
     @Test
     void theWorkAfterwardsDoesNot() {
         var weighed = fortySeconds(lockRanOut(), 30);
         assertThat(weighed.verdict()).isEqualTo(Verdict.VOID);
-        assertThat(weighed.because()).contains("(measured 40 s: timers 15 s, shortage at most 16 s; promised 30 s)");
+        assertThat(weighed.because())
+                .contains("(measured 40 s: timers 15 s, waiting for a CPU at most 16 s; promised 30 s)");
     }
 
     private static Histories floorOf(int seconds) {
@@ -225,12 +235,5 @@ class CpuStarvationTest {
         var waited = Attribution.of(history.history(), outage(10, 50)).orElseThrow().shares().stream()
                 .map(share -> share.waited().toSeconds());
         assertThat(waited).containsExactly(1L, 12L);
-    }
-
-    @Test
-    void aBrokenPromiseHasItsSumAlsoWhenAnotherClientIsHarderToExcuse() {
-        var weighed = busyForFourSeconds().weigh(outages(outage(22, 30), outage(23, 30), outage(30, 37)));
-        assertThat(weighed.verdict()).isEqualTo(Verdict.BROKEN);
-        assertThat(weighed.because()).contains("(measured 8 s: timers 0 s, shortage at most 2 s; promised 5 s)");
     }
 }

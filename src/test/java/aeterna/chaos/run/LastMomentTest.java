@@ -2,6 +2,7 @@ package aeterna.chaos.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import aeterna.chaos.fakes.FakeService;
 import aeterna.chaos.fakes.Rig;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Phase;
@@ -15,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What begins when the run is about to end is seen to its end, and does not leave a run that cannot be judged. */
 class LastMomentTest {
-    /** Served again 3 s after the act and settled 2 s later, the run lingers until 10 s after it. */
-    private static final Duration LAST = Duration.ofMillis(9_900);
+    /** The observation ends with the promised 30 s. */
+    private static final Duration LAST = Duration.ofMillis(29_900);
 
     @TempDir
     Path folder;
@@ -37,7 +38,8 @@ class LastMomentTest {
 
     @Test
     void anOutage() {
-        atLast(() -> rig.service.fail(Duration.ofMillis(600)));
+        // Without an answer yet, these requests do not keep the observation going.
+        atLast(() -> rig.service.whenDown(FakeService.Dark.SWALLOWING).fail(Duration.ofMillis(600)));
         var result = rig.runner().run(rig.experiment().inject(rig.fault));
         var readBack = result.history().began(Phase.READ_BACK).orElseThrow();
         assertThat(result.history().all(Op.class).filter(op -> !op.ok() && op.scheduled() > readBack))
@@ -56,7 +58,7 @@ class LastMomentTest {
         var result = rig.runner().run(rig.experiment().inject(rig.fault));
         assertThat(result.verdict()).as(result.because()).isEqualTo(Verdict.HELD);
         assertThat(result.findings().get(1).because())
-                .contains("whole again after 29.5 s")
+                .contains("whole again after 49.5 s")
                 .contains("promised 60 s");
     }
 

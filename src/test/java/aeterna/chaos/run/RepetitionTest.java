@@ -9,6 +9,7 @@ import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Expectation.Word;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Series;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Trial;
@@ -16,6 +17,7 @@ import aeterna.chaos.model.Verdict;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,7 +91,7 @@ class RepetitionTest {
 
     @Test
     void anExpectationThatWasCorrectedMeanwhileCounts() {
-        var judged = new Entry.Judged(9, Verdict.VOID, "there is none");
+        var judged = new Entry.Judged(9, Verdict.VOID, "there is none", Reason.NOT_APPLICABLE);
         var before = new Expectation(Word.BROKEN, "why");
         var after = new Expectation(Word.NOT_APPLICABLE, "why");
         var histories = List.of(
@@ -142,10 +144,51 @@ class RepetitionTest {
                 .isEmpty();
     }
 
+    private static Repetition auto(List<History> earlier, Duration budget, Predicate<Series> decided) {
+        return Repetition.sequential(earlier, new Repetition.StoppingRule(budget, decided), true);
+    }
+
+    @Test
+    void autoTrialsEndAtTheFirstSurpriseAndRepeatWhatProvedNothing() {
+        rig.repetition = auto(List.of(), Duration.ofHours(1), Series::decided);
+        assertThat(run(3, -1, -1, 4, 40).verdict()).isEqualTo(Verdict.BROKEN);
+        assertThat(trials()).containsExactly("1/0 1 HELD", "2/0 1 VOID", "2/0 2 VOID", "2/0 3 HELD", "3/0 1 BROKEN");
+    }
+
+    @Test
+    void autoTrialsGiveUpOnATestbedThatProvesNothing() {
+        rig.repetition = auto(List.of(), Duration.ofHours(1), series -> false);
+        assertThat(run(-1, -1, -1, -1).verdict()).isEqualTo(Verdict.VOID);
+    }
+
+    @Test
+    void autoTrialsEndWithTheBudgetAndALaterPartGoesOn() {
+        rig.repetition = auto(List.of(), Duration.ofSeconds(1), series -> false);
+        run(3);
+        var earlier = HistoryFile.read(rig.folder.resolve("history.jsonl"));
+        rig.repetition =
+                auto(earlier, Duration.ofHours(1), series -> series.counted().size() == 3);
+        run(4, 5);
+        assertThat(trials()).containsExactly("1/0 1 HELD", "2/0 1 HELD", "3/0 1 HELD");
+    }
+
+    @Test
+    void aMissIsNotRedrawnInTheSamePartNorInALaterOne() {
+        var excused = new History(List.of(
+                Histories.began(),
+                Histories.injecting(1),
+                new Entry.Judged(9, Verdict.VOID, "starved", Reason.CPU_STARVED)));
+        assertThat(Repetition.of(1, true).repeats(excused, 0)).isFalse();
+        assertThat(Repetition.toComplete(List.of(excused), 2, true).trials()).containsExactly(new Trial(2, 2, 1));
+        assertThat(auto(List.of(excused), Duration.ofHours(1), Series::decided).complete())
+                .isTrue();
+    }
+
     @Test
     void trialsSayWhichTheyAre() {
         assertThat(Trial.ONLY).hasToString("");
         assertThat(Trial.ONLY.again()).hasToString("attempt 2");
+        assertThat(new Trial(2, Trial.OPEN_ENDED, 1)).hasToString("trial 2");
         assertThat(new Trial(2, 5, 1)).hasToString("trial 2 of 5");
         assertThat(new Trial(2, 5, 2)).hasToString("trial 2 of 5, attempt 2");
     }

@@ -14,6 +14,7 @@ import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Observation.Extent;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Phase;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Undo;
 import aeterna.chaos.model.Verdict;
@@ -77,12 +78,10 @@ class RunnerTest extends RunnerRig {
         @Test
         void aRunCostsLittleBeyondWhatItWaitsFor() {
             run(failover(12));
-            var settled =
-                    Duration.ofSeconds(2).multipliedBy(3); // before the act, after the recovery, and again at the end
-            var linger = Duration.ofSeconds(5);
+            var baseline = Duration.ofSeconds(10);
+            var promised = Duration.ofSeconds(30);
             assertThat(Duration.ofNanos(rig.time.nanos()))
-                    .isLessThan(
-                            Duration.ofSeconds(12).plus(settled).plus(linger).plusSeconds(2));
+                    .isBetween(baseline.plus(promised), baseline.plus(promised).plusSeconds(2));
         }
 
         @Test
@@ -108,7 +107,8 @@ class RunnerTest extends RunnerRig {
             assertThat(result.verdict()).as(result.because()).isEqualTo(Verdict.HELD);
             var healed = result.history().healedAt().orElseThrow();
             var act = result.history().injectedAt().orElseThrow();
-            assertThat(Duration.ofNanos(healed - act)).isBetween(Duration.ofSeconds(27), Duration.ofSeconds(28));
+            // The outage and the quiet period.
+            assertThat(Duration.ofNanos(healed - act)).isBetween(Duration.ofSeconds(39), Duration.ofSeconds(41));
             assertThat(rig.machines.acts()).containsExactly("freeze [node-1]", "thaw [node-1]");
             assertThat(rig.journal.open("fake")).isEmpty();
         }
@@ -134,7 +134,8 @@ class RunnerTest extends RunnerRig {
             assertThat(Duration.ofNanos(history.healedAt().orElseThrow()
                             - history.injectedAt().orElseThrow()))
                     .isBetween(Duration.ofSeconds(8), Duration.ofMillis(8_500));
-            assertThat(result.verdict()).as(result.because()).isEqualTo(Verdict.HELD);
+            assertThat(result.verdict()).as(result.because()).isEqualTo(Verdict.VOID);
+            assertThat(history.judged().reason()).isEqualTo(Reason.ENDED_BY_HEALING);
         }
 
         @Test
@@ -311,10 +312,10 @@ class RunnerTest extends RunnerRig {
 
         @Test
         void lostWritesAreListed() {
-            rig.fault.doing(() -> rig.service.rows().keySet().removeIf(key -> key.endsWith("-5")));
+            rig.fault.doing(() -> rig.service.rows().keySet().removeIf(key -> key.endsWith("-00000005")));
             var result = run(rig.experiment().inject(rig.fault));
             assertThat(result.verdict()).isEqualTo(Verdict.BROKEN);
-            assertThat(result.because()).contains("2 of ").contains("acknowledged writes are lost: write-new-");
+            assertThat(result.because()).contains("2 of ").contains("acknowledged writes are lost: chaos-");
         }
     }
 }

@@ -76,7 +76,7 @@ abstract class ScenarioContract {
 
     /** The first case of several. */
     @SuppressWarnings("deprecation") // Programs of the first release ask for the stack by its earlier name.
-    private static void carryOut(Method experiment, StackWorld stack, Rig rig, Runner runner) throws Throwable {
+    static void carryOut(Method experiment, StackWorld stack, Rig rig, Runner runner) throws Throwable {
         var present = stack.stack(rig.time);
         var given = List.of(
                 present,

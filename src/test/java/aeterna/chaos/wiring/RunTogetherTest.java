@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import aeterna.chaos.cluster.TestbedRequest;
 import aeterna.chaos.cluster.TopologyFile;
 import aeterna.chaos.fakes.Histories;
+import aeterna.chaos.gate.Baseline;
+import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
+import aeterna.chaos.model.History;
 import aeterna.chaos.model.NodeTimers;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Topology;
@@ -53,6 +56,10 @@ class RunTogetherTest {
                 List.of());
     }
 
+    private static TrialRequest trials(int number) {
+        return new TrialRequest(OptionalLong.empty(), number, false, Optional.empty(), false);
+    }
+
     /** A run of two scenarios, of which the second was VOID. */
     private Reports earlierPart() {
         var reports = new Reports(folder);
@@ -79,14 +86,41 @@ class RunTogetherTest {
     }
 
     @Test
+    void autoTrialsGoOnWithAnEarlierPartUntilTheGateOrTheSeriesIsDecided() {
+        var parts = ResumedRun.of(request(earlierPart(), "two-nodes", "recommended", "run-1"), "new");
+        var budget = TrialRequest.budget("auto", "");
+        assertThat(budget).contains(Duration.ofMinutes(45));
+        var alone = new TrialRequest(OptionalLong.empty(), 1, true, Optional.empty(), false, budget, Optional.empty());
+        assertThat(parts.missing("B.b", alone).trials())
+                .containsExactly(new Trial(1, Trial.OPEN_ENDED, 1), new Trial(2, Trial.OPEN_ENDED, 2));
+
+        var held = List.of(new History(List.of(Histories.began(), new Entry.Judged(9, Verdict.HELD, "because"))));
+        var gate = Optional.of(new GatePolicy(Baseline.of(held)));
+        var gated = new TrialRequest(OptionalLong.empty(), 1, true, Optional.empty(), false, budget, gate);
+        assertThat(alone.after(held).complete()).isFalse();
+        assertThat(gated.after(held).complete())
+                .as("there is no time to compare")
+                .isTrue();
+    }
+
+    @Test
+    void aBudgetIsRefusedForAFixedNumberOfTrials() {
+        assertThat(TrialRequest.budget("5", "")).isEmpty();
+        assertThat(TrialRequest.budget("auto", "10m")).contains(Duration.ofMinutes(10));
+        assertThatThrownBy(() -> TrialRequest.budget("5", "10m"))
+                .isInstanceOf(Problem.class)
+                .hasMessageContaining("no effect");
+    }
+
+    @Test
     void aLaterPartRunsWhatIsMissingByTheSameSeed() {
         var parts = ResumedRun.of(request(earlierPart(), "two-nodes", "recommended", "run-1"), "new");
         assertThat(parts.folder().name()).isEqualTo("run-1");
         // The seed of its second trial is 7.
         assertThat(parts.seed()).hasValue(6);
-        assertThat(parts.missing("A.a", 3, false).trials()).containsExactly(new Trial(1, 3, 1), new Trial(3, 3, 1));
-        assertThat(parts.missing("B.b", 2, false).trials()).containsExactly(new Trial(1, 2, 1), new Trial(2, 2, 2));
-        assertThat(parts.missing("C.c", 1, false).trials()).containsExactly(Trial.ONLY);
+        assertThat(parts.missing("A.a", trials(3)).trials()).containsExactly(new Trial(1, 3, 1), new Trial(3, 3, 1));
+        assertThat(parts.missing("B.b", trials(2)).trials()).containsExactly(new Trial(1, 2, 1), new Trial(2, 2, 2));
+        assertThat(parts.missing("C.c", trials(1)).trials()).containsExactly(Trial.ONLY);
     }
 
     @Test
@@ -106,7 +140,7 @@ class RunTogetherTest {
         var parts = ResumedRun.of(request(earlierPart(), "two-zones", "recommended", ""), "new");
         assertThat(parts.folder().name()).isEqualTo("new");
         assertThat(parts.seed()).isEmpty();
-        assertThat(parts.missing("A.a", 2, true).trials()).hasSize(2);
+        assertThat(parts.missing("A.a", trials(2)).trials()).hasSize(2);
     }
 
     @Test

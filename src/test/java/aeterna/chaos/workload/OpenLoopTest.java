@@ -51,7 +51,7 @@ class OpenLoopTest {
         assertThat(ops())
                 .extracting(Op::key)
                 .doesNotHaveDuplicates()
-                .allMatch(key -> key.matches("api-write-new-[a-z0-9]+-\\d+"));
+                .allMatch(key -> key.matches("chaos-[0-9a-f]{8}-[0-9a-z]{8}-\\d{8}"));
     }
 
     /** A pooler whose password was just changed refuses a login, and takes the next one. */

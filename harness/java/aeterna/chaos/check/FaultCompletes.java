@@ -1,0 +1,36 @@
+package aeterna.chaos.check;
+
+import aeterna.chaos.model.Finding;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.RunEvent;
+import aeterna.chaos.model.Verdict;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Judges whether the stack let a requested roll-out, drain or repeated kill complete. */
+record FaultCompletes() implements Promise {
+
+    @Override
+    public String id() {
+        return "faultCompletes";
+    }
+
+    @Override
+    public Optional<Duration> limit() {
+        return Optional.empty();
+    }
+
+    @Override
+    public Finding judge(History history) {
+        return history.first(RunEvent.FaultStuck.class)
+                .map(stuck -> Finding.of(this, Verdict.BROKEN, stuck.what()).withReason(Reason.STUCK))
+                .orElseGet(() -> Finding.of(this, Verdict.HELD, "it completed"));
+    }
+
+    @Override
+    public String toString() {
+        return "the requested operation completes";
+    }
+}

@@ -1,0 +1,68 @@
+package aeterna.chaos.check;
+
+import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.Finding;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.Phase;
+import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.Verdict;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Judges the state in which the observation ended.
+ *
+ * @param checks whether the health checks are judged
+ * @param clients whether the clients' last window is judged
+ */
+record HealthyAtEnd(boolean checks, boolean clients) implements Promise {
+
+    @Override
+    public String id() {
+        return "healthyAtEnd";
+    }
+
+    @Override
+    public Optional<Duration> limit() {
+        return Optional.empty();
+    }
+
+    @Override
+    public Finding judge(History history) {
+        return failingClient(history)
+                .or(() -> failingCheck(history))
+                .map(because -> Finding.of(this, Verdict.BROKEN, because).withReason(Reason.UNHEALTHY))
+                .orElseGet(
+                        () -> Finding.of(this, Verdict.HELD, "the clients were served and the health checks passed"));
+    }
+
+    private Optional<String> failingClient(History history) {
+        var fault = history.injectedAt().orElseThrow();
+        var end = history.began(Phase.READ_BACK).orElseThrow();
+        return Outages.each(history).stream()
+                .filter(requests -> clients && requests.judgedUntil() == end)
+                .filter(requests -> new ErrorBudget(requests, history.began().judging()).exceededAtEnd(fault))
+                .map(requests -> requests.client() + " was over its error budget in the last window")
+                .findFirst();
+    }
+
+    /** After a relapse one good look is not enough: a pod in a crash loop is Ready now and then. */
+    private Optional<String> failingCheck(History history) {
+        var end = history.began(Phase.READ_BACK).orElseThrow();
+        var recovered = history.first(Entry.Redundant.class).map(Entry::at).orElse(Long.MAX_VALUE);
+        var since = Math.max(recovered, end - history.began().judging().quiet().toNanos());
+        return history.last(Entry.Looked.class)
+                .filter(look -> !look.steady())
+                .or(() -> history.all(Entry.Looked.class)
+                        .filter(look -> !look.steady() && look.began() > since && look.at() <= end)
+                        .findFirst())
+                .filter(look -> checks)
+                .map(look -> look.check() + ": " + look.seen());
+    }
+
+    @Override
+    public String toString() {
+        return "healthy at the end";
+    }
+}

@@ -1,0 +1,65 @@
+package aeterna.chaos.check;
+
+import aeterna.chaos.model.Finding;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.Op;
+import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.PromiseIds;
+import aeterna.chaos.model.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What is judged in every experiment, whether it was promised or not. A check appears among the findings only if it is BROKEN. */
+public final class ImplicitChecks {
+    /** Their ids. */
+    public static final List<String> IDS = List.of(
+            "noDataLoss",
+            "noDuplicateWrites",
+            "noRefusedWriteStored",
+            "singlePrimary",
+            "singleLeader",
+            "faultCompletes",
+            "healthyAtEnd",
+            "latencyRestored");
+
+    private ImplicitChecks() {}
+
+    /** The safety checks that no declared promise replaces. */
+    public static List<Promise> safety(History history, List<Finding> declared) {
+        var checks = new ArrayList<Promise>(
+                List.of(LedgerPromise.NO_DUPLICATES, LedgerPromise.NO_REFUSED_STORED, new SingleLeader("")));
+        // These two state which writes may be missing.
+        if (named(declared, "lossWindow", "exactRestore").findAny().isEmpty()) {
+            checks.add(new NoAcknowledgedWriteLost());
+        }
+        if (named(declared, "singlePrimary").findAny().isEmpty()) {
+            history.all(Op.class)
+                    .filter(op -> op.acknowledged() && op.timeline() > 0)
+                    .map(AlternatingWriters::endpoint)
+                    .distinct()
+                    .forEach(endpoint -> checks.add(new NeverTwoPrimaries(endpoint)));
+        }
+        checks.add(new FaultCompletes());
+        checks.removeIf(
+                check -> declared.stream().anyMatch(finding -> finding.id().equals(check.id())));
+        return checks;
+    }
+
+    /** The checks of the final state, without what a BROKEN promise reports already. */
+    public static List<Promise> finalState(List<Finding> declared) {
+        var healthy = new HealthyAtEnd(
+                !broken(declared, "redundancyTime"), !broken(declared, "recoveryTime", "recoveryAfterHealing"));
+        return named(declared, "latency").findAny().isPresent()
+                ? List.of(healthy)
+                : List.of(healthy, new LatencyRestored());
+    }
+
+    private static boolean broken(List<Finding> declared, String... ids) {
+        return named(declared, ids).anyMatch(finding -> finding.verdict() == Verdict.BROKEN);
+    }
+
+    private static Stream<Finding> named(List<Finding> declared, String... ids) {
+        return declared.stream().filter(finding -> Stream.of(ids).anyMatch(id -> PromiseIds.covers(id, finding.id())));
+    }
+}

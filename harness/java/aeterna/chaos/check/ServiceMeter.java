@@ -1,0 +1,61 @@
+package aeterna.chaos.check;
+
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.Op;
+import aeterna.chaos.model.Phase;
+import aeterna.chaos.model.ServiceLevels;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.LongStream;
+
+/** Computes the service levels that every result reports. */
+public final class ServiceMeter {
+    private ServiceMeter() {}
+
+    /** Empty if no fault was injected or no client ran. */
+    public static Optional<ServiceLevels> of(History history) {
+        var fault = history.injectedAt();
+        var end = history.began(Phase.READ_BACK);
+        if (fault.isEmpty() || end.isEmpty() || history.users().isEmpty()) {
+            return Optional.empty();
+        }
+        var clients = Outages.each(history);
+        var recoveries = ServiceRecovery.of(history, client -> true);
+        return Optional.of(new ServiceLevels(
+                fault.getAsLong() - history.began().judging().baseline().toNanos(),
+                fault.getAsLong(),
+                end.getAsLong(),
+                recoveries.stream()
+                        .map(ServiceRecovery::took)
+                        .max(Comparator.naturalOrder())
+                        .orElseThrow(),
+                recoveries.stream().noneMatch(recovery -> recovery.ending() == ServiceRecovery.Ending.NOT_RECOVERED),
+                clients.stream()
+                        .map(requests -> ClientDowntime.of(requests).measured())
+                        .max(Comparator.naturalOrder())
+                        .orElseThrow(),
+                clients.stream()
+                        .mapToInt(requests -> requests.observed().size())
+                        .sum(),
+                clients.stream()
+                        .mapToInt(requests -> (int) requests.observed().stream()
+                                .filter(requests::bad)
+                                .count())
+                        .sum(),
+                latency(clients, requests -> LatencyPeriod.baseline(requests, history)),
+                latency(clients, requests -> LatencyPeriod.DURING.of(requests, history)),
+                latency(clients, requests -> LatencyPeriod.AFTER.of(requests, history))));
+    }
+
+    private static ServiceLevels.Latency latency(List<Outages> clients, Function<Outages, List<Op>> period) {
+        var nanos = clients.stream()
+                .flatMapToLong(requests -> period.apply(requests).stream().mapToLong(requests::latency))
+                .toArray();
+        return new ServiceLevels.Latency(
+                nanos.length,
+                LatencyPeriod.percentile(LongStream.of(nanos), 50),
+                LatencyPeriod.percentile(LongStream.of(nanos), 99));
+    }
+}

@@ -1,0 +1,67 @@
+package aeterna.chaos.check;
+
+import aeterna.chaos.model.Client;
+import aeterna.chaos.model.Finding;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.JudgeSettings;
+import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.Verdict;
+import aeterna.chaos.model.Words;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Optional;
+
+/** Judges the sum of each client's outages during the observation; the client with the most decides. */
+record TotalDowntimeAtMost(Duration most) implements Promise {
+    @Override
+    public String id() {
+        return "totalDowntime";
+    }
+
+    @Override
+    public Optional<Duration> limit() {
+        return Optional.of(most);
+    }
+
+    @Override
+    public Duration observation(Client client, JudgeSettings settings) {
+        return most;
+    }
+
+    @Override
+    public Optional<String> unjudgeable(Client client, JudgeSettings settings, Duration timeout) {
+        return RequestRate.tooLowFor(most, client);
+    }
+
+    @Override
+    public Finding judge(History history) {
+        return ClientCoverage.gap(this, history, client -> true).orElseGet(() -> measure(history));
+    }
+
+    private Finding measure(History history) {
+        var all = Outages.each(history).stream().map(ClientDowntime::of).toList();
+        var worst = Collections.max(all, Comparator.comparing(ClientDowntime::measured));
+        var because = worst.client() + " was down for " + Words.of(worst.measured()) + " in total, promised "
+                + Words.of(most);
+        if (worst.measured().compareTo(most) > 0) {
+            return Finding.of(this, Verdict.BROKEN, worst.measured(), because);
+        }
+        return all.stream()
+                        .anyMatch(downtime ->
+                                downtime.measured().plus(downtime.unseen()).compareTo(most) > 0)
+                ? Finding.of(
+                                this,
+                                Verdict.VOID,
+                                worst.measured(),
+                                because + "; the prober itself stalled, and the limit lies within the error")
+                        .withReason(Reason.PROBER_STALLED)
+                : Finding.of(this, Verdict.HELD, worst.measured(), because);
+    }
+
+    @Override
+    public String toString() {
+        return "total downtime at most " + Words.of(most);
+    }
+}

@@ -1,0 +1,15 @@
+package aeterna.chaos.cli;
+
+import aeterna.chaos.wiring.Home;
+import java.nio.file.Path;
+import picocli.CommandLine.Option;
+
+/** Where the baseline is; used as a picocli mixin. */
+final class BaselineOption {
+    @Option(names = "--baseline", paramLabel = "FILE", description = "The baseline (default: reports/baseline.json).")
+    private Path file;
+
+    Path file(Path home) {
+        return file == null ? Home.ofResults(home).resolve("reports/baseline.json") : file;
+    }
+}

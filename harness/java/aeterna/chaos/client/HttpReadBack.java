@@ -1,0 +1,166 @@
+package aeterna.chaos.client;
+
+import aeterna.chaos.client.TemplateEndpoint.Write;
+import aeterna.chaos.model.Op;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import okhttp3.Request;
+
+/** Reads keys back over HTTP with one request for each. A pass that fails or is interrupted resumes at the next call. Thread-safe. */
+final class HttpReadBack {
+    /** When no answer arrives for this long, one more request is put in flight: a fast server is spared, and a slow one is kept busy. */
+    private static final Duration WIDEN = Duration.ofMillis(20);
+
+    /** How many of a client's first writes show what one stored copy looks like. They are from before the fault. */
+    private static final int SAMPLE = 3;
+
+    private final Write write;
+    private final Function<String, Request> request;
+    private final Duration timeout;
+    private final NavigableSet<String> sent = new ConcurrentSkipListSet<>();
+    private final Map<String, KeySighting> found = new ConcurrentHashMap<>();
+
+    /** Keys that the current pass did not find. The next pass asks for them again. */
+    private final Set<String> absent = ConcurrentHashMap.newKeySet();
+
+    /** For each prefix, how often an answer names a key that was never written. */
+    private final Map<String, Integer> echoesByPrefix = new ConcurrentHashMap<>();
+
+    /** @param request makes the request that reads a key */
+    HttpReadBack(Write write, Function<String, Request> request, Duration timeout) {
+        this.write = write;
+        this.request = request;
+        this.timeout = timeout;
+    }
+
+    /** Notes a key to look for later. */
+    void sent(String key) {
+        sent.add(key);
+    }
+
+    Map<String, Integer> storedKeys(String prefix, Predicate<String> wanted, int concurrency) throws IOException {
+        var keys = List.copyOf(sent.subSet(prefix, true, prefix + Character.MAX_VALUE, true));
+        if (keys.isEmpty()) {
+            return Map.of();
+        }
+        var echoes = echoes(prefix);
+        var open = keys.stream()
+                .filter(key -> wanted.test(key) && !found.containsKey(key) && !absent.contains(key))
+                .toList();
+        lookUp(open, concurrency, (key, seen) -> {
+            if (seen.mentions() > echoes) {
+                found.put(key, seen);
+            } else {
+                absent.add(key);
+            }
+        });
+        keys.forEach(absent::remove);
+        return copies(keys.stream().filter(found::containsKey).toList(), echoes);
+    }
+
+    private int echoes(String prefix) throws IOException {
+        if (!echoesByPrefix.containsKey(prefix)) {
+            echoesByPrefix.put(prefix, mentions(prefix + "99999999"));
+        }
+        return echoesByPrefix.getOrDefault(prefix, 0);
+    }
+
+    private Map<String, Integer> copies(List<String> keys, int echoes) {
+        var single = keys.stream()
+                .limit(SAMPLE)
+                .map(found::get)
+                .mapToInt(seen -> seen.weight(echoes))
+                .max()
+                .orElse(1);
+        var copies = new HashMap<String, Integer>();
+        for (var key : keys) {
+            var seen = found.get(key);
+            var count = write.mentions() == 0
+                    ? seen.weight(echoes) / single
+                    : (seen.mentions() - echoes) / write.mentions();
+            copies.put(key, Math.max(1, count));
+        }
+        return copies;
+    }
+
+    /** As {@link OwnEndpoint#confirm}. The three requests are in flight together, so that a slow service fits into one steady check. */
+    Reply confirm(String written, String neverWritten) throws IOException {
+        var prefix = written.substring(0, written.length() - 1);
+        var keys = List.of(written, neverWritten, prefix);
+        var mentions = new ConcurrentHashMap<String, Integer>();
+        lookUp(keys, keys.size(), (key, seen) -> mentions.put(key, seen.mentions()));
+        int echoes = mentions.getOrDefault(neverWritten, 0);
+        if (mentions.getOrDefault(written, 0) <= echoes) {
+            return Reply.fail(echoes == 0 ? OwnEndpoint.NOT_FOUND : OwnEndpoint.FINDS_ANYTHING);
+        }
+        return mentions.getOrDefault(prefix, 0) > echoes ? Reply.fail(OwnEndpoint.FINDS_PREFIX) : Reply.ok("", 0);
+    }
+
+    /** How often the answer for a key names it. */
+    int mentions(String key) throws IOException {
+        try (var http = new HttpOnce(Op.Connection.NEW)) {
+            return sighting(http, key).mentions();
+        }
+    }
+
+    private KeySighting sighting(HttpOnce http, String key) throws IOException {
+        var answer = http.find(request.apply(key), timeout).orElse("");
+        return KeySighting.of(answer, key, write.path() + " " + write.body());
+    }
+
+    /** Asks for every key even if some fail, so that each pass makes progress, and then throws the first failure. */
+    private void lookUp(Collection<String> keys, int concurrency, BiConsumer<String, KeySighting> seen)
+            throws IOException {
+        var threads = Executors.newCachedThreadPool(work -> {
+            var thread = new Thread(work, "read-back");
+            thread.setDaemon(true);
+            return thread;
+        });
+        var failure = new AtomicReference<IOException>();
+        var free = new Semaphore(0);
+        var slots = 0;
+        try (var http = new HttpOnce(Op.Connection.REUSED)) {
+            for (var key : keys) {
+                if (slots >= concurrency) {
+                    free.acquire();
+                } else if (slots == 0 || !free.tryAcquire(WIDEN.toMillis(), TimeUnit.MILLISECONDS)) {
+                    slots++;
+                }
+                threads.execute(() -> {
+                    try {
+                        seen.accept(key, sighting(http, key));
+                    } catch (IOException | RuntimeException unread) {
+                        failure.compareAndSet(null, new IOException(unread.getMessage(), unread));
+                    } finally {
+                        free.release();
+                    }
+                });
+            }
+            free.acquire(slots);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the read-back was interrupted");
+        } finally {
+            threads.shutdown();
+        }
+        if (failure.get() != null) {
+            throw failure.get();
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package aeterna.chaos.client;
+
+import java.time.Duration;
+
+/** The timeouts that follow from a client's deadline. */
+final class Timeouts {
+    /** For a single request outside of a client's schedule, such as a steady check. */
+    static final Duration QUESTION = Duration.ofSeconds(3);
+
+    /** Connecting takes less than a millisecond; this leaves room for one lost packet. */
+    static final Duration CONNECT = Duration.ofMillis(1500);
+
+    private Timeouts() {}
+
+    /** A steady check must not be stricter than the client that it is for. */
+    static Duration question(Duration deadline) {
+        return longer(QUESTION, deadline);
+    }
+
+    /** Ends before the deadline, so that a request that was never sent is known to have had no effect. */
+    static Duration connect(Duration deadline) {
+        return longer(CONNECT, deadline.minus(CONNECT));
+    }
+
+    static Duration longer(Duration one, Duration other) {
+        return one.compareTo(other) > 0 ? one : other;
+    }
+}

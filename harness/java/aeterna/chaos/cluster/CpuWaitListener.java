@@ -1,0 +1,17 @@
+package aeterna.chaos.cluster;
+
+import aeterna.chaos.model.RunEvent;
+import java.time.Duration;
+
+/** Receives what the machine that runs the nodes measured, one interval after another. */
+public interface CpuWaitListener {
+    /**
+     * An interval has ended.
+     *
+     * @param stolen the machine's steal time in it, averaged over all CPUs; zero if it is negligible
+     */
+    void measured(RunEvent.CpuWaited waited, Duration stolen);
+
+    /** The measurement ended unexpectedly. */
+    void lost(String why);
+}

@@ -1,0 +1,47 @@
+package aeterna.chaos.model;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * What a verdict depends on besides the profile, the topology and the flavours.
+ *
+ * @param nodeTimers the name of the testbed's node timers, such as {@code tuned}; empty if unknown, as in an existing cluster
+ * @param laterDetection how much later Kubernetes' stock timers would mark a silent node as not ready
+ * @param laterEviction how much later they would evict its pods, the detection included
+ * @param substitutes the parts that are written for this project in place of the originals
+ * @param stackFile the file of a custom stack; empty for Aeterna's
+ * @param context the kubeconfig context of an existing cluster; empty for a testbed
+ * @param probeImage the image of the client pods in an existing cluster; empty for a testbed
+ * @param stopConditions whether the run in an existing cluster had {@code --stop-when}; the values may hold credentials and are not kept
+ */
+public record ExperimentConditions(
+        String nodeTimers,
+        Duration laterDetection,
+        Duration laterEviction,
+        List<String> substitutes,
+        String stackFile,
+        String context,
+        String probeImage,
+        Boolean stopConditions) {
+    /** Those of a history of format 1 or 2. */
+    public static final ExperimentConditions UNKNOWN =
+            new ExperimentConditions("", Duration.ZERO, Duration.ZERO, List.of(), "", "");
+
+    public ExperimentConditions {
+        substitutes = List.copyOf(substitutes);
+        probeImage = probeImage == null ? "" : probeImage;
+        stopConditions = Boolean.TRUE.equals(stopConditions);
+    }
+
+    /** Those without a probe image and stop conditions. */
+    public ExperimentConditions(
+            String nodeTimers,
+            Duration laterDetection,
+            Duration laterEviction,
+            List<String> substitutes,
+            String stackFile,
+            String context) {
+        this(nodeTimers, laterDetection, laterEviction, substitutes, stackFile, context, "", false);
+    }
+}

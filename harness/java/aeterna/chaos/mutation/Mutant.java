@@ -1,0 +1,34 @@
+package aeterna.chaos.mutation;
+
+import aeterna.chaos.model.Expectation;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * A planted defect or a sound control, and the ruling that it must get.
+ *
+ * @param right HELD for a control
+ */
+public record Mutant(String name, Ruling right, Function<SimulatedRuns, Ruling> judged) {
+    static Mutant defect(String name, Ruling right, Consumer<Simulation> script) {
+        return new Mutant(name, right, runs -> Ruling.of(runs.trial(script, Expectation.held())));
+    }
+
+    static Mutant control(String name, Consumer<Simulation> script) {
+        return defect(name, Ruling.HELD, script);
+    }
+
+    /** Every planted defect and control. */
+    public static List<Mutant> all() {
+        return Stream.of(
+                        AvailabilityMutants.all(),
+                        SafetyMutants.all(),
+                        EvidenceMutants.all(),
+                        GateMutants.all(),
+                        SoundControls.all())
+                .flatMap(List::stream)
+                .toList();
+    }
+}

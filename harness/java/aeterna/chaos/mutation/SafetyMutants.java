@@ -1,0 +1,125 @@
+package aeterna.chaos.mutation;
+
+import static aeterna.chaos.check.Promises.lossWindowWithin;
+import static aeterna.chaos.check.Promises.neverTwoPrimaries;
+import static aeterna.chaos.check.Promises.nothingAcknowledgedDuringFault;
+import static aeterna.chaos.check.Promises.restoredExactly;
+import static aeterna.chaos.check.Promises.servedAgainWithin;
+import static aeterna.chaos.mutation.Mutant.defect;
+import static aeterna.chaos.mutation.Ruling.broken;
+import static aeterna.chaos.mutation.Ruling.unproven;
+import static aeterna.chaos.mutation.When.after;
+import static aeterna.chaos.mutation.When.between;
+import static aeterna.chaos.mutation.When.once;
+import static aeterna.chaos.mutation.When.over;
+import static java.time.Duration.ofSeconds;
+
+import aeterna.chaos.model.Hold;
+import aeterna.chaos.model.Observation;
+import aeterna.chaos.model.Op;
+import aeterna.chaos.model.Reason;
+import aeterna.chaos.workload.Connector;
+import java.util.List;
+
+/** Stacks that lose, duplicate or resurrect writes, or have two leaders. */
+final class SafetyMutants {
+    private SafetyMutants() {}
+
+    static List<Mutant> all() {
+        return List.of(
+                defect(
+                        "one second of writes is lost",
+                        lost(),
+                        s -> s.store().refuses(between(1, 5)).stores(0, between(0, 1))),
+                defect(
+                        "a single write is lost",
+                        lost(),
+                        s -> s.store().stores(0, once(2).and(over(Op.Connection.NEW)))),
+                defect("the first writes are lost", lost(), s -> s.store().stores(0, moment -> moment.number() < 6)),
+                defect(
+                        "writes are lost, and nothing was promised about them",
+                        lost(),
+                        s -> s.promise(servedAgainWithin(ofSeconds(30))).store().stores(0, between(0, 1))),
+                defect("writes are lost, and the witness loses the fault", lost(), s -> {
+                    s.hold(Hold.untilServed()).fault().seenAs(Observation.Extent.NOTHING, after(8));
+                    s.store().stores(0, between(0, 4));
+                }),
+                defect("writes are lost, and the fault is never seen", lost(), s -> {
+                    s.fault().seenAs(Observation.Extent.NOTHING, When.ALWAYS);
+                    s.store().stores(0, between(0, 4));
+                }),
+                defect("one store loses writes, and another is unreadable", lost(), s -> {
+                    s.store().unreadable();
+                    s.store("cache").stores(0, between(0, 1));
+                }),
+                defect(
+                        "writes are lost behind a lagging replica",
+                        lost(),
+                        s -> s.store().lags(ofSeconds(3)).stores(0, between(0, 1))),
+                defect(
+                        "the store cannot be read back",
+                        unproven(Reason.UNREADABLE),
+                        s -> s.store().unreadable()),
+                defect(
+                        "4 s of writes are lost on a busy machine",
+                        broken("lossWindow", Reason.DATA_LOST),
+                        s -> s.promise(lossWindowWithin(ofSeconds(1)))
+                                .busy(0, 60, 1)
+                                .store()
+                                .stores(0, between(0, 4))),
+                defect(
+                        "one old write is lost, with a loss window of 1 s",
+                        broken("lossWindow", Reason.DATA_LOST),
+                        s -> s.promise(lossWindowWithin(ofSeconds(1)))
+                                .store()
+                                .stores(0, moment -> moment.number() == 3)),
+                defect(
+                        "a proxy repeats writes",
+                        broken("noDuplicateWrites", Reason.DUPLICATED),
+                        s -> s.store().stores(2, between(0, 1))),
+                defect(
+                        "refused writes are stored",
+                        broken("noRefusedWriteStored", Reason.RESURRECTED),
+                        s -> s.store().refuses(between(0, 5)).stores(1, between(0, 1))),
+                defect(
+                        "acknowledges while cut off from its standbys",
+                        broken("noAckDuringFault", Reason.UNSAFE_ACK),
+                        s -> s.hold(Hold.holdFor(ofSeconds(30))).promise(nothingAcknowledgedDuringFault())),
+                defect(
+                        "the old timeline acknowledges again",
+                        broken("singlePrimary.db", Reason.SPLIT_BRAIN),
+                        s -> s.store()
+                                .refuses(between(0, 5))
+                                .promoted(between(5, 20).or(after(22)))),
+                defect(
+                        "old connections stay on the old primary",
+                        broken("singlePrimary", Reason.SPLIT_BRAIN),
+                        s -> s.promise(neverTwoPrimaries()).store().promoted(after(5).and(over(Op.Connection.NEW)))),
+                defect(
+                        "two Redis leaders acknowledge",
+                        broken("singleLeader", Reason.SPLIT_BRAIN),
+                        s -> s.store()
+                                .answers(When.ALWAYS, Connector.Answer.ok("db-1", Op.SOLE_LEADER))
+                                .answers(
+                                        after(5).and(over(Op.Connection.NEW)),
+                                        Connector.Answer.ok("db-2", Op.SOLE_LEADER))),
+                defect(
+                        "the old leader keeps its role after the partition",
+                        broken("singleLeader", Reason.SPLIT_BRAIN),
+                        s -> s.hold(Hold.untilServed())
+                                .role(-1, "db-1", "leader")
+                                .role(5, "db-2", "leader")),
+                defect(
+                        "a restore keeps writes from after its point",
+                        broken("exactRestore", Reason.WRONG_RESTORE),
+                        SafetyMutants::restoresTooMuch));
+    }
+
+    private static Ruling lost() {
+        return broken("noDataLoss", Reason.DATA_LOST);
+    }
+
+    private static void restoresTooMuch(Simulation simulation) {
+        simulation.promise(restoredExactly()).sees(0, at -> simulation.store().restoredAt(at));
+    }
+}

@@ -1,0 +1,173 @@
+package aeterna.chaos.mutation;
+
+import aeterna.chaos.model.Client;
+import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.Op;
+import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.workload.Clients;
+import aeterna.chaos.workload.Connector;
+import aeterna.chaos.workload.OpenLoop;
+import aeterna.chaos.workload.Reader;
+import aeterna.chaos.workload.Workload;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.random.RandomGenerator;
+
+/** A store with a primary that misbehaves as it is told. Of several rules for a request, the last one counts. */
+public final class SimulatedStore {
+    private static final Duration PROMPT = Duration.ofMillis(3);
+
+    private final String name;
+    private final SimulatedFault fault;
+    private final Timekeeper time;
+    private final RandomGenerator chance = new SplittableRandom(1);
+    private final Map<String, Integer> rows = new TreeMap<>();
+    private final Map<String, Long> storedAt = new HashMap<>();
+    private final List<Map.Entry<When, Connector.Answer>> answers = new ArrayList<>();
+    private final List<Map.Entry<When, Duration>> latencies = new ArrayList<>();
+    private final List<Map.Entry<When, Integer>> copies = new ArrayList<>();
+    private Duration lag = Duration.ZERO;
+    private boolean readable = true;
+    private Optional<Entry.RestorePoint> restorePoint = Optional.empty();
+    private Duration spacing = Duration.ofMillis(100);
+    private Duration deadline = Clients.DEFAULT_DEADLINE;
+    private Duration latencyLimit = deadline;
+
+    SimulatedStore(String name, SimulatedFault fault, Timekeeper time) {
+        this.name = name;
+        this.fault = fault;
+        this.time = time;
+    }
+
+    public SimulatedStore refuses(When when) {
+        return answers(when, Connector.Answer.fail("connection refused"));
+    }
+
+    /** Never answers: the client's deadline ends the request. */
+    public SimulatedStore hangs(When when) {
+        return answers(when, Connector.Answer.unknown("timeout")).takes(Duration.ofDays(1), when);
+    }
+
+    public SimulatedStore takes(Duration latency, When when) {
+        latencies.add(Map.entry(when, latency));
+        return this;
+    }
+
+    /** Answers as the second instance, on the next timeline. */
+    public SimulatedStore promoted(When when) {
+        return answers(when, Connector.Answer.ok(name + "-2", 2));
+    }
+
+    public SimulatedStore answers(When when, Connector.Answer answer) {
+        answers.add(Map.entry(when, answer));
+        return this;
+    }
+
+    /** Stores a write that often, whatever it answers: 0 loses it. */
+    public SimulatedStore stores(int times, When when) {
+        copies.add(Map.entry(when, times));
+        return this;
+    }
+
+    /** The replica that is read back is that far behind. */
+    public SimulatedStore lags(Duration behind) {
+        lag = behind;
+        return this;
+    }
+
+    public SimulatedStore unreadable() {
+        readable = false;
+        return this;
+    }
+
+    /** Sets a restore point. The restored copy ignores it, and has every write. */
+    public Entry.RestorePoint restoredAt(long at) {
+        restorePoint = Optional.of(new Entry.RestorePoint(at, name, time.wallTime()));
+        return restorePoint.get();
+    }
+
+    public SimulatedStore askedEvery(Duration every) {
+        spacing = every;
+        return this;
+    }
+
+    /** Gives its clients another deadline and latency limit. */
+    public SimulatedStore awaitedFor(Duration otherDeadline, Duration otherLimit) {
+        deadline = otherDeadline;
+        latencyLimit = otherLimit;
+        return this;
+    }
+
+    /** A writer over new connections, one over a reused connection, and a reader. */
+    Workload workload() {
+        return Workload.together(
+                client(Op.Kind.WRITE, Op.Connection.NEW),
+                client(Op.Kind.WRITE, Op.Connection.REUSED),
+                client(Op.Kind.READ, Op.Connection.NEW));
+    }
+
+    private Workload client(Op.Kind kind, Op.Connection connection) {
+        var client = new Client(
+                (name + " " + kind + " " + connection).toLowerCase(Locale.ROOT),
+                kind,
+                connection,
+                spacing,
+                deadline,
+                Clients.cap(deadline, spacing),
+                "",
+                "",
+                latencyLimit,
+                "");
+        var sent = new AtomicLong();
+        Connector connector =
+                (key, within) -> send(key, fault.moment(sent.getAndIncrement(), connection, kind, chance.nextDouble()));
+        return new OpenLoop(client, () -> connector, kind == Op.Kind.WRITE ? this::read : Reader.none());
+    }
+
+    private CompletionStage<Connector.Answer> send(String key, When.SimulatedMoment moment) {
+        var answer = last(answers, moment).orElse(Connector.Answer.ok(name + "-1", 1));
+        var times = last(copies, moment).orElse(answer.outcome() == Op.Outcome.OK ? 1 : 0);
+        if (moment.kind() == Op.Kind.WRITE && times > 0) {
+            rows.put(key, times);
+            storedAt.put(key, time.nanos());
+        }
+        var latency = last(latencies, moment).orElse(PROMPT);
+        var inTime = latency.compareTo(deadline) <= 0;
+        var reply = new CompletableFuture<Connector.Answer>();
+        time.at(
+                time.nanos() + (inTime ? latency : deadline).toNanos(),
+                () -> reply.complete(inTime ? answer : Connector.Answer.unknown("timeout")));
+        return reply;
+    }
+
+    private List<Reader.Found> read(String prefix) throws IOException {
+        if (!readable) {
+            throw new IOException(name + " does not answer");
+        }
+        var visible = new TreeMap<>(rows);
+        visible.keySet()
+                .removeIf(key ->
+                        !key.startsWith(prefix) || time.since(storedAt.get(key)).compareTo(lag) < 0);
+        var found = new ArrayList<>(List.of(new Reader.Found(name, true, visible)));
+        restorePoint.ifPresent(point -> found.add(new Reader.Found(point.copy(), false, visible)));
+        return found;
+    }
+
+    private static <T> Optional<T> last(List<Map.Entry<When, T>> rules, When.SimulatedMoment moment) {
+        return rules.stream()
+                .filter(rule -> rule.getKey().test(moment))
+                .map(Map.Entry::getValue)
+                .reduce((earlier, later) -> later);
+    }
+}

@@ -1,0 +1,158 @@
+package aeterna.chaos.mutation;
+
+import static aeterna.chaos.check.Promises.noAcknowledgedWriteLost;
+import static aeterna.chaos.check.Promises.redundantAgainWithin;
+import static aeterna.chaos.check.Promises.servedAgainWithin;
+import static java.time.Duration.ofSeconds;
+
+import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.fault.HeldFault;
+import aeterna.chaos.fault.OneShotFault;
+import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.Hold;
+import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.Recorder;
+import aeterna.chaos.model.RunEvent;
+import aeterna.chaos.model.SteadyCheck;
+import aeterna.chaos.run.Experiment;
+import aeterna.chaos.time.SimulatedTime;
+import aeterna.chaos.workload.Workload;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongFunction;
+import java.util.function.UnaryOperator;
+
+/**
+ * One attempt at an experiment on a simulated stack. Unless told otherwise the stack is sound, a pod is killed, and the promises are
+ * recovery within 30 s, redundancy within 60 s and no data loss.
+ */
+public final class Simulation {
+    private final SimulatedTime time;
+    private final int attempt;
+    private final SimulatedFault fault;
+    private final Map<String, SimulatedStore> stores = new LinkedHashMap<>();
+    private When unhealthy = moment -> false;
+    private Recorder recorder = entry -> {};
+    private Hold hold = Hold.oneShot();
+    private Experiment experiment = Experiment.that("the simulated stack keeps its promises")
+            .promise(servedAgainWithin(ofSeconds(30)), redundantAgainWithin(ofSeconds(60)), noAcknowledgedWriteLost())
+            .patience(ofSeconds(120));
+    private final List<LongFunction<Entry>> atStart = new ArrayList<>();
+
+    Simulation(SimulatedTime time, int attempt) {
+        this.time = time;
+        this.attempt = attempt;
+        fault = new SimulatedFault(time);
+        store();
+        pod(-1, "db-1", "first", 0, true);
+    }
+
+    /** Which attempt of its series it is, from 1. */
+    public int attempt() {
+        return attempt;
+    }
+
+    public SimulatedFault fault() {
+        return fault;
+    }
+
+    public SimulatedStore store() {
+        return store("db");
+    }
+
+    /** The store of that name, with clients of its own. */
+    public SimulatedStore store(String name) {
+        return stores.computeIfAbsent(name, unknown -> new SimulatedStore(name, fault, time));
+    }
+
+    public Simulation hold(Hold other) {
+        hold = other;
+        return this;
+    }
+
+    public Simulation promise(Promise... promises) {
+        return with(usual -> usual.promise(promises));
+    }
+
+    public Simulation with(UnaryOperator<Experiment> change) {
+        experiment = change.apply(experiment);
+        return this;
+    }
+
+    /** The health check fails then. */
+    public Simulation unhealthy(When when) {
+        unhealthy = when;
+        return this;
+    }
+
+    /** An observer records an entry that many seconds after the fault; when the clients start, if negative. */
+    public Simulation sees(double second, LongFunction<Entry> entry) {
+        if (second < 0) {
+            atStart.add(entry);
+            return this;
+        }
+        return at(second, () -> recorder.record(entry.apply(time.nanos())));
+    }
+
+    private Simulation at(double second, Runnable act) {
+        fault.atInjection(() -> time.at(time.nanos() + 1 + (long) (second * 1e9), act));
+        return this;
+    }
+
+    /** A pod of the StatefulSet {@code db} is seen. */
+    public Simulation pod(double second, String name, String uid, int restarts, boolean ready) {
+        return sees(
+                second,
+                at -> new Entry.PodSeen(
+                        at,
+                        "shop/" + name,
+                        uid,
+                        restarts,
+                        "StatefulSet/db",
+                        "node-" + name.substring(name.length() - 1),
+                        ready,
+                        false));
+    }
+
+    public Simulation role(double second, String pod, String role) {
+        return sees(second, at -> new Entry.RoleChanged(at, "db", pod, role, "", Duration.ofMillis(1500)));
+    }
+
+    /** The harness itself stands still. */
+    public Simulation proberStalls(double second, Duration length) {
+        return at(second, () -> time.stall(length));
+    }
+
+    /** No CPU is idle, and the daemons of the node that was hit wait for that share of the time. */
+    public Simulation busy(int from, int until, double waiting) {
+        var second = ofSeconds(1).toNanos();
+        var waited = Map.of(SimulatedFault.NODE, Duration.ofNanos((long) (waiting * second)));
+        for (var end = from + 1; end <= until; end++) {
+            sees(end, at -> new Entry.Saturated(at - second, at));
+            sees(end, at -> new RunEvent.CpuWaited(at - second, at, Map.of(), waited));
+        }
+        return this;
+    }
+
+    Testbed testbed() {
+        return new SimulatedTestbed(fault);
+    }
+
+    Experiment experiment() {
+        var whole = experiment
+                .steadyWhen(SteadyCheck.named(
+                        "all pods Ready", () -> new SteadyCheck.Look(!unhealthy.test(fault.now()), "as simulated")))
+                .under(stores.values().stream().map(SimulatedStore::workload).toArray(Workload[]::new))
+                .watchedBy(to -> {
+                    recorder = to;
+                    atStart.forEach(entry -> to.record(entry.apply(time.nanos())));
+                    return () -> recorder = entry -> {};
+                });
+        return hold.kind() == Hold.Kind.ONE_SHOT
+                ? whole.inject((OneShotFault) fault)
+                : whole.inject(new HeldFault.Held(fault.held(), hold));
+    }
+}

@@ -1,0 +1,83 @@
+package aeterna.chaos.report;
+
+import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.Setting;
+import aeterna.chaos.model.Words;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The conditions under which a verdict holds, in the same words for every output. */
+final class VerdictConditions {
+    private VerdictConditions() {}
+
+    /** What qualifies this verdict in particular and belongs in its line: tuned timers first, then the clients' caveats. */
+    static List<String> notes(History history) {
+        return Stream.concat(timers(history).stream(), caveats(history).stream())
+                .toList();
+    }
+
+    /** The text, followed by the notes. */
+    static String withNotes(String text, History history) {
+        var notes = notes(history);
+        return notes.isEmpty() ? text : text + " [" + String.join("; ", notes) + "]";
+    }
+
+    /** Empty unless nodes were hit: node timers play no part when only pods fail. */
+    private static Optional<String> timers(History history) {
+        var conditions = history.began().setting().conditions();
+        var nodesHit = history.first(Entry.Injecting.class)
+                .map(act -> act.planned().hit())
+                .filter(hit -> !hit.nodes().isEmpty() || !hit.zones().isEmpty())
+                .isPresent();
+        if (!nodesHit
+                || (conditions.laterDetection().isZero()
+                        && conditions.laterEviction().isZero())) {
+            return Optional.empty();
+        }
+        return Optional.of(conditions.nodeTimers() + " timers: stock adds " + Words.of(conditions.laterDetection())
+                + " to node failure detection and " + Words.of(conditions.laterEviction()) + " to pod eviction");
+    }
+
+    static List<String> caveats(History history) {
+        return history.users().stream()
+                .filter(client -> !client.caveat().isEmpty())
+                .map(client -> "client " + client.name() + ": " + client.caveat())
+                .distinct()
+                .toList();
+    }
+
+    /** Such as {@code node timers: tuned; substitutes: Qdrant server; offline flavour: api, qdrant}; empty if nothing is known. */
+    static String of(Setting setting) {
+        var conditions = setting.conditions();
+        var parts = new ArrayList<String>();
+        add(parts, "context", conditions.context());
+        add(parts, "node timers", conditions.nodeTimers());
+        add(parts, "substitutes", String.join(", ", conditions.substitutes()));
+        var byFlavour = new TreeMap<String, List<String>>();
+        setting.flavours()
+                .forEach((component, flavour) -> byFlavour
+                        .computeIfAbsent(flavour, any -> new ArrayList<>())
+                        .add(component));
+        byFlavour.forEach((flavour, components) -> add(parts, flavour + " flavour", String.join(", ", components)));
+        return String.join("; ", parts);
+    }
+
+    /** The distinct conditions of a run: one that was continued may have several. */
+    static List<String> of(List<History> histories) {
+        return histories.stream()
+                .map(history -> of(history.began().setting()))
+                .filter(conditions -> !conditions.isEmpty())
+                .distinct()
+                .toList();
+    }
+
+    private static void add(List<String> parts, String name, String value) {
+        if (!value.isEmpty()) {
+            parts.add(name + ": " + value);
+        }
+    }
+}

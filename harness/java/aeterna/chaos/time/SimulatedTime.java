@@ -1,0 +1,79 @@
+package aeterna.chaos.time;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.PriorityQueue;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+
+/** A clock for simulations: everything happens on one thread, in the order of its moments, whenever a pause lets time pass. */
+public class SimulatedTime implements Timekeeper {
+    private final PriorityQueue<Scheduled> events =
+            new PriorityQueue<>(Comparator.comparingLong(Scheduled::nanos).thenComparingLong(Scheduled::number));
+    private long now;
+    private long count;
+
+    private record Scheduled(long nanos, long number, Runnable act) {}
+
+    /** The whole process stands still for that long: time passes and nothing happens. */
+    public void stall(Duration time) {
+        now += time.toNanos();
+    }
+
+    @Override
+    public long nanos() {
+        return now;
+    }
+
+    @Override
+    public Instant wallTime() {
+        return Instant.parse("2026-01-01T00:00:00Z").plusNanos(now);
+    }
+
+    @Override
+    public void at(long nanos, Runnable act) {
+        events.add(new Scheduled(nanos, count++, act));
+    }
+
+    @Override
+    public void pause(Duration time) throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        pass(time);
+    }
+
+    /** Lets that much time pass. */
+    public void pass(Duration time) {
+        var end = now + time.toNanos();
+        while (!events.isEmpty() && events.peek().nanos() <= end) {
+            var event = events.poll();
+            now = Math.max(now, event.nanos());
+            event.act().run();
+        }
+        now = Math.max(now, end);
+    }
+
+    @Override
+    public <T, E extends Exception> T until(
+            Duration limit, Duration interval, WaitedFor<T, E> look, Predicate<T> enough)
+            throws E, InterruptedException {
+        var end = now + limit.toNanos();
+        while (true) {
+            var seen = look.look();
+            if (enough.test(seen) || now >= end) {
+                return seen;
+            }
+            pause(Duration.ofNanos(Math.min(interval.toNanos(), end - now)));
+        }
+    }
+
+    @Override
+    public <T> T within(Duration limit, Callable<T> work) throws Exception {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        return work.call();
+    }
+}

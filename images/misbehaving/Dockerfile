@@ -1,0 +1,4 @@
+FROM scratch
+COPY bin/misbehaving /misbehaving
+USER 65534
+ENTRYPOINT ["/misbehaving"]

@@ -1,0 +1,3 @@
+module aeterna.chaos/misbehaving
+
+go 1.24.0

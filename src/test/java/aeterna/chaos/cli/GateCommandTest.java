@@ -1,0 +1,104 @@
+package aeterna.chaos.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import aeterna.chaos.console.Console;
+import aeterna.chaos.fakes.JudgedTrials;
+import aeterna.chaos.history.HistoryFile;
+import aeterna.chaos.report.Reports;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code ./chaos baseline} and {@code ./chaos gate} on stored runs. */
+class GateCommandTest {
+    private final ByteArrayOutputStream said = new ByteArrayOutputStream();
+
+    @TempDir
+    private Path folder;
+
+    private static JudgedTrials trials(String run, String loss, long millis) {
+        return new JudgedTrials(run, "shop." + loss).recovered(millis, millis + 50, millis - 50, millis, millis);
+    }
+
+    private void store(String run, JudgedTrials... experiments) {
+        try (var file = HistoryFile.open(new Reports(folder).begin(run).history())) {
+            for (var experiment : experiments) {
+                for (var history : experiment.histories()) {
+                    try (var recording = file.begin(history.began())) {
+                        history.entries().stream().skip(1).forEach(recording::record);
+                    }
+                }
+            }
+        }
+    }
+
+    private int chaos(String command) {
+        said.reset();
+        var stream = new PrintStream(said, true, StandardCharsets.UTF_8);
+        var console = new Console(stream, stream, false, 100);
+        var usual = CliContext.ofProcess();
+        var arguments = new ArrayList<>(List.of(command.split(" ")));
+        arguments.addAll(List.of("--reports=" + folder, "--baseline=" + folder.resolve("baseline.json")));
+        var context = new CliContext(usual.home(), usual.environment(), console, usual.clock(), usual.programs());
+        return new Main(console, Main.commands(context)).run(arguments.toArray(String[]::new));
+    }
+
+    private String said() {
+        return said.toString(StandardCharsets.UTF_8);
+    }
+
+    @BeforeEach
+    void makeTheBaseline() {
+        store("run-1", trials("run-1", "kill-pod", 3_000), trials("run-1", "drain-node", 5_000));
+        assertThat(chaos("baseline run-1")).as(this::said).isZero();
+    }
+
+    @Test
+    void aMissingExperimentIsUnprovenUnlessItIsNotRequired() {
+        store("run-2", trials("run-2", "kill-pod", 3_000));
+        assertThat(chaos("gate run-2")).isEqualTo(3);
+        assertThat(said())
+                .contains("gate: unproven: 1 of 2 required experiments were not run: shop.drain-node", "UNPROVEN");
+        assertThat(chaos("gate run-2 --require kill-pod")).isZero();
+        assertThat(said())
+                .contains(
+                        "gate against the run run-1: passed; recovery times compared: 1; smallest detectable slowdown: ");
+        assertThat(chaos("gate run-2 --require shop")).isEqualTo(3);
+        assertThat(chaos("gate run-2 --require kill-pod --require smoke")).isEqualTo(3);
+        assertThat(chaos("gate run-2 --require smok")).isEqualTo(2);
+        assertThat(said()).contains("there is no scenario 'smok'");
+    }
+
+    @Test
+    void whatGotWorseFailsEvenIfMoreIsMissing() {
+        store("run-2", trials("run-2", "kill-pod", 29_000));
+        assertThat(chaos("gate run-2")).isOne();
+        assertThat(said()).contains("gate: WORSE: shop.kill-pod: recoveryTime: 3 s became 29 s");
+    }
+
+    @Test
+    void otherFlavoursAreRefused() {
+        store(
+                "run-2",
+                new JudgedTrials("run-2", "shop.kill-pod")
+                        .under("real", "tuned")
+                        .recovered(3_000));
+        assertThat(chaos("gate run-2")).isEqualTo(2);
+        assertThat(said()).contains("Run with --flavour postgres=offline");
+    }
+
+    @Test
+    void aNightThatDisagreesIsAdded() {
+        store("run-2", trials("run-2", "kill-pod", 40_000));
+        assertThat(chaos("baseline run-2 --add")).isZero();
+        assertThat(said())
+                .contains("added as a kept-rate: shop.kill-pod: HELD in the baseline, BROKEN in the run run-2");
+    }
+}

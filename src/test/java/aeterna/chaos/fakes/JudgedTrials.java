@@ -1,0 +1,123 @@
+package aeterna.chaos.fakes;
+
+import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.Expectation;
+import aeterna.chaos.model.ExperimentConditions;
+import aeterna.chaos.model.Finding;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.Hold;
+import aeterna.chaos.model.Outage;
+import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.Setting;
+import aeterna.chaos.model.Trial;
+import aeterna.chaos.model.Verdict;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The trials of one experiment, made of findings alone: what the gate reads. */
+public final class JudgedTrials {
+    private final String run;
+    private final String scenario;
+    private final List<History> histories = new ArrayList<>();
+    private String flavour = "offline";
+    private String timers = "tuned";
+    private int limit = 30;
+
+    public JudgedTrials(String run, String scenario) {
+        this.run = run;
+        this.scenario = scenario;
+    }
+
+    /** The next trials have that flavour of PostgreSQL and those node timers. */
+    public JudgedTrials under(String postgres, String nodeTimers) {
+        flavour = postgres;
+        timers = nodeTimers;
+        return this;
+    }
+
+    /** The next trials promise recovery within that many seconds. */
+    public JudgedTrials limit(int seconds) {
+        limit = seconds;
+        return this;
+    }
+
+    /** One trial for each recovery time, none of which loses data. */
+    public JudgedTrials recovered(long... millis) {
+        for (var time : millis) {
+            trial(recovery(time), dataLoss(Verdict.HELD));
+        }
+        return this;
+    }
+
+    public Finding recovery(long millis) {
+        return recovery(
+                millis > limit * 1_000L ? Verdict.BROKEN : Verdict.HELD, Optional.of(Duration.ofMillis(millis)));
+    }
+
+    public Finding recovery(Verdict verdict, Optional<Duration> time) {
+        var from = Duration.ofSeconds(10).toNanos();
+        var outages = time.stream()
+                .map(took -> new Outage("w", from, from + took.toNanos(), took, Duration.ZERO, false, false))
+                .toList();
+        return new Finding(
+                "served again within " + limit + " s",
+                verdict,
+                Optional.of(Duration.ofSeconds(limit)),
+                time,
+                Duration.ZERO,
+                "w was served again",
+                outages,
+                "recoveryTime",
+                Reason.NONE);
+    }
+
+    public static Finding dataLoss(Verdict verdict) {
+        return new Finding(
+                "no acknowledged write lost",
+                verdict,
+                Optional.empty(),
+                Optional.empty(),
+                Duration.ZERO,
+                "the ledger says so",
+                List.of(),
+                "noDataLoss",
+                Reason.NONE);
+    }
+
+    /** One trial with those findings, and the worst of their verdicts. */
+    public JudgedTrials trial(Finding... findings) {
+        var setting = new Setting(
+                run,
+                scenario,
+                new Trial(histories.size() + 1, Trial.OPEN_ENDED, 1),
+                7,
+                "fake",
+                "two-nodes",
+                "recommended",
+                new TreeMap<>(Map.of("postgres", flavour)),
+                Expectation.held(),
+                List.of(),
+                "",
+                new ExperimentConditions(timers, Duration.ZERO, Duration.ZERO, List.of(), "", ""));
+        var entries = new ArrayList<Entry>();
+        entries.add(new Entry.Began(0, Instant.EPOCH, setting, "it survives", "break it", Hold.oneShot(), List.of()));
+        entries.add(Histories.injecting(Duration.ofSeconds(10).toNanos() + 1));
+        var verdict = Verdict.HELD;
+        for (var finding : findings) {
+            entries.add(finding);
+            verdict = verdict == Verdict.BROKEN || finding.verdict() == Verdict.HELD ? verdict : finding.verdict();
+        }
+        entries.add(new Entry.Judged(9, verdict, "as it was"));
+        histories.add(new History(entries));
+        return this;
+    }
+
+    public List<History> histories() {
+        return List.copyOf(histories);
+    }
+}

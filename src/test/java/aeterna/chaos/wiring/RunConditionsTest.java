@@ -1,0 +1,64 @@
+package aeterna.chaos.wiring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import aeterna.chaos.cluster.NodeTimersFile;
+import aeterna.chaos.cluster.NodeTimersInForce;
+import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.fakes.FakeCluster;
+import aeterna.chaos.fakes.ForeignTestbed;
+import aeterna.chaos.model.ExperimentConditions;
+import aeterna.chaos.stack.Profile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RunConditionsTest {
+    private static final Path WEBSITE = Path.of("examples/website/stack.yaml");
+
+    private static Testbed madeWith(String timers) {
+        var cluster = new FakeCluster();
+        cluster.applied = manifest -> cluster.objects.put("ConfigMap/aeterna-chaos-node-timers", manifest);
+        new NodeTimersInForce(cluster).note(new NodeTimersFile(Path.of("kind-config/node-timers.yaml")).read(timers));
+        return new ForeignTestbed(cluster);
+    }
+
+    private static StackRequest custom(Path file) {
+        return StackRequest.own(file, List.of(), Duration.ofMinutes(1), false);
+    }
+
+    @Test
+    void substitutesAreTheDeployedComponentsThatDoNotRunUpstreamsSoftware() {
+        var aeterna = new StackRequest(
+                Profile.read(Path.of("stack"), StackRequest.PROFILE),
+                FlavourChoice.none(),
+                Duration.ofMinutes(1),
+                false);
+        assertThat(RunConditions.of(
+                        madeWith("tuned"), aeterna, Set.of("postgres", "api", "qdrant"), Set.of("api", "real.qdrant")))
+                .isEqualTo(new ExperimentConditions(
+                        "tuned", Duration.ofSeconds(40), Duration.ofSeconds(320), List.of("Aeterna API"), "", ""));
+    }
+
+    @Test
+    void aCustomStackHasItsFileAndStockTimersAddNothing() {
+        assertThat(RunConditions.of(madeWith("stock"), custom(WEBSITE), Set.of("api"), Set.of()))
+                .isEqualTo(new ExperimentConditions(
+                        "stock", Duration.ZERO, Duration.ZERO, List.of(), WEBSITE.toString(), ""));
+    }
+
+    @Test
+    void anExistingClusterHasItsContextAndUnknownTimers(@TempDir Path folder) throws IOException {
+        var file = Files.writeString(
+                folder.resolve("stack.yaml"), Files.readString(WEBSITE).replaceAll("(?m)^deploy:.*$", ""));
+        var request = custom(file).in(new OwnRequest.There("staging", "probe:1"));
+        assertThat(RunConditions.of(madeWith("tuned"), request, Set.of(), Set.of()))
+                .isEqualTo(new ExperimentConditions(
+                        "", Duration.ZERO, Duration.ZERO, List.of(), file.toString(), "staging", "probe:1", false));
+    }
+}

@@ -1,0 +1,96 @@
+package aeterna.chaos.workload;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import aeterna.chaos.client.Endpoint;
+import aeterna.chaos.client.HttpEndpoint;
+import aeterna.chaos.client.SqlEndpoint;
+import aeterna.chaos.client.TcpEndpoint;
+import aeterna.chaos.fakes.FakeTime;
+import aeterna.chaos.fakes.Histories;
+import aeterna.chaos.model.Client;
+import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.Op;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class ClientsTest {
+    private final FakeTime time = new FakeTime();
+    private final Endpoint web = new HttpEndpoint("web", "http://127.0.0.1:1");
+    private final Endpoint database =
+            SqlEndpoint.toStandbys("db", "127.0.0.1:1", new SqlEndpoint.Login("app", "secret", "shop"));
+
+    /** The clients as they begin; they are closed before they send anything. */
+    private List<Client> clients(Workload workload) {
+        var entries = new ArrayList<Entry>(List.of(Histories.began()));
+        workload.start(time, entries::add).close();
+        return new History(entries)
+                .all(Entry.ClientBegan.class)
+                .map(Entry.ClientBegan::client)
+                .toList();
+    }
+
+    private List<Op> against(Client client, Duration latency) {
+        var entries = new ArrayList<Entry>(List.of(Histories.began()));
+        Connector slow = (key, deadline) -> {
+            var answer = new CompletableFuture<Connector.Answer>();
+            time.at(time.nanos() + latency.toNanos(), () -> answer.complete(Connector.Answer.ok()));
+            return answer;
+        };
+        var running = new OpenLoop(client, () -> slow, Reader.none()).start(time, entries::add);
+        time.pass(ofSeconds(20));
+        running.close();
+        return new History(entries).all(Op.class).toList();
+    }
+
+    @Test
+    void slowAnswersWithinTheDefaultDeadlineAreNotShed() {
+        assertThat(clients(Workload.together(Reads.through(web, ofMillis(50)), Reads.through(database, ofMillis(50)))))
+                .hasSize(4)
+                .allSatisfy(client ->
+                        assertThat(against(client, ofMillis(1300))).isNotEmpty().allMatch(Op::ok));
+    }
+
+    @Test
+    void aLongerDeadlineMakesRoomForASlowerService() {
+        assertThat(clients(Workload.together(
+                        AckedWrites.to(web).deadline(ofSeconds(5)).latencyLimit(ofSeconds(4)),
+                        Reads.from(database).deadline(ofSeconds(5)).latencyLimit(ofSeconds(4)))))
+                .hasSize(4)
+                .allSatisfy(client -> {
+                    assertThat(client.latencyLimit()).isEqualTo(ofSeconds(4));
+                    assertThat(against(client, ofSeconds(3))).isNotEmpty().allMatch(Op::ok);
+                });
+    }
+
+    @Test
+    void databaseClientsLeaveConnectionsForTheApplication() {
+        assertThat(clients(Reads.from(database).every(ofMillis(10)).deadline(ofSeconds(30))))
+                .extracting(Client::cap)
+                .containsExactly(28, 28);
+    }
+
+    @Test
+    void aTcpClientOpensNewConnectionsOnlyAndSaysWhatThatProves() {
+        assertThat(clients(Reads.through(new TcpEndpoint("queue", "127.0.0.1:1"))))
+                .singleElement()
+                .satisfies(client -> {
+                    assertThat(client.connection()).isEqualTo(Op.Connection.NEW);
+                    assertThat(client.caveat()).startsWith("proves only that new connections are answered");
+                });
+    }
+
+    @Test
+    void impossibleTimesAreRefusedWhenTheyAreDeclared() {
+        assertThatThrownBy(() -> Reads.from(web).latencyLimit(ofSeconds(3)))
+                .hasMessageContaining("exceeds its deadline of 2 s");
+        assertThatThrownBy(() -> Reads.from(web).deadline(Duration.ZERO)).hasMessageContaining("must be above zero");
+    }
+}
