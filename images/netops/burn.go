@@ -88,6 +88,9 @@ func othersThanUs(members []process) bool {
 
 // ownGroups are the control groups of a process that the node's container has itself, not one in it.
 func (p process) ownGroups(node place) map[string]string {
+	if p.isExiting() {
+		return nil
+	}
 	groups := map[string]string{}
 	for controller, group := range p.groups {
 		if containerID.FindString(group) == node.Container {
@@ -148,4 +151,10 @@ func enterGroups(folder string, groups map[string]string, pid int) error {
 		return errors.New("has no control group that counts")
 	}
 	return nil
+}
+
+// isExiting recognizes a process that has begun to exit on a host that mounts cgroup v1 and v2 side by side. The kernel then shows it in
+// the root of every v1 hierarchy and still in its v2 group, which has no controllers on such a host.
+func (p process) isExiting() bool {
+	return p.groups["cpu"] == "/" && p.groups["freezer"] == "/"
 }

@@ -31,7 +31,7 @@ func freezerOf(folder string, p process, narrow func(string) string) (freezer, e
 		file := path.Join(folder, "freezer", group, "freezer.state")
 		return freezer{file, "FROZEN", "THAWED", file, "FROZEN"}, nil
 	}
-	if group := narrow(p.groups[""]); group != "" {
+	if group := narrow(p.groups[""]); group != "" && !p.isExiting() {
 		return unifiedFreezer(path.Join(folder, group)), nil
 	}
 	return freezer{}, fmt.Errorf("its control groups %v have no freezer of their own", p.groups)

@@ -188,6 +188,26 @@ func TestWhatANodeUsesIsCountedForThatNode(t *testing.T) {
 	})
 }
 
+// The burners of a CPU stress are still exiting when the node's limit is lifted.
+func TestAnExitingProcessDoesNotStandForItsNode(t *testing.T) {
+	k := kernel{t, t.TempDir(), false}
+	node := place{Container: someNode}
+	exiting := process{pid: 1, groups: map[string]string{"freezer": "/", "cpu": "/", "cpuacct": "/", "memory": "/", "": own(someNode)}}
+	groups, err := nodeGroups(node, []process{exiting, k.in(own(someNode))})
+	if err != nil || groups["cpu"] != "/docker/"+someNode {
+		t.Errorf("got %v, %v", groups, err)
+	}
+	for _, controller := range []string{"cpu", "cpuacct", "memory"} {
+		k.write(controller+own(someNode)+"/cgroup.procs", "")
+	}
+	if err := join(k.folder, node, []process{exiting, k.in(own(someNode))}, 4711); err != nil {
+		t.Error(err)
+	}
+	if found, err := freezerOf(k.folder, exiting, containerGroup); err == nil {
+		t.Errorf("would freeze by %s", found.file)
+	}
+}
+
 // A rootless engine may have been given no controllers.
 func TestAMissingControllerIsNamed(t *testing.T) {
 	k := kernel{t, t.TempDir(), true}
