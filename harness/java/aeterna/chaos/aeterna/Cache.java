@@ -157,7 +157,7 @@ public class Cache
     @Override
     public Map<String, String> roles() {
         var roles = new TreeMap<String, String>();
-        for (var pod : pods.pods()) {
+        for (var pod : pods.recent()) {
             var role = pod.labels().getOrDefault(ROLE, "");
             if (!role.isEmpty()) {
                 roles.put(pod.name(), role.equals(PRIMARY) ? "primary" : role);

@@ -192,7 +192,7 @@ public class Postgres
     @Override
     public Map<String, String> roles() {
         var holder = cloudNativePg.holder();
-        return pods.pods().stream()
+        return pods.recent().stream()
                 .collect(Collectors.toMap(
                         PodStatus::name, pod -> holder.equals(Optional.of(pod.name())) ? "primary" : "replica"));
     }

@@ -32,6 +32,14 @@ public interface Cluster extends AutoCloseable {
                 .toList();
     }
 
+    /**
+     * The same from the watch that is open while somebody {@linkplain #listen listens} to the namespace, and from the API server otherwise.
+     * It may lag, so it is for observers that poll, and not for choosing targets or for health checks.
+     */
+    default List<PodStatus> recentPods(String namespace, Map<String, String> labels) {
+        return pods(namespace, labels);
+    }
+
     /** The API groups that are announced but not served now, such as {@code v1beta1.metrics.k8s.io}. */
     List<String> unavailableApis();
 

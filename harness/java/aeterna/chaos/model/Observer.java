@@ -8,6 +8,9 @@ public interface Observer {
 
     /** A watch under way. */
     interface Watch extends AutoCloseable {
+        /** Called once the fault's targets are chosen, just before it is injected. */
+        default void beforeFault(BlastRadius hit) {}
+
         @Override
         void close();
     }

@@ -4,6 +4,7 @@ import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.PodListener;
 import aeterna.chaos.cluster.PodStatus;
 import aeterna.chaos.cluster.Subscription;
+import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Evidence;
 import aeterna.chaos.model.Observer;
@@ -14,13 +15,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Keeps the logs that cannot be fetched afterwards: of pods that were deleted, restarted, or are on a lost node.
- * Follows the logs of all pods of a namespace during a run, in memory. Thread-safe.
+ * Follows, in memory, the logs of the fault's targets and of any pod that stops being Ready or restarts. Following every pod would double
+ * the CPU use of the kubelets, which poll each followed container once a second. Thread-safe.
  */
 public final class LastWords implements Observer, Evidence {
     /** How many lines from before the run are kept: they tell in what state the pod was. */
@@ -36,6 +40,9 @@ public final class LastWords implements Observer, Evidence {
     private final String namespace;
     private final Timekeeper time;
     private final Map<String, Followed> incarnations = new LinkedHashMap<>();
+    /** The running pods by uid, as they were seen last. */
+    private final Map<String, PodStatus> running = new HashMap<>();
+
     private boolean closed;
 
     /**
@@ -52,34 +59,63 @@ public final class LastWords implements Observer, Evidence {
         var subscription = cluster.listen(namespace, new PodListener() {
             @Override
             public void seen(PodStatus pod) {
-                if (pod.phase().equals("Running")) {
-                    heard(pod, recorder);
-                }
+                // Not on the listener's thread: fetching a log from a frozen node may take long.
+                ifTroubled(pod).ifPresent(followed -> time.at(time.nanos(), () -> follow(followed, recorder)));
             }
 
             @Override
-            public void gone(PodStatus pod) {}
+            public void gone(PodStatus pod) {
+                forget(pod);
+            }
 
             @Override
             public void missed(String why) {}
         });
-        return () -> {
-            subscription.close();
-            close();
+        return new Watch() {
+            @Override
+            public void beforeFault(BlastRadius hit) {
+                targets(hit).forEach(followed -> follow(followed, recorder));
+            }
+
+            @Override
+            public void close() {
+                subscription.close();
+                LastWords.this.close();
+            }
         };
     }
 
-    private synchronized void heard(PodStatus pod, Recorder recorder) {
+    private synchronized Optional<Followed> ifTroubled(PodStatus pod) {
+        if (!pod.phase().equals("Running")) {
+            return Optional.empty();
+        }
+        var before = running.put(pod.uid(), pod);
+        var restarted = before != null && before.restarts() != pod.restarts();
+        return restarted || pod.terminating() || !pod.ready() ? register(pod) : Optional.empty();
+    }
+
+    private synchronized void forget(PodStatus pod) {
+        running.remove(pod.uid());
+    }
+
+    private synchronized List<Followed> targets(BlastRadius hit) {
+        return running.values().stream()
+                .filter(pod -> hit.pods().contains(pod.id()) || hit.nodes().contains(pod.node()))
+                .flatMap(pod -> register(pod).stream())
+                .toList();
+    }
+
+    /** Empty when this incarnation of the pod is followed already, or no more may be. */
+    private Optional<Followed> register(PodStatus pod) {
         var incarnation =
                 pod.name() + "." + pod.uid().substring(0, Math.min(8, pod.uid().length()))
                         + (pod.restarts() == 0 ? "" : "-" + pod.restarts());
         if (closed || incarnations.containsKey(incarnation) || incarnations.size() == INCARNATIONS) {
-            return;
+            return Optional.empty();
         }
         var followed = new Followed(pod, new End(BYTES));
         incarnations.put(incarnation, followed);
-        // Not on the listener's thread: fetching a log from a frozen node may take long.
-        time.at(time.nanos(), () -> follow(followed, recorder));
+        return Optional.of(followed);
     }
 
     private void follow(Followed followed, Recorder recorder) {

@@ -83,7 +83,7 @@ public record ZoneClients(
         }
 
         boolean look() {
-            var pods = testbed.cluster().pods(namespace, Map.of(label, value));
+            var pods = testbed.cluster().recentPods(namespace, Map.of(label, value));
             testbed.topology().zones().forEach(zone -> stand(zone, pods));
             return true;
         }

@@ -126,7 +126,7 @@ public record ZoneView(Testbed testbed, String namespace, List<ProbedService> se
                         .flatMap(
                                 probedService -> testbed
                                         .cluster()
-                                        .pods(namespace, Map.of(probedService.label(), probedService.value()))
+                                        .recentPods(namespace, Map.of(probedService.label(), probedService.value()))
                                         .stream())
                         .filter(pod -> pod.ready() && !pod.terminating())
                         .filter(pod -> !pod.address().isEmpty())

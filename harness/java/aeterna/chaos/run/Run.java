@@ -186,7 +186,11 @@ final class Run {
     void inject() throws Exception {
         aborting.demand();
         fault.demandOurs();
-        fault.prepare();
+        var hit = fault.prepare().hit();
+        notes.attempt("observer", RunNotes.LOOK, () -> {
+            watches.forEach(watch -> watch.beforeFault(hit));
+            return true;
+        });
         guard.watchTestbed();
         overdue = clients.watchForOverdue(time.nanos());
         fault.inject();

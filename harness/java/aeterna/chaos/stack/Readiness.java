@@ -27,9 +27,8 @@ record Readiness(Map<String, Rollout> rollouts, List<PodStatus> pods, ExpectedFl
                 cluster.rollouts(namespace).stream()
                         .collect(Collectors.toMap(
                                 Rollout::name, Function.identity(), (one, other) -> one, TreeMap::new)),
-                cluster.pods().stream()
-                        .filter(pod -> pod.namespace().equals(namespace)
-                                && !pod.phase().equals("Succeeded"))
+                cluster.pods(namespace, Map.of()).stream()
+                        .filter(pod -> !pod.phase().equals("Succeeded"))
                         .toList(),
                 known);
     }

@@ -27,6 +27,11 @@ public record Selection(Cluster cluster, String namespace, Map<String, String> l
                 .toList();
     }
 
+    /** The same as a watch saw them last: cheap enough for an observer that polls. */
+    public List<PodStatus> recent() {
+        return cluster.recentPods(namespace, labels);
+    }
+
     /** The pods that can be hit: Ready and not on their way out already. */
     public List<PodStatus> alive() {
         return pods().stream().filter(pod -> pod.ready() && !pod.terminating()).toList();

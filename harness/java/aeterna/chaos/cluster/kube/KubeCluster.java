@@ -50,6 +50,7 @@ public final class KubeCluster implements Cluster {
 
     private final KubernetesClient client;
     private final Timekeeper time;
+    private final SharedPods shared = new SharedPods(this::view);
 
     KubeCluster(KubernetesClient client, Timekeeper time) {
         this.client = client;
@@ -109,6 +110,11 @@ public final class KubeCluster implements Cluster {
         return Parts.of(client.pods().inNamespace(namespace).withLabels(labels))
                 .map(PodReader::status)
                 .toList();
+    }
+
+    @Override
+    public List<PodStatus> recentPods(String namespace, Map<String, String> labels) {
+        return shared.matching(namespace, labels).orElseGet(() -> pods(namespace, labels));
     }
 
     @Override
@@ -182,7 +188,7 @@ public final class KubeCluster implements Cluster {
 
     @Override
     public Subscription listen(String namespace, PodListener listener) {
-        return PodInformer.listen(client, namespace, listener);
+        return shared.listen(namespace, listener);
     }
 
     @Override

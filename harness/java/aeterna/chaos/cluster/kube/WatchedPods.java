@@ -49,13 +49,21 @@ final class WatchedPods implements PodView {
 
     @Override
     public Subscription listen(PodListener listener) {
-        var handler = Informers.handler(PodReader::status, PodInformer.gone(listener), listener);
+        var handler = Informers.handler(PodReader::status, (pod, missed) -> gone(listener, pod, missed), listener);
         listeners.add(listener);
         informer.addEventHandler(handler);
         return () -> {
             informer.removeEventHandler(handler);
             listeners.remove(listener);
         };
+    }
+
+    private static void gone(PodListener listener, Pod pod, boolean missed) {
+        listener.gone(PodReader.status(pod));
+        if (missed) {
+            listener.missed(
+                    "the API server did not tell when " + pod.getMetadata().getName() + " went");
+        }
     }
 
     @Override

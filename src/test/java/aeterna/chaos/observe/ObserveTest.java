@@ -8,6 +8,7 @@ import aeterna.chaos.cluster.LeaseStatus;
 import aeterna.chaos.fakes.FakeCluster;
 import aeterna.chaos.fakes.FakeMachines;
 import aeterna.chaos.fakes.FakeTime;
+import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.RunEvent;
 import java.nio.file.Files;
@@ -127,7 +128,9 @@ class ObserveTest {
         cluster.logs.putAll(Map.of("api-1", "started\n", "api-2", "started\n"));
         var words = new LastWords(cluster, "aeterna", time);
         try (var watch = words.watch(entry -> {})) {
+            watch.beforeFault(BlastRadius.of(List.of(gone.id()), List.of(), List.of()));
             time.pass(Duration.ofMillis(1));
+            assertThat(cluster.followers).containsOnlyKeys("api-1");
             cluster.followers.get("api-1").accept("the last word\n".getBytes(UTF_8));
             cluster.pods.remove("api-1");
             cluster.listener.gone(gone);
@@ -142,10 +145,11 @@ class ObserveTest {
     @Test
     void keepsTheLogOfBeforeEveryRestart(@TempDir Path folder) throws Exception {
         cluster.pod("api-1", "node-1", Map.of());
-        cluster.logs.put("api-1", "first\n");
+        cluster.logs.put("api-1", "life 0\n");
         var words = new LastWords(cluster, "aeterna", time);
         try (var watch = words.watch(entry -> {})) {
-            for (var restarts = 0; restarts < 3; restarts++) {
+            watch.beforeFault(BlastRadius.of(List.of(), List.of("node-1"), List.of()));
+            for (var restarts = 1; restarts < 3; restarts++) {
                 cluster.change("api-1", true, false, "api-1-1", restarts);
                 cluster.logs.put("api-1", "life " + restarts + "\n");
                 cluster.listener.seen(cluster.pods.get("api-1"));
@@ -161,11 +165,24 @@ class ObserveTest {
     }
 
     @Test
+    void followsABystanderOnceItIsTerminatingOrNotReady() {
+        List.of("api-1", "api-2", "api-3").forEach(name -> cluster.pod(name, "node-1", Map.of()));
+        try (var watch = new LastWords(cluster, "aeterna", time).watch(entry -> {})) {
+            cluster.change("api-1", true, true, "api-1-1", 0);
+            cluster.change("api-2", false, false, "api-2-1", 0);
+            cluster.pods.values().forEach(cluster.listener::seen);
+            time.pass(Duration.ofMillis(1));
+
+            assertThat(cluster.followers).containsOnlyKeys("api-1", "api-2");
+        }
+    }
+
+    @Test
     void aTalkativePodFillsNeitherMemoryNorDisk(@TempDir Path folder) throws Exception {
         var gone = cluster.pod("api-1", "node-1", Map.of());
         var words = new LastWords(cluster, "aeterna", time);
         try (var watch = words.watch(entry -> {})) {
-            time.pass(Duration.ofMillis(1));
+            watch.beforeFault(BlastRadius.of(List.of(gone.id()), List.of(), List.of()));
             for (var line = 0; line < 100_000; line++) {
                 cluster.followers.get("api-1").accept(("line " + line + "\n").getBytes(UTF_8));
             }
