@@ -90,6 +90,7 @@ spec:
         name: aeterna-postgres-app
       dataChecksums: true
       encoding: UTF8
+      walSegmentSize: ${postgres.walSegmentSize}
   storage:
     size: ${postgres.storage}
   resources:

@@ -16,6 +16,7 @@ postgres:
   hungStopSeconds: 1800
   walReceiverTimeout: 5s
   walRetryInterval: 5s
+  walSegmentSize: 16
   recoveryPrefetch: try
   walKeepSize: 512MB
   walMinSize: 80MB

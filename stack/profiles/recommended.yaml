@@ -22,10 +22,11 @@ postgres:
   livenessFailures: 2         # one less than readiness: a hung primary starts again where it is, which is quicker than a failover; so does one that stalls for 8 s
   hungStopSeconds: 1          # s; what hangs does not stop by being asked; the operator's own: stopDelay
   walReceiverTimeout: 16s     # must outlast the old primary's stay in the -rw Service (12 s here): a standby that asks it again hangs with it
-  walRetryInterval: 5s        # a standby that was refused tries again; each try asks the archive, by a program that takes half a second of a processor
+  walRetryInterval: 1s        # no commit is acknowledged until the other standby has reconnected; each try calls the resident Barman once
+  walSegmentSize: 2           # MB, set when the database is created; a failover archives the last segment and restores it twice (PostgreSQL's own: 16)
   recoveryPrefetch: "off"     # a standby asks the archive once for each file that is not there, and not twice: seconds each in a failover
   walKeepSize: 32MB           # a former primary copies all WAL there is before it follows; slots keep what standbys need (the operator's own: 512MB)
-  walMinSize: 32MB            # the same for files kept to be written again: twice the size of one is the least (PostgreSQL's own: 80MB)
+  walMinSize: 32MB            # the same for files kept to be written again (PostgreSQL's own: 80MB)
   operatorReplicas: 2         # alone, the operator may be on the very node that is lost with the primary
   operatorLeaseSeconds: 6     # s; how long the second operator waits for the first: less than a node takes to be called silent
   operatorRenewSeconds: 4     # s; must be less than the lease

@@ -16,6 +16,7 @@ since:
   postgres.hungStopSeconds: 1
   postgres.walReceiverTimeout: 16s
   postgres.walRetryInterval: 1s
+  postgres.walSegmentSize: 16
   postgres.recoveryPrefetch: try
   postgres.walKeepSize: 512MB
   postgres.walMinSize: 80MB
