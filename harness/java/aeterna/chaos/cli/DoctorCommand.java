@@ -1,6 +1,8 @@
 package aeterna.chaos.cli;
 
 import aeterna.chaos.doctor.Diagnosis;
+import aeterna.chaos.doctor.Host;
+import aeterna.chaos.doctor.MachinePace;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.image.Images;
 import aeterna.chaos.model.Problem;
@@ -11,6 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Says what this machine lacks, and installs it where that is allowed. */
@@ -29,6 +32,12 @@ final class DoctorCommand implements Callable<Integer> {
             description = "With --context: what is to be tried there; everything if none is named.")
     private List<String> losses = List.of();
 
+    @Option(
+            names = "--speed",
+            description =
+                    "Only check whether this machine is fast and idle enough for verdicts; exit code 1 if it is not.")
+    private boolean speed;
+
     @Mixin
     private Prerequisites prerequisites;
 
@@ -43,9 +52,12 @@ final class DoctorCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         if (!losses.isEmpty() && !context.isGiven()) {
             throw new Problem(losses + " can be tried on any testbed", "Say --context NAME for a cluster of others.");
+        }
+        if (speed) {
+            return checkSpeed();
         }
         var diagnoses = context.isGiven() ? conditions() : prerequisites.cured(cliContext);
         var flavours = context.isGiven() ? List.<Diagnosis>of() : flavours(diagnoses);
@@ -53,6 +65,20 @@ final class DoctorCommand implements Callable<Integer> {
                 cliContext, Stream.concat(diagnoses.stream(), flavours.stream()).toList(), false);
         boolean lacking = diagnoses.stream().anyMatch(diagnosis -> diagnosis.state() == Diagnosis.State.MISSING);
         return lacking ? ExitCode.PROBLEM : ExitCode.OK;
+    }
+
+    /** The check with which every run on a testbed begins. */
+    private int checkSpeed() throws InterruptedException {
+        if (context.isGiven()) {
+            throw new Problem(
+                    "--speed checks this machine, which runs neither the stack nor the clients with --context",
+                    "Leave out one of the two options.");
+        }
+        var objection = new MachinePace(
+                        Host.ofProcess(cliContext.programs(), cliContext.environment()), cliContext.clock())
+                .objection();
+        cliContext.console().out().println(objection.orElse("this machine is fast and idle enough for verdicts"));
+        return objection.isPresent() ? ExitCode.MISSED : ExitCode.OK;
     }
 
     /** What must be so before anything is hit in a cluster that is not the harness's own. */
