@@ -135,6 +135,8 @@ func (c *trio) start(peer int) {
 	p.cmd = exec.Command(os.Args[0], arguments...)
 	p.cmd.Stdout, p.cmd.Stderr = log, log
 	p.cmd.Env = append(os.Environ(), "QDRANT_TEST_PEER=1", "POD_NAME=peer-"+strconv.Itoa(peer), "QDRANT__SERVICE__HOST=127.0.0.1",
+		// Qdrant's default on two CPUs.
+		"QDRANT__STORAGE__PERFORMANCE__UPDATE_RATE_LIMIT=2",
 		"QDRANT__STORAGE__STORAGE_PATH="+filepath.Join(p.folder, "storage"),
 		"QDRANT__SERVICE__HTTP_PORT="+strconv.Itoa(p.http), "QDRANT__CLUSTER__P2P__PORT="+strconv.Itoa(p.p2p))
 	// A test that is killed takes its peers along.
@@ -431,6 +433,9 @@ func TestConformanceOnePeerDown(t *testing.T) {
 				t.Errorf("%s: writing point %d: %d %s after %s", name, id, a.code, a.error(), a.took)
 			}
 		}
+		if all, two := c.get(asked, name, 0, "majority"), c.get(asked, name, 0, "quorum"); all.code != 500 || two.code != 200 {
+			t.Errorf("%s: majority needs every replica and is answered %d; quorum needs two and is answered %d", name, all.code, two.code)
+		}
 		seen, _ := c.replicas(asked, name)
 		dead := 0
 		for _, each := range seen.Remote {
@@ -474,7 +479,7 @@ func TestConformanceTwoPeersDown(t *testing.T) {
 				t.Errorf("%s: the survivor answers %d for point %d", name, a.code, id)
 			}
 		}
-		if a := c.get(left, name, 0, "majority"); a.code != 500 {
+		if a := c.get(left, name, 0, "quorum"); a.code != 500 {
 			t.Errorf("%s: a read that wants two replicas is answered %d", name, a.code)
 		}
 	}
@@ -596,21 +601,68 @@ func TestConformanceFrozenPeer(t *testing.T) {
 	frozen := c.leader()
 	asked := (frozen + 1) % 3
 	c.signal(frozen, syscall.SIGSTOP)
-	// It accepts connections and never answers: a second until it is looked at, one until the look fails, then an election.
+	// It accepts connections and never answers. Two writes at a time wait for it, 9.3 s at least, and there are three shards.
+	var answers [30]answer
+	var writers sync.WaitGroup
 	began := time.Now()
-	within(t, 15*time.Second, "a write past the frozen leader", func() bool { return c.put(asked, "firm", 50, true).code == 200 })
-	t.Logf("served past the frozen leader after %s", time.Since(began))
-	for id := 51; id < 60; id++ {
-		if a := c.put(asked, "firm", id, true); a.code != 200 || a.took > 6*time.Second {
-			t.Errorf("point %d: %d %s after %s", id, a.code, a.error(), a.took)
+	for i := range answers {
+		writers.Go(func() { answers[i] = c.put(asked, "firm", 50+i, true) })
+	}
+	writers.Wait()
+	took := time.Since(began)
+	t.Logf("served past the frozen leader after %s", took)
+	for i, a := range answers {
+		if a.code != 200 || a.took < 9*time.Second {
+			t.Errorf("point %d: %d %s after %s", 50+i, a.code, a.error(), a.took)
 		}
+	}
+	if took < 2*9300*time.Millisecond {
+		t.Errorf("all shards took writes after %s, sooner than two waits for the frozen peer", took)
 	}
 	c.signal(frozen, syscall.SIGCONT)
 	within(t, 30*time.Second, "every replica active again", func() bool { return len(c.voters()) == 3 && c.whole("firm") })
-	c.holds("firm", append(numbers(0, 10), numbers(50, 60)...)...)
+	c.holds("firm", append(numbers(0, 10), numbers(50, 80)...)...)
 }
 
-// A peer whose volume is gone comes back as a new one; the old one is removed by an operator, and its replicas made anew.
+// A peer that is alone raises its term with each election that it cannot win. With a pre-vote it would not.
+func TestConformanceNoPreVote(t *testing.T) {
+	c := three(t)
+	leader := c.leader()
+	alone := (leader + 1) % 3
+	before, _ := c.info(alone)
+	c.kill(leader)
+	c.kill((leader + 2) % 3)
+	within(t, 30*time.Second, "two more terms", func() bool {
+		info, ok := c.info(alone)
+		return ok && info.Raft.Term >= before.Raft.Term+2
+	})
+}
+
+// loseVolume starts peer 0, which is down, on an empty volume.
+func (c *trio) loseVolume() {
+	c.t.Helper()
+	if err := os.RemoveAll(filepath.Join(c.local[0].folder, "storage")); err != nil {
+		c.t.Fatal(err)
+	}
+	c.local[0].bootstrap = c.local[1].uri()
+	c.start(0)
+}
+
+func TestConformanceLostVolumeWithoutShards(t *testing.T) {
+	c := three(t)
+	if c.local[0] == nil {
+		t.Skip("volumes of peers elsewhere are not ours to remove")
+	}
+	old, _ := c.info(0)
+	c.kill(0)
+	c.loseVolume()
+	within(t, 30*time.Second, "the new peer to take the old one's place", func() bool {
+		info, ok := c.info(0)
+		return ok && info.PeerID != old.PeerID && len(info.Peers) == 3 && len(c.voters()) == 3
+	})
+}
+
+// A peer whose volume is gone is refused until an operator has removed its old id. Then it joins, and gets new replicas.
 func TestConformanceLostVolume(t *testing.T) {
 	c := three(t)
 	if c.local[0] == nil {
@@ -621,22 +673,22 @@ func TestConformanceLostVolume(t *testing.T) {
 	old, _ := c.info(0)
 	c.kill(0)
 	c.fill2("firm", 10, 20, 1, 2)
-	if err := os.RemoveAll(filepath.Join(c.local[0].folder, "storage")); err != nil {
-		t.Fatal(err)
-	}
-	c.local[0].bootstrap = c.local[1].uri()
-	c.start(0)
-	within(t, 20*time.Second, "the new peer to be known to all", func() bool {
-		info, ok := c.info(0)
-		seen, ok2 := c.info(1)
-		return ok && ok2 && info.PeerID != old.PeerID && len(info.Peers) == 4 && len(seen.Peers) == 4
+	c.loseVolume()
+	within(t, 20*time.Second, "the refusal of the new peer", func() bool {
+		log, _ := os.ReadFile(filepath.Join(c.local[0].folder, "log"))
+		return bytes.Contains(log, fmt.Appendf(nil, "already used by peer %d which still has shards", old.PeerID))
 	})
+	if err := c.local[0].cmd.Wait(); err == nil {
+		t.Error("the refused peer ended without an error")
+	}
+	c.kill(0)
 	if a := c.ask(1, "DELETE", fmt.Sprintf("/cluster/peer/%d", old.PeerID), nil); a.code != 400 {
 		t.Errorf("a peer that has replicas is removed only by force: %d", a.code)
 	}
 	if a := c.ask(1, "DELETE", fmt.Sprintf("/cluster/peer/%d?force=true", old.PeerID), nil); a.code != 200 {
 		t.Fatalf("removing the old peer: %d %s", a.code, a.error())
 	}
+	c.start(0)
 	within(t, 20*time.Second, "three voters", func() bool { return len(c.voters()) == 3 })
 	fresh, _ := c.info(0)
 	from, _ := c.info(1)

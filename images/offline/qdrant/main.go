@@ -14,6 +14,7 @@ import (
 	"net/url"
 	"os"
 	"os/signal"
+	"runtime"
 	"strconv"
 	"strings"
 	"syscall"
@@ -74,6 +75,7 @@ func settingsFrom(args []string, env func(string) string) (settings, error) {
 			TickPeriod:       time.Duration(number("QDRANT__CLUSTER__CONSENSUS__TICK_PERIOD_MS", 100)) * time.Millisecond,
 			MessageTicks:     number("QDRANT__CLUSTER__CONSENSUS__MESSAGE_TIMEOUT_TICKS", 10),
 			CompactEntries:   uint64(number("QDRANT__CLUSTER__CONSENSUS__COMPACT_WAL_ENTRIES", 128)),
+			UpdateRateLimit:  number("QDRANT__STORAGE__PERFORMANCE__UPDATE_RATE_LIMIT", max(runtime.GOMAXPROCS(0), 2)),
 		},
 		defaults: rest.Defaults{
 			ReplicationFactor:      number("QDRANT__STORAGE__COLLECTION__REPLICATION_FACTOR", 1),

@@ -154,7 +154,8 @@ func (n *Node) Run(ctx context.Context, send Sender) error {
 
 func (n *Node) run(ctx context.Context) error {
 	node, err := raft.NewRawNode(&raft.Config{
-		ID: uint64(n.ID()), ElectionTick: electionTicks, HeartbeatTick: heartbeatTicks, PreVote: true,
+		// Qdrant uses neither PreVote nor CheckQuorum: a peer that was cut off returns with a higher term and deposes the leader.
+		ID: uint64(n.ID()), ElectionTick: electionTicks, HeartbeatTick: heartbeatTicks,
 		Storage: n.log.memory, Applied: n.View().Applied,
 		MaxSizePerMsg: 1 << 20, MaxInflightMsgs: 64, MaxUncommittedEntriesSize: 16 << 20,
 		Logger: quiet{n.settings.Log},
@@ -305,8 +306,6 @@ func role(state raft.StateType) string {
 		return "Leader"
 	case raft.StateCandidate:
 		return "Candidate"
-	case raft.StatePreCandidate:
-		return "PreCandidate"
 	default:
 		return "Follower"
 	}

@@ -347,6 +347,18 @@ func (s *State) dropReplica(drop *DropReplica, index uint64) error {
 	return nil
 }
 
+// HasShards says whether a replica in any state is registered on that peer.
+func (s *State) HasShards(peer PeerID) bool {
+	for _, collection := range s.Collections {
+		for _, shard := range collection.Shards {
+			if _, has := shard.Replicas[peer]; has {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // removePeer forgets a peer and every copy that it held.
 func (s *State) removePeer(peer PeerID, index uint64) {
 	delete(s.Peers, peer)

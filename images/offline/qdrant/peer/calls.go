@@ -6,19 +6,26 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"net"
 	"net/http"
+	"os"
 	"strings"
+	"sync"
 	"time"
 )
 
-// As Qdrant has it between peers.
+// Qdrant's timers for calls between peers (lib/api/src/grpc/transport_channel_pool.rs). A frozen peer is given up after three
+// attempts of 3 s and two pauses: 9.3 to 9.5 s.
 const (
 	connectTimeout = 2 * time.Second
 	callTimeout    = 60 * time.Second
-	// After a second without an answer the other peer is asked whether it is there, and again each second.
+	// After a second without an answer the other peer gets a health check, and again a second after each one.
 	lookAfter = time.Second
-	lookFor   = time.Second
+	lookFor   = 2 * time.Second
+	retries   = 2
+	// The pause before a retry doubles each time; a random part of up to the first pause is added.
+	backoff = 100 * time.Millisecond
 )
 
 // failure is an error that another peer answered with.
@@ -40,7 +47,10 @@ const (
 )
 
 // caller asks other peers. Thread-safe.
-type caller struct{ calls, looks *http.Client }
+type caller struct {
+	calls, looks *http.Client
+	heard        sync.Map // of a peer's address to the time.Time of its last answer
+}
 
 func newCaller() *caller {
 	client := func(timeout time.Duration) *http.Client {
@@ -51,12 +61,25 @@ func newCaller() *caller {
 	return &caller{calls: client(callTimeout), looks: client(lookFor)}
 }
 
-// ask sends a question and reads the answer, both JSON. It gives up on a peer that has stopped answering anything.
+// ask sends a question and reads the answer, both JSON. A question that the peer did not answer is sent again, so it must be
+// safe to repeat.
 func (c *caller) ask(ctx context.Context, uri, path string, question, answer any) error {
 	body, err := json.Marshal(question)
 	if err != nil {
 		return err
 	}
+	for retry := 0; ; retry++ {
+		err := c.askOnce(ctx, uri, path, body, answer)
+		var told *failure
+		if err == nil || asFailure(err, &told) || retry == retries || ctx.Err() != nil {
+			return err
+		}
+		pause(ctx, backoff<<retry+rand.N(backoff))
+	}
+}
+
+// askOnce gives up on a peer that has stopped answering anything.
+func (c *caller) askOnce(ctx context.Context, uri, path string, body []byte, answer any) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 	go c.watch(ctx, uri, cancel)
@@ -76,6 +99,7 @@ func (c *caller) ask(ctx context.Context, uri, path string, question, answer any
 	if err != nil {
 		return fmt.Errorf("peer at %s: %w", uri, err)
 	}
+	c.heard.Store(uri, time.Now())
 	if response.StatusCode != http.StatusOK {
 		told := &failure{}
 		if json.Unmarshal(data, told) != nil || told.Message == "" {
@@ -96,7 +120,13 @@ func (c *caller) watch(ctx context.Context, uri string, giveUp context.CancelCau
 			return
 		case <-time.After(lookAfter):
 		}
-		if err := c.look(ctx, uri); err != nil {
+		err := c.look(ctx, uri)
+		if err == nil {
+			c.heard.Store(uri, time.Now())
+			continue
+		}
+		// A health check that is only slow does not count while other calls are answered.
+		if last, ever := c.heard.Load(uri); !ever || !os.IsTimeout(err) || time.Since(last.(time.Time)) > lookFor {
 			giveUp(fmt.Errorf("it stopped answering: %w", err))
 			return
 		}

@@ -36,7 +36,9 @@ type Settings struct {
 	TickPeriod       time.Duration
 	MessageTicks     int
 	CompactEntries   uint64
-	Log              *slog.Logger
+	// UpdateRateLimit is how many write requests of clients this peer works on at a time.
+	UpdateRateLimit int
+	Log             *slog.Logger
 }
 
 // Peer is thread-safe.
@@ -48,7 +50,8 @@ type Peer struct {
 	log       *slog.Logger
 	ctx       context.Context
 	clock     clock
-	ordered   sync.Map // of place to *sync.Mutex: writes that want an order
+	ordered   sync.Map      // of place to *sync.Mutex: writes that want an order
+	updating  chan struct{} // one element for each write request that is being worked on
 	caughtUp  atomic.Bool
 	ready     atomic.Bool
 	proposing sync.Map // of what is being proposed in the background
@@ -87,7 +90,7 @@ func New(ctx context.Context, settings Settings) (*Peer, error) {
 	calls := newCaller()
 	messages := newMessenger(ctx, node, time.Duration(settings.MessageTicks)*settings.TickPeriod, calls.calls.Transport)
 	return &Peer{settings: settings, node: node, ctx: ctx, calls: calls, log: settings.Log,
-		messages: messages, stores: map[place]*shard.Store{},
+		messages: messages, updating: make(chan struct{}, settings.UpdateRateLimit), stores: map[place]*shard.Store{},
 		disabled: map[replicaKey]time.Time{}, received: map[consensus.Transfer]time.Time{}}, nil
 }
 
@@ -200,7 +203,7 @@ func (p *Peer) knowsWhatOthersKnow(ctx context.Context) bool {
 			continue
 		}
 		var known knowledge
-		call, cancel := context.WithTimeout(ctx, lookFor)
+		call, cancel := context.WithTimeout(ctx, time.Second)
 		if p.calls.ask(call, uri, "/known", struct{}{}, &known) == nil {
 			answers++
 			highest = max(highest, known.Commit)

@@ -50,7 +50,7 @@ type Consistency struct {
 	Number int
 }
 
-// needed says how many replicas are asked and how many must say the same.
+// needed says how many replicas must answer and how many must say the same. Qdrant's "majority" needs an answer from all.
 func (c Consistency) needed(replicas int) (ask, agree int) {
 	majority := replicas/2 + 1
 	switch c.Word {
@@ -81,16 +81,15 @@ func (p *Peer) Read(ctx context.Context, query Query, consistency Consistency) (
 	c := state.Collections[query.Collection]
 	query.Incarnation = c.Incarnation
 	ask, agree := consistency.needed(len(c.Shards[query.Shard].Replicas))
-	for limit := time.Now().Add(catchUpPatience); len(order) < agree && !p.caughtUp.Load() && time.Now().Before(limit); {
+	for limit := time.Now().Add(catchUpPatience); len(order) < ask && !p.caughtUp.Load() && time.Now().Before(limit); {
 		pause(ctx, 20*time.Millisecond)
 		if state, order, err = p.readable(query); err != nil {
 			return Answer{}, err
 		}
 	}
-	if len(order) < agree {
+	if len(order) < ask {
 		return Answer{}, fmt.Errorf("The replica set for shard %d on peer %d does not have enough active replicas", query.Shard, p.ID())
 	}
-	ask = min(ask, len(order))
 	type reply struct {
 		answer Answer
 		err    error
@@ -110,12 +109,17 @@ func (p *Peer) Read(ctx context.Context, query Query, consistency Consistency) (
 			replies <- r
 		}()
 	}
-	for range ask {
+	// As in Qdrant, a peer without a replica of its own asks one more than it needs, so one silent peer delays nothing.
+	pending := ask
+	if order[0] != p.ID() {
+		pending = min(ask+1, len(order))
+	}
+	for range pending {
 		start()
 	}
 	var answers []Answer
 	var failed error
-	for pending := ask; pending > 0; {
+	for pending > 0 && len(answers) < ask {
 		r := <-replies
 		pending--
 		switch {
@@ -131,7 +135,7 @@ func (p *Peer) Read(ctx context.Context, query Query, consistency Consistency) (
 			}
 		}
 	}
-	if len(answers) < agree {
+	if len(answers) < ask {
 		return Answer{}, failed
 	}
 	return resolve(answers, agree, query), nil

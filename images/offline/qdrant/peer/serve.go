@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"net/http"
 	"time"
@@ -69,10 +70,32 @@ func (p *Peer) welcome(ctx context.Context, who joining) (joined, error) {
 	if p.node.New() {
 		return joined{}, errors.New("this peer is in no cluster itself yet")
 	}
+	if err := p.vacate(ctx, who); err != nil {
+		return joined{}, err
+	}
 	if err := p.node.AddPeer(ctx, who.ID, who.URI); err != nil {
 		return joined{}, err
 	}
 	return joined{Peers: p.View().State.Peers}, nil
+}
+
+// vacate removes the id that had a joining peer's address before, unless it still has shards. The refusal is in Qdrant's words
+// (src/tonic/api/raft_api.rs): the harness reads the old id from it.
+func (p *Peer) vacate(ctx context.Context, who joining) error {
+	state := p.View().State
+	for old, uri := range state.Peers {
+		if uri != who.URI || old == who.ID {
+			continue
+		}
+		if state.HasShards(old) {
+			return fmt.Errorf("peer URI %s already used by peer %d which still has shards, remove its shards first or use a different URI",
+				uri, old)
+		}
+		if err := p.node.RemovePeer(ctx, old); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (p *Peer) known(ctx context.Context, asked knowledge) (knowledge, error) {

@@ -1,6 +1,7 @@
 package peer
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -41,10 +42,28 @@ type wireUpdate struct {
 	Peer        consensus.PeerID `json:"peer"`
 }
 
-// Write spreads a write to one shard over its replicas; nil once it is acknowledged. After any error it may still be there.
-func (p *Peer) Write(ctx context.Context, collection string, number uint32, update shard.Update, wait bool, ordering Ordering) error {
-	// Half-spread writes would make replicas differ: a client that goes away does not stop one.
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), callTimeout)
+// Write carries out a client's request, by shard; nil once it is acknowledged. After any error it may still be there. A client that
+// goes away does not stop it: half-spread writes would make replicas differ.
+//
+// As in Qdrant, requests beyond the update rate limit wait in line. A silent peer is found out for each shard separately, and only
+// by a request that is being worked on. With fewer of those than shards, the wait for that peer can therefore repeat.
+func (p *Peer) Write(collection string, updates map[uint32]shard.Update, wait bool, ordering Ordering) error {
+	p.updating <- struct{}{}
+	defer func() { <-p.updating }()
+	done := make(chan error, len(updates))
+	for number, update := range updates {
+		go func() { done <- p.writeShard(collection, number, update, wait, ordering) }()
+	}
+	var first error
+	for range updates {
+		first = cmp.Or(first, <-done)
+	}
+	return first
+}
+
+// writeShard spreads a write to one shard over its replicas.
+func (p *Peer) writeShard(collection string, number uint32, update shard.Update, wait bool, ordering Ordering) error {
+	ctx, cancel := context.WithTimeout(context.Background(), callTimeout)
 	defer cancel()
 	state := p.View().State
 	c, there := state.Collections[collection]

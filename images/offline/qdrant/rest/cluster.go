@@ -252,12 +252,8 @@ func (s *Server) removePeer(r *http.Request) (any, error) {
 	if _, there := state.Peers[id]; !there {
 		return nil, &refusal{http.StatusNotFound, fmt.Sprintf("Not found: Peer %d does not exist", id)}
 	}
-	for _, collection := range state.Collections {
-		for _, each := range collection.Shards {
-			if _, has := each.Replicas[id]; has && !force {
-				return nil, &refusal{http.StatusBadRequest, fmt.Sprintf("Bad request: Cannot remove peer %d as there are shards on it", id)}
-			}
-		}
+	if state.HasShards(id) && !force {
+		return nil, &refusal{http.StatusBadRequest, fmt.Sprintf("Bad request: Cannot remove peer %d as there are shards on it", id)}
 	}
 	within, err := patience(r, metaPatience)
 	if err != nil {

@@ -260,19 +260,15 @@ func (s *Server) write(r *http.Request, updates map[uint32]shard.Update) (any, e
 		ctx, cancel = context.WithTimeout(ctx, within)
 	}
 	defer cancel()
-	done := make(chan error, len(updates))
-	for number, update := range updates {
-		go func() { done <- s.peer.Write(ctx, name, number, update, wait, ordering) }()
-	}
-	for range updates {
-		select {
-		case err := <-done:
-			if err != nil {
-				return nil, err
-			}
-		case <-ctx.Done():
-			return nil, &refusal{http.StatusRequestTimeout, fmt.Sprintf("Timeout error: Operation 'update' timed out after %s", within)}
+	done := make(chan error, 1)
+	go func() { done <- s.peer.Write(name, updates, wait, ordering) }()
+	select {
+	case err := <-done:
+		if err != nil {
+			return nil, err
 		}
+	case <-ctx.Done():
+		return nil, &refusal{http.StatusRequestTimeout, fmt.Sprintf("Timeout error: Operation 'update' timed out after %s", within)}
 	}
 	status := "acknowledged"
 	if wait {
