@@ -39,8 +39,8 @@ type Qdrant struct {
 const (
 	connectPatience = time.Second
 	lookupPatience  = time.Second
-	// attemptPatience is longer than the 2 s that a peer tries to connect to a silent one before it goes on without it, and short
-	// enough that the caller's own limit leaves room to ask another peer.
+	// attemptPatience leaves room within the caller's own limit to ask another peer, which helps when the asked peer is the silent
+	// one. No attempt outlasts the 9 s and more for which every peer waits for a silent replica: writes fail until that is given up.
 	attemptPatience = 2500 * time.Millisecond
 	attempts        = 2
 )
@@ -111,10 +111,11 @@ func having(payload map[string]string) map[string]any {
 	return map[string]any{"must": must}
 }
 
-// Present returns which of the ids a majority of the replicas knows.
+// Present returns which of the ids a majority of the replicas knows. In Qdrant that is "quorum": its "majority" fails unless every
+// replica answers.
 func (q *Qdrant) Present(ctx context.Context, ids []string) (map[string]bool, error) {
 	var points []Point
-	err := q.ask(ctx, http.MethodPost, "/points?consistency=majority",
+	err := q.ask(ctx, http.MethodPost, "/points?consistency=quorum",
 		map[string]any{"ids": ids, "with_payload": false, "with_vector": false}, &points)
 	present := make(map[string]bool, len(points))
 	for _, point := range points {
@@ -130,7 +131,7 @@ func (q *Qdrant) Ping(ctx context.Context) error {
 		return err
 	}
 	var points []Point
-	return q.ask(ctx, http.MethodPost, "/points/search?consistency=majority",
+	return q.ask(ctx, http.MethodPost, "/points/search?consistency=quorum",
 		map[string]any{"vector": Embed("ready", size), "limit": 1}, &points)
 }
 
