@@ -31,6 +31,9 @@ public record PodController(
     /** Of labels of which only the running pod knows the value. */
     static final String ANY = "*";
 
+    /** The label of a StatefulSet's pods that holds each one's name. */
+    static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
+
     /** The kinds of objects that are one. */
     static final List<String> KINDS =
             List.of("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Job", "CronJob", "Pod");
@@ -55,7 +58,7 @@ public record PodController(
         annotation(object, SET_LATER)
                 .ifPresent(keys -> Arrays.stream(keys.split(", *", -1)).forEach(key -> labels.put(key, ANY)));
         if (kind.equals("StatefulSet")) {
-            labels.put("statefulset.kubernetes.io/pod-name", ANY);
+            labels.put(POD_NAME, ANY);
         }
         return new PodController(
                 object,
@@ -66,6 +69,13 @@ public record PodController(
                         .orElseGet(() -> object.makes("{}").get(0)),
                 annotation(object, MAJORITY),
                 autoscalers);
+    }
+
+    /** Whether a Service finds these pods by a label that their operator sets, such as the primary's. */
+    public boolean isRoutedByOperator(Yaml service) {
+        return annotation(object, SET_LATER).stream()
+                .flatMap(keys -> Arrays.stream(keys.split(", *", -1)))
+                .anyMatch(service.textsAt("spec", "selector")::containsKey);
     }
 
     private static int least(Yaml object, List<Yaml> autoscalers) {

@@ -75,12 +75,18 @@ public final class Selector {
 
     /** Whether pods of these workloads' templates can carry what is asked for. */
     public boolean selects(PodController podController) {
-        return requirements.stream().allMatch(requirement -> requirement.test(podController.labels()));
+        return !namesPodOfAnother(podController)
+                && requirements.stream().allMatch(requirement -> requirement.test(podController.labels()));
+    }
+
+    private boolean namesPodOfAnother(PodController podController) {
+        var pod = labels().get(PodController.POD_NAME);
+        return pod != null && !pod.matches(Pattern.quote(podController.name()) + "-\\d+");
     }
 
     /** Whether it would select them once they are labelled by their role, as programs mark the one that leads. */
     public boolean selectsByRole(PodController podController) {
-        if (keys.stream().noneMatch(podController.labels()::containsKey)) {
+        if (namesPodOfAnother(podController) || keys.stream().noneMatch(podController.labels()::containsKey)) {
             return false;
         }
         var labelled = new HashMap<>(podController.labels());

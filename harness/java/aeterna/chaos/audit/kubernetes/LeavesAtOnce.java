@@ -37,6 +37,8 @@ record LeavesAtOnce() implements PodRule {
         }
         var services = Backends.services(manifests, pods).stream()
                 .filter(service -> !Backends.isHeadless(service))
+                // An old primary that waits after the promotion acknowledges writes which are then lost.
+                .filter(service -> !pods.isRoutedByOperator(service))
                 .toList();
         Backends.containers(services, pods).stream()
                 // Clients of a store keep their connections, which its end cuts in any case.
