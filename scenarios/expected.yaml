@@ -92,12 +92,9 @@ QdrantPeerLossScenario.anotherPeerLeadsWhenTheLeadersNodeFreezes:
 NetworkPolicyHoldsScenario:
   as-documented:
     any: "BROKEN (recoveryTime, redundancyTime): the zone takes a standby or the primary along, and commits wait for all (3.2)"
-CachePrimaryLossScenario.theReplicaTakesOverWhenThePrimaryDies:
+CachePrimaryLossScenario:
   as-documented:
     any: "BROKEN (lossWindow): two caches that do not know each other: what the lost one had, nobody has (6.1)"
-CachePrimaryLossScenario.theReplicaTakesOverWhenThePrimaryIsDeleted:
-  as-documented:
-    any: "BROKEN (noDataLoss): two caches that do not know each other: what the lost one had, nobody has (6.1)"
 OpalServerLossScenario:
   as-documented:
     any: "NOT APPLICABLE (unsteady): without a backbone, what one server is told never reaches the other's clients, whatever is lost (5.1)"

@@ -26,8 +26,8 @@ data:
     repl-diskless-sync-delay 0
     repl-backlog-size 16mb
     tcp-keepalive 5
-    # A master that is stopped waits no longer than this for its replicas to have everything.
-    shutdown-timeout ${cache.shutdownSeconds}
+    # Redis would hold writes back at SIGTERM until its replicas have everything. The stand-in must not be safer than Dragonfly.
+    shutdown-timeout 0
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -113,14 +113,21 @@ spec:
             requests:
               cpu: 20m
               memory: 32Mi
-          # One whose process is frozen still accepts connections, so it has to be asked. It is given up after 30 s, as Dragonfly's operator
-          # has it: that replaces a primary whose probe fails, whether it works or not.
+          # Finds a new instance ready without waiting for the readiness probe's period.
+          startupProbe:
+            exec:
+              command: [ready]
+            periodSeconds: 1
+            timeoutSeconds: 5
+            failureThreshold: 120
+          # A frozen process still accepts connections and Redis speaks no HTTP, so it takes an exec probe. The timers are those of
+          # Dragonfly's operator, which replaces a primary whose probe fails, whether it works or not.
           readinessProbe:
             exec:
               command: [ready]
-            periodSeconds: 3
-            timeoutSeconds: 3
-            failureThreshold: 10
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 3
           livenessProbe:
             exec:
               command: [redis-cli, ping]
@@ -128,11 +135,6 @@ spec:
             periodSeconds: 20
             timeoutSeconds: 5
             failureThreshold: 3
-          # Time for the operator to hand over while the process still lives.
-          lifecycle:
-            preStop:
-              sleep:
-                seconds: ${cache.drainSeconds}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

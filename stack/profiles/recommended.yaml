@@ -74,8 +74,6 @@ cache:
   appendFsync: everysec       # a second of a machine's life at most; every write on disk before its answer is not what a cache is for
   maxMemory: 128mb
   replicationTimeoutSeconds: 5 # s; a replica of a silent master, a master of a silent replica: both notice
-  shutdownSeconds: 5          # s; a leaving master waits for its replica
-  drainSeconds: 3             # s; the operator hands over in less than one; endpoints forget a leaving pod in one or two
   storage: 256Mi
   operatorReplicas: 2         # Dragonfly's operator comes alone; alone, it can be on the very node that takes the master away
   operatorLeaseSeconds: 12    # s; what the loss of the working operator together with the master adds; with 6 it ends for a blip of 5 s

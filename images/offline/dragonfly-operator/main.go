@@ -1,7 +1,7 @@
 // Command dragonfly-operator does for a StatefulSet of Redis what Dragonfly's operator does for one of Dragonfly: it makes one pod
 // the master, lets the others follow it, labels them so that the Service finds the master, and promotes another one when its
-// container is not ready or its pod is deleted; not when its node fell silent, as by release 1.6 Dragonfly's does not either. Only what
-// a leaving master acknowledged is handed over here, and may be lost there. Several of it may run; one of them works.
+// container is not ready or its pod is deleted; not when its node fell silent, as by release 1.6 Dragonfly's does not either. There is
+// no hand-over: what a leaving master acknowledges after the promotion is lost. Several of it may run; one of them works.
 package main
 
 import (

@@ -46,3 +46,5 @@ gone:
   backup.retentionFull: Barman keeps backups by their age (retention)
   backup.archiveTimeout: CloudNativePG waits for the object store as long as Barman does (ioTimeout)
   backup.queueMax: CloudNativePG gives up no WAL; what the object store does not take stays on the primary's volume
+  cache.drainSeconds: Dragonfly's pods have no preStop hook; it would only lengthen the time in which a deleted primary loses writes
+  cache.shutdownSeconds: the cache does not wait for its replica when it stops

@@ -76,9 +76,6 @@ type Kind string
 const (
 	// SetLabel gives Target the role As.
 	SetLabel Kind = "label"
-	// HandOver makes From, which is still alive, refuse writes, and waits for Target to have everything it acknowledged. From can
-	// be an address: that of an instance that is listed no more.
-	HandOver Kind = "hand over"
 	// Promote makes Target the master and drops the connections of its clients, who know it as a replica.
 	Promote Kind = "promote"
 	// Follow makes Target a replica of From; what it alone holds is lost.
@@ -103,7 +100,7 @@ func (a Action) String() string {
 	switch a.Kind {
 	case SetLabel:
 		text += fmt.Sprintf(" as %q", string(a.As))
-	case HandOver, Follow:
+	case Follow:
 		text += " from " + a.From
 	case SetReplicated:
 		text += fmt.Sprint(" ", a.Is)
@@ -239,11 +236,9 @@ func yesFirst(a, b bool) int {
 
 func promote(instances []Instance, best Instance, because string) Plan {
 	plan := Plan{Master: best.Name, Phase: ConfiguringReplication}
-	// Nobody is sent to the old one any more before the new one begins to differ from it.
+	// No new client is sent to the old one before the new one begins to differ from it. As with Dragonfly's operator, the old one is
+	// not stopped first: what it acknowledges from now on is lost.
 	plan.Actions = takeOffice(instances, best.Name)
-	if from, alive := followed(instances, best); alive {
-		plan.Actions = append(plan.Actions, Action{Kind: HandOver, Target: best.Name, From: from})
-	}
 	plan.Actions = append(plan.Actions,
 		Action{Kind: Promote, Target: best.Name, Because: because},
 		Action{Kind: SetLabel, Target: best.Name, As: Master})
@@ -256,20 +251,6 @@ func promote(instances []Instance, best Instance, because string) Plan {
 		}
 	}
 	return plan
-}
-
-// followed is who the best still follows: an instance's name, or an address alone. A pod that is deleted by force is listed no more,
-// and yet its process lives on for a second or two and acknowledges what its clients write over the connections that they have.
-func followed(instances []Instance, best Instance) (string, bool) {
-	if best.State.Master || !best.State.LinkUp {
-		return "", false
-	}
-	for _, each := range instances {
-		if each.Address == best.State.Follows {
-			return each.Name, each.Answered && each.State.Master
-		}
-	}
-	return best.State.Follows, true
 }
 
 // takeOffice takes the master's label off everyone but one.

@@ -77,13 +77,12 @@ func TestPlans(t *testing.T) {
 		"the master's pod was deleted by force, its process lives on": {
 			instances: []decide.Instance{replica()}, last: "df-0",
 			master: "df-1", phase: decide.ConfiguringReplication,
-			actions: []string{"hand over df-1 from 10.0.0.1", "promote df-1: it knows the history up to 899", `label df-1 as "master"`},
+			actions: []string{"promote df-1: it knows the history up to 899", `label df-1 as "master"`},
 		},
-		"the master leaves and still answers": {
-			instances: []decide.Instance{master(leaving), replica()}, last: "df-0",
+		"the master leaves, and is not asked": {
+			instances: []decide.Instance{master(mute, leaving), replica()}, last: "df-0",
 			master: "df-1", phase: decide.ConfiguringReplication,
-			actions: []string{`label df-0 as ""`, "hand over df-1 from df-0", "promote df-1: it knows the history up to 899",
-				`label df-1 as "master"`, "follow df-0 from df-1"},
+			actions: []string{`label df-0 as ""`, "promote df-1: it knows the history up to 899", `label df-1 as "master"`},
 		},
 		"the master's container is not ready, it may live on": {
 			instances: []decide.Instance{master(unwell), replica(cut)}, last: "df-0",
@@ -97,7 +96,7 @@ func TestPlans(t *testing.T) {
 		"the master's container is not ready, and works": {
 			instances: []decide.Instance{master(unwell), replica()}, last: "df-0",
 			master: "df-1", phase: decide.ConfiguringReplication,
-			actions: []string{`label df-0 as ""`, "hand over df-1 from df-0", "promote df-1: it knows the history up to 899",
+			actions: []string{`label df-0 as ""`, "promote df-1: it knows the history up to 899",
 				`label df-1 as "master"`, "follow df-0 from df-1"},
 		},
 		"the master's node is silent, its pod is kept": {

@@ -28,7 +28,6 @@ type Cluster interface {
 // Stores is what the operator does to stores.
 type Stores interface {
 	State(ctx context.Context, address string, patience time.Duration) (decide.State, error)
-	HandOver(ctx context.Context, from, to string) error
 	Promote(ctx context.Context, address, name string, promotion int64) error
 	Follow(ctx context.Context, address, master string) error
 }
@@ -37,8 +36,8 @@ const (
 	// ReadyPatience is how long Dragonfly's operator dials an instance whose containers are ready. Its only worker does nothing else
 	// meanwhile.
 	ReadyPatience = 10 * time.Second
-	// LeavingPatience is for the others, which it does not ask: here they hand over what they still have.
-	LeavingPatience = time.Second
+	// UnreadyPatience is for an instance whose containers are not ready.
+	UnreadyPatience = time.Second
 )
 
 // Record is what outlives the operator.
@@ -110,14 +109,15 @@ func (o *Operator) Reconcile(ctx context.Context) (settled bool, err error) {
 func (o *Operator) ask(ctx context.Context, instances []decide.Instance) {
 	var asking sync.WaitGroup
 	for i := range instances {
-		if instances[i].Address == "" {
+		// Dragonfly's operator never speaks to a pod that is being deleted.
+		if instances[i].Address == "" || instances[i].Leaving {
 			continue
 		}
 		asking.Add(1)
 		go func(each *decide.Instance) {
 			defer asking.Done()
-			patience := LeavingPatience
-			if each.Up && !each.Leaving {
+			patience := UnreadyPatience
+			if each.Up {
 				patience = ReadyPatience
 			}
 			state, err := o.stores.State(ctx, each.Address, patience)
@@ -154,10 +154,6 @@ func (o *Operator) carryOut(ctx context.Context, plan decide.Plan, instances []d
 			if action.Kind == decide.Promote {
 				return errors.Join(append(failures, err)...)
 			}
-			if action.Kind == decide.HandOver {
-				o.log.Warn("the master that leaves could not hand over", "error", err)
-				continue
-			}
 			failures = append(failures, err)
 		}
 	}
@@ -168,12 +164,6 @@ func (o *Operator) do(ctx context.Context, action decide.Action, address map[str
 	switch action.Kind {
 	case decide.SetLabel:
 		return o.cluster.Label(ctx, action.Target, action.As, address[master])
-	case decide.HandOver:
-		from := address[action.From]
-		if from == "" {
-			from = action.From
-		}
-		return o.stores.HandOver(ctx, from, address[action.Target])
 	case decide.Promote:
 		// Written down before the act: a number is used once, even if we die in between.
 		record.Master, record.Phase = action.Target, decide.ConfiguringReplication

@@ -85,10 +85,6 @@ func (w *world) State(_ context.Context, address string, patience time.Duration)
 	return i.State, nil
 }
 
-func (w *world) HandOver(_ context.Context, from, to string) error {
-	return w.act("handover %s %s", from, to)
-}
-
 func (w *world) Promote(_ context.Context, address, name string, promotion int64) error {
 	if err := w.act("promote %s %s %d", address, name, promotion); err != nil {
 		return err
@@ -184,7 +180,7 @@ func TestAMasterOnASilentNodeIsReplacedWhenItsPodIsDeleted(t *testing.T) {
 		t.Fatal(err)
 	}
 	expect(t, w, "label df-0  10.0.0.2", "write df-1 4 configuring-replication", "promote 10.0.0.2 df-1 4", "label df-1 master 10.0.0.2")
-	if want := []time.Duration{10 * time.Second, 10 * time.Second, 10 * time.Second, time.Second}; !slices.Equal(w.waited, want) {
+	if want := []time.Duration{10 * time.Second, 10 * time.Second, 10 * time.Second}; !slices.Equal(w.waited, want) {
 		t.Errorf("waited %v for the silent one, want %v", w.waited, want)
 	}
 }
@@ -198,7 +194,7 @@ func TestNobodyIsSentToAnInstanceThatCouldNotBePromoted(t *testing.T) {
 	if _, err := reconcile(t); !errors.Is(err, refused) {
 		t.Fatalf("got %v", err)
 	}
-	expect(t, w, "label df-0  10.0.0.2", "handover 10.0.0.1 10.0.0.2", "write df-1 4 configuring-replication", "promote 10.0.0.2 df-1 4")
+	expect(t, w, "label df-0  10.0.0.2", "write df-1 4 configuring-replication", "promote 10.0.0.2 df-1 4")
 	delete(w.fail, "promote")
 	if _, err := reconcile(t); err != nil || w.at("df-1").Label != decide.Master || w.record.Promotion != 5 {
 		t.Errorf("not repeated with a number of its own: %v, %+v", err, w)
@@ -214,22 +210,13 @@ func TestAPromotionThatCannotBeWrittenDownIsNotMade(t *testing.T) {
 	}
 }
 
-func TestAMasterThatCannotHandOverIsReplacedNevertheless(t *testing.T) {
+func TestALeavingMasterThatStillWorksIsToldNothing(t *testing.T) {
 	w := pair()
 	w.at("df-0").Leaving = true
-	w.fail["handover"] = errors.New("gone")
-	if _, err := reconciling(w)(t); err != nil || w.at("df-1").Label != decide.Master {
-		t.Errorf("%v, %q", err, w.acts)
-	}
-}
-
-func TestAMasterThatIsNoLongerListedHandsOverAsLongAsItLives(t *testing.T) {
-	w := pair()
-	w.instances = w.instances[1:]
 	if _, err := reconciling(w)(t); err != nil {
 		t.Fatal(err)
 	}
-	expect(t, w, "handover 10.0.0.1 10.0.0.2", "write df-1 4 configuring-replication", "promote 10.0.0.2 df-1 4", "label df-1 master 10.0.0.2")
+	expect(t, w, "label df-0  10.0.0.2", "write df-1 4 configuring-replication", "promote 10.0.0.2 df-1 4", "label df-1 master 10.0.0.2")
 }
 
 func TestALabelThatCannotBeRemovedDoesNotPreventThePromotion(t *testing.T) {

@@ -22,10 +22,6 @@ const (
 	promotionKey = "dragonfly-operator:promotion"
 	// patience for a command to an instance that answered just now.
 	patience = time.Second
-	// pause is for how long a master that hands over holds writes back; by then it was told to follow, or its pod's grace is over.
-	pause     = 30 * time.Second
-	caughtUp  = 2 * time.Second
-	lookEvery = 20 * time.Millisecond
 )
 
 // Redis is the port to every instance.
@@ -92,54 +88,11 @@ func parse(info string) (decide.State, error) {
 	return state, nil
 }
 
-// HandOver makes an instance refuse writes and waits until another one has all that it acknowledged. It is worth an attempt and no
-// more: the master that leaves may be gone at any moment.
-func (Redis) HandOver(ctx context.Context, from, to string) error {
-	old, next := connect(from, patience), connect(to, patience)
-	defer old.Close()
-	defer next.Close()
-	if err := old.Do(ctx, "CLIENT", "PAUSE", pause.Milliseconds(), "WRITE").Err(); err != nil {
-		return err
-	}
-	ctx, cancel := context.WithTimeout(ctx, caughtUp)
-	defer cancel()
-	acknowledged, err := offset(ctx, old)
-	if err != nil {
-		return err
-	}
-	for {
-		reached, err := offset(ctx, next)
-		if err != nil {
-			return err
-		}
-		if reached >= acknowledged {
-			return nil
-		}
-		select {
-		case <-ctx.Done():
-			return fmt.Errorf("%s had reached %d of %d after %s", to, reached, acknowledged, caughtUp)
-		case <-time.After(lookEvery):
-		}
-	}
-}
-
-func offset(ctx context.Context, client *redis.Client) (int64, error) {
-	info, err := client.Info(ctx, "replication").Result()
-	if err != nil {
-		return 0, err
-	}
-	state, err := parse(info)
-	return state.Offset, err
-}
-
 // Promote makes an instance the master, writes into its data that it is, and drops its clients: they came to a replica.
 func (Redis) Promote(ctx context.Context, address, name string, promotion int64) error {
 	client := connect(address, patience)
 	defer client.Close()
 	if err := client.Do(ctx, "REPLICAOF", "NO", "ONE").Err(); err != nil {
-		return err
-	}
-	if err := client.Do(ctx, "CLIENT", "UNPAUSE").Err(); err != nil {
 		return err
 	}
 	if err := client.Set(ctx, promotionKey, fmt.Sprintf("%d %s", promotion, name), 0).Err(); err != nil {
@@ -155,11 +108,7 @@ func (Redis) Follow(ctx context.Context, address, master string) error {
 	if err := client.Do(ctx, "REPLICAOF", master, port).Err(); err != nil {
 		return err
 	}
-	if err := dropClients(ctx, client); err != nil {
-		return err
-	}
-	// It handed over perhaps; what it is told now comes from its master, and that must not wait.
-	return client.Do(ctx, "CLIENT", "UNPAUSE").Err()
+	return dropClients(ctx, client)
 }
 
 func dropClients(ctx context.Context, client *redis.Client) error {

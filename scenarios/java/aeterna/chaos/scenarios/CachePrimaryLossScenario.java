@@ -1,7 +1,6 @@
 package aeterna.chaos.scenarios;
 
 import static aeterna.chaos.check.Promises.lossWindowWithin;
-import static aeterna.chaos.check.Promises.noAcknowledgedWriteLost;
 import static aeterna.chaos.check.Promises.redundantAgainWithin;
 import static aeterna.chaos.check.Promises.servedAgainWithin;
 import static aeterna.chaos.junit.Verdicts.assertHeld;
@@ -39,6 +38,7 @@ class CachePrimaryLossScenario {
                         lossWindowWithin(ofSeconds(1)))));
     }
 
+    /** Dragonfly's operator promotes the replica at once, while the old primary acknowledges writes until its SIGTERM arrives. */
     @Test
     void theReplicaTakesOverWhenThePrimaryIsDeleted(AeternaStack stack, Runner runner) {
         var deleted = KillPod.of(stack.cache().primary()).gracefully();
@@ -46,7 +46,7 @@ class CachePrimaryLossScenario {
                 .promise(
                         servedAgainWithin(ofSeconds(30)),
                         redundantAgainWithin(ofMinutes(3)),
-                        noAcknowledgedWriteLost())));
+                        lossWindowWithin(ofSeconds(1)))));
     }
 
     private static Experiment theReplicaTakesOver(String hypothesis, AeternaStack stack, OneShotFault fault) {

@@ -84,9 +84,7 @@ class ScenarioMutantsTest {
                     "BackupRestore",
                     new Planted("exactRestore", s -> s.sees(0, at -> s.store().restoredAt(at)))),
             Map.entry(
-                    "theReplicaTakesOverWhenThePrimaryDies",
-                    new Planted("lossWindow", s -> s.store().stores(0, between(0, 4)))),
-            Map.entry("CachePrimaryLoss", LOSES),
+                    "CachePrimaryLoss", new Planted("lossWindow", s -> s.store().stores(0, between(0, 4)))),
             Map.entry("nobodyNoticesAMinuteWithoutTheApiServer", NOTICED),
             Map.entry(
                     "ControlPlaneLoss",
