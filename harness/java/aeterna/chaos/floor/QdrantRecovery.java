@@ -21,6 +21,17 @@ record QdrantRecovery(ServedPods pods, Duration tick) implements Formula {
 
     private static final int HEARTBEAT = 2;
 
+    /** Qdrant calls a silent peer three times. Each attempt ends when a health check, sent after 1 s, has failed for 2 s. */
+    private static final Duration ATTEMPTS = Duration.ofSeconds(1 + 2).multipliedBy(3);
+
+    /** Where packets are dropped, the third attempt needs a new connection and ends with the connect timeout of 2 s. */
+    private static final Duration ATTEMPTS_UNREACHABLE = ATTEMPTS.minusSeconds(1);
+
+    /** Between the attempts: 100 and 200 ms, and up to 100 ms more each time. */
+    private static final Duration LEAST_PAUSES = Duration.ofMillis(300);
+
+    private static final Duration MOST_PAUSES = Duration.ofMillis(500);
+
     /** The peers of a StatefulSet. */
     static QdrantRecovery of(Yaml statefulSet, Configuration configuration) {
         return new QdrantRecovery(
@@ -57,11 +68,32 @@ record QdrantRecovery(ServedPods pods, Duration tick) implements Formula {
                 tick.multipliedBy(2 * ELECTION),
                 Stage.DETECT,
                 TICK + ": " + tick.toMillis());
-        return pods.after(failureMode).beside(elected);
+        return afterAnother(failureMode).beside(elected);
     }
 
     @Override
     public RecoveryTime afterAnother(FailureMode failureMode) {
-        return pods.after(failureMode);
+        return pods.after(failureMode).beside(givenUp(failureMode));
+    }
+
+    /**
+     * Writes wait for a silent replica until it is given up, whatever Kubernetes knows of it. Each shard does that separately, and a peer
+     * works on only as many writes at a time as it has CPUs. At worst the shards, by default one for each peer, wait one after another.
+     */
+    private RecoveryTime givenUp(FailureMode failureMode) {
+        var attempts =
+                switch (failureMode) {
+                    case DRAINED, ANNOUNCED, ABRUPT, RESTARTED -> Optional.<Duration>empty();
+                    case SILENT -> Optional.of(ATTEMPTS_UNREACHABLE);
+                    case FROZEN, HUNG, HUNG_INSIDE -> Optional.of(ATTEMPTS);
+                };
+        return attempts.filter(any -> pods.replicas() > 1)
+                .map(least -> RecoveryTime.takes(
+                        "silent peer given up",
+                        least.plus(LEAST_PAUSES),
+                        ATTEMPTS.plus(MOST_PAUSES).multipliedBy(pods.replicas()),
+                        Stage.DETECT,
+                        ""))
+                .orElse(RecoveryTime.AT_ONCE);
     }
 }

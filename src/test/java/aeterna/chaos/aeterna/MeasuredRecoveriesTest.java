@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
@@ -60,10 +61,18 @@ class MeasuredRecoveriesTest {
         }
     }
 
+    /** Measured once with Qdrant 1.18.3. The benchmarks of this fault are of a stand-in that had shorter timers. */
+    @Test
+    void theStallOfQdrantItselfLiesBetweenFloorAndCeiling() {
+        var recovery = formula("StatefulSet/aeterna-qdrant").after(FailureMode.FROZEN);
+
+        assertThat(Duration.ofMillis(20_400))
+                .isBetween(recovery.least().total(), recovery.most().total());
+    }
+
     @ParameterizedTest
     @CsvSource({
         "kill the pod of the Qdrant leader abruptly, StatefulSet/aeterna-qdrant, ABRUPT",
-        "freeze the node of the Qdrant leader, StatefulSet/aeterna-qdrant, FROZEN",
         "kill the pod of the cache's primary abruptly, StatefulSet/aeterna-dragonfly, ABRUPT",
         "kill the pod of the cache's primary gracefully, StatefulSet/aeterna-dragonfly, ANNOUNCED",
         "kill the pod of an API replica gracefully, Deployment/aeterna, ANNOUNCED",

@@ -77,6 +77,29 @@ class ServedPodsTest {
         assertThat(floor(asked, Manifest.TUNED, FailureMode.HUNG)).isEqualTo("21 s: readiness probe failed 21 s");
     }
 
+    @ParameterizedTest
+    @CsvSource({"SILENT, 8300", "FROZEN, 9300", "HUNG, 9300"})
+    void qdrantsWritesWaitForASilentPeerOnceForEachShardAtWorst(FailureMode failureMode, long leastMillis) {
+        var recovery = Manifest.recovery("""
+            apiVersion: apps/v1
+            kind: StatefulSet
+            metadata: {name: qdrant}
+            spec:
+              replicas: 3
+              template:
+                metadata: {labels: {app: qdrant}}
+                spec:
+                  containers:
+                    - env: [{name: QDRANT__CLUSTER__ENABLED, value: "true"}]
+                      readinessProbe: {httpGet: {path: /readyz}, periodSeconds: 2, timeoutSeconds: 2}
+            ---
+            {apiVersion: v1, kind: Service, metadata: {name: qdrant}, spec: {selector: {app: qdrant}}}
+            """, Manifest.TUNED, failureMode);
+
+        assertThat(recovery.least().total().toMillis()).isEqualTo(leastMillis);
+        assertThat(recovery.most().total().toMillis()).isEqualTo(28_500);
+    }
+
     @Test
     void dragonflysOperatorWaitsUntilALostMasterIsDeleted() {
         assertThat(floor(DRAGONFLY, Manifest.TUNED, FailureMode.ABRUPT)).isEqualTo("0 s");
