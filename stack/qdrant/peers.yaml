@@ -1,7 +1,7 @@
 # How a peer starts. A peer that belongs to a cluster already ignores --bootstrap; it matters for an empty volume alone:
-# at the very first start, and when a volume was lost. Then the peer comes back as a new one, the old one's id and replicas stay
-# registered as dead, and whoever operates the cluster removes it (DELETE /cluster/peer/<old>?force=true) and makes the replicas
-# anew (POST /collections/<name>/cluster, replicate_shard).
+# at the very first start, and when a volume was lost. Then the peer has a new id, and is refused until whoever operates the cluster
+# removes the old one (DELETE /cluster/peer/<old>?force=true). Once it has joined, its replicas must be created again
+# (POST /collections/<name>/cluster, replicate_shard).
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -29,6 +29,7 @@ import aeterna.chaos.stack.HasWaits;
 import aeterna.chaos.stack.KeepsWrites;
 import aeterna.chaos.stack.LedPods;
 import aeterna.chaos.stack.LiveFloors;
+import aeterna.chaos.stack.NeedsHelp;
 import aeterna.chaos.stack.NeedsSetup;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.stack.ReachedFromZones;
@@ -54,6 +55,7 @@ public class Qdrant
                 HasSteadyChecks,
                 HasWaits,
                 NeedsSetup,
+                NeedsHelp,
                 KeepsWrites,
                 HasFlaws,
                 HasEvidence,
@@ -339,6 +341,11 @@ public class Qdrant
                     "Look at the peers with `./chaos status`.",
                     refused);
         }
+    }
+
+    @Override
+    public Optional<String> help() {
+        return new QdrantLostVolumes(pods, peers).removeOldId();
     }
 
     @Override

@@ -16,15 +16,12 @@ import java.util.TreeMap;
  * @param collection where memories are
  */
 record QdrantSetup(List<QdrantPeer> peers, String collection, Profile profile) {
-    /** Makes the collection, removes peers whose volumes are gone, and makes the replicas anew that they had. */
+    /** Creates the collection, and the replicas that are missing since a peer was removed. */
     void carryOut(QdrantViews views) throws IOException {
         if (views.byOrdinal().isEmpty()) {
             throw new IOException("no peer answers");
         }
         var operator = peers.get(views.byOrdinal().firstKey());
-        for (var gone : views.replaced()) {
-            operator.remove(gone);
-        }
         if (!operator.collections().contains(collection)) {
             operator.create(
                     collection,

@@ -83,18 +83,14 @@ record QdrantViews(SortedMap<Integer, PeerView> byOrdinal) {
                 voters + " of " + number + " voters, " + registered.size() + " registered, " + this);
     }
 
-    /** Ids that are registered under the address of a peer which has another id now: it lost its volume. */
-    List<Long> replaced() {
-        var addresses = new HashMap<String, Long>();
-        byOrdinal.values().forEach(view -> addresses.put(view.peers().getOrDefault(view.id(), ""), view.id()));
-        return byOrdinal.values().stream()
-                .flatMap(view -> view.peers().entrySet().stream())
-                .filter(peer ->
-                        addresses.getOrDefault(peer.getValue(), peer.getKey()).longValue()
-                                != peer.getKey().longValue())
-                .map(Map.Entry::getKey)
-                .distinct()
-                .toList();
+    /** The ordinal of a peer that still has that id registered; empty when a peer with that id answers. */
+    Optional<Integer> stillRegistering(long id) {
+        return pod(id).isPresent()
+                ? Optional.empty()
+                : byOrdinal.entrySet().stream()
+                        .filter(entry -> entry.getValue().peers().containsKey(id))
+                        .map(Map.Entry::getKey)
+                        .findFirst();
     }
 
     @Override

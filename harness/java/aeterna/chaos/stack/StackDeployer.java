@@ -192,6 +192,8 @@ final class StackDeployer {
                 firstUnsteady(List.of(rolledOut(component, readiness), settled(component)))
                         .ifPresentOrElse(unsteady::add, () -> unsettled.remove(component));
             }
+            // A pod may be unable to start until an administrator acts, and the setup waits for it.
+            help(unsettled.stream().filter(NeedsSetup.class::isInstance).toList());
             return unsteady.stream().findFirst();
         });
     }

@@ -51,7 +51,6 @@ class QdrantTest {
 
     /** One peer, and what it says. */
     private final class Fake {
-        private final int ordinal;
         private final HttpServer server;
         private long id;
         private long leader = 11;
@@ -60,7 +59,6 @@ class QdrantTest {
         private final Map<Long, String> replicas = new TreeMap<>();
 
         Fake(int ordinal) throws IOException {
-            this.ordinal = ordinal;
             id = 10L + ordinal;
             for (var peer = 0; peer < 3; peer++) {
                 registered.put(10L + peer, address(peer));
@@ -281,21 +279,56 @@ class QdrantTest {
                 .contains("\"replication_factor\":3", "\"write_consistency_factor\":2", "\"size\":4");
     }
 
+    private void crashes(String log) {
+        cluster.change("aeterna-qdrant-0", false, false, "new", 2);
+        cluster.logs.put("aeterna-qdrant-0 previous", log);
+    }
+
+    private static String refusal(long old) {
+        return "Failed to add peer to known: status: FailedPrecondition, message: \"peer URI " + address(0)
+                + "/ already used by peer " + old
+                + " which still has shards, remove its shards first or use a different URI\"";
+    }
+
     @Test
-    void aPeerThatLostItsVolumeIsReplaced() {
+    void theOldIdOfARefusedPeerIsRemovedOnceAndItsPodRestarted() {
+        fakes.get(0).server.stop(0);
+        crashes(refusal(10));
+
+        assertThat(qdrant.help().orElseThrow()).startsWith("aeterna-qdrant-0 lost its volume");
+        fakes.forEach(fake -> fake.registered.remove(10L));
+        assertThat(qdrant.help()).isEmpty();
+
+        assertThat(changes).containsExactly("DELETE /cluster/peer/10?force=true ");
+        assertThat(cluster.acts).containsExactly("delete aeterna/aeterna-qdrant-0 own grace");
+    }
+
+    @Test
+    void aPeerThatIsOnlyDownOrThatAnswersIsNotRemoved() {
+        fakes.get(0).server.stop(0);
+        crashes("out of memory");
+        assertThat(qdrant.help()).isEmpty();
+        crashes(refusal(11));
+        assertThat(qdrant.help()).isEmpty();
+
+        assertThat(changes).isEmpty();
+        assertThat(cluster.acts).isEmpty();
+    }
+
+    @Test
+    void aPeerThatJoinedWithANewIdGetsItsReplicas() {
+        fakes.get(0).id = 99;
         for (var fake : fakes) {
+            fake.registered.remove(10L);
             fake.registered.put(99L, address(0));
-            if (fake.ordinal == 0) {
-                fake.id = 99;
-            }
             fake.replicas.remove(10L);
         }
 
         qdrant.settle(PROFILE);
 
-        assertThat(changes).hasSize(2);
-        assertThat(changes.get(0)).startsWith("DELETE /cluster/peer/10?force=true");
-        assertThat(changes.get(1))
+        assertThat(changes)
+                .singleElement()
+                .asString()
                 .startsWith("POST /collections/aeterna_memories/cluster")
                 .contains("\"to_peer_id\":99");
     }
