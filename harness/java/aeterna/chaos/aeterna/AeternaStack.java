@@ -3,12 +3,15 @@ package aeterna.chaos.aeterna;
 import aeterna.chaos.model.Observer;
 import aeterna.chaos.observe.AlertWatch;
 import aeterna.chaos.observe.ZoneClients;
+import aeterna.chaos.stack.ComponentAccess;
 import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.stack.ReachedFromZones;
 import aeterna.chaos.stack.StackDefinition;
 import aeterna.chaos.stack.StackSettings;
 import aeterna.chaos.time.Timekeeper;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 
 /** Aeterna's HA stack on a testbed. */
@@ -33,6 +36,8 @@ public class AeternaStack extends ComponentStack {
     /** What the pods in which the zones' own clients stand are called, as {@code stack/api/vantage.yaml} has it. */
     private static final String VANTAGE = "aeterna-vantage";
 
+    private final ComponentAccess access;
+
     /** Nothing of it is deployed yet. */
     public AeternaStack(StackSettings settings) {
         this(DEFINITION, settings);
@@ -40,12 +45,24 @@ public class AeternaStack extends ComponentStack {
 
     /** The same of other components: those of the definition must be there. */
     protected AeternaStack(StackDefinition definition, StackSettings settings) {
-        super(definition, settings);
+        this(definition, settings, ComponentAccess.ALL);
+    }
+
+    private AeternaStack(StackDefinition definition, StackSettings settings, ComponentAccess access) {
+        super(definition, settings, access);
+        this.access = access;
+    }
+
+    /** The stack for a scenario that uses those components and their dependencies. Its checks still cover all that is deployed. */
+    public final AeternaStack limitedTo(Collection<String> used) {
+        return new AeternaStack(
+                DEFINITION, settings(), new ComponentAccess(PartialStack.leftOut(used, profile(), false)));
     }
 
     /** The API. */
     public Api api() {
-        return component(Api.class);
+        var api = component(Api.class);
+        return Collections.disjoint(access.undeclared(), Api.MEMORY_STORES) ? api : api.withoutMemoryStores();
     }
 
     /** The database. */
@@ -87,14 +104,17 @@ public class AeternaStack extends ComponentStack {
     @Override
     public List<Observer> observers(Timekeeper time) {
         var observers = new ArrayList<>(super.observers(time));
-        if (seesZones()) {
+        // The clients in the zones run in pods that are deployed with the API.
+        if (seesZones() && !having(Api.class).isEmpty()) {
             var asked = having(ReachedFromZones.class).stream()
                     .flatMap(component -> component.askedFromZones().stream())
                     .toList();
             observers.add(
                     new ZoneClients(settings().testbed(), NAMESPACE, "app.kubernetes.io/name", VANTAGE, asked, time));
         }
-        observers.add(new AlertWatch(() -> monitoring().alertmanager().raised(), time));
+        having(Monitoring.class)
+                .forEach(monitoring -> observers.add(
+                        new AlertWatch(() -> monitoring.alertmanager().raised(), time)));
         return observers;
     }
 }

@@ -12,6 +12,7 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.observe.ZoneClients.AskedService;
 import aeterna.chaos.observe.ZoneView.ProbedService;
+import aeterna.chaos.stack.ComponentAccess;
 import aeterna.chaos.stack.ComponentSpec;
 import aeterna.chaos.stack.HasMetrics;
 import aeterna.chaos.stack.HasSteadyChecks;
@@ -24,6 +25,7 @@ import aeterna.chaos.stack.StackContext;
 import aeterna.chaos.time.Timekeeper;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +48,9 @@ public class Api extends ReplicatedComponent implements HasSteadyChecks, KeepsWr
             .needs(Postgres.ID, Pooler.ID, Qdrant.ID, Cache.ID)
             .asInstrument();
 
+    /** The components that only memories need: tenants are served without them. */
+    static final List<String> MEMORY_STORES = List.of(Qdrant.ID, Cache.ID);
+
     private static final int PORT = 8080;
     private static final String NAME_LABEL = "app.kubernetes.io/name";
 
@@ -59,10 +64,17 @@ public class Api extends ReplicatedComponent implements HasSteadyChecks, KeepsWr
     private final Selection strangers;
     private final MemoryEndpoint memories;
     private final boolean remembers;
+    private final boolean hasStores;
+    private final String address;
 
     /** The API of a stack. */
     public Api(StackContext context) {
-        this(context.cluster(), context.namespace(), !context.isReal(ID), context.http(NODE_PORT));
+        this(
+                context.cluster(),
+                context.namespace(),
+                !context.isReal(ID),
+                Collections.disjoint(context.profile().leftOut(), MEMORY_STORES),
+                context.http(NODE_PORT));
     }
 
     /**
@@ -70,19 +82,31 @@ public class Api extends ReplicatedComponent implements HasSteadyChecks, KeepsWr
      * @param address such as {@code http://127.0.0.1:30080}
      */
     Api(Cluster cluster, String namespace, boolean remembers, String address) {
+        this(cluster, namespace, remembers, true, address);
+    }
+
+    private Api(Cluster cluster, String namespace, boolean remembers, boolean hasStores, String address) {
         this(
                 cluster,
                 namespace,
                 remembers,
+                hasStores,
                 address,
                 new Selection(
                         cluster, namespace, Map.of(NAME_LABEL, CONTROLLER, "app.kubernetes.io/instance", "aeterna")));
     }
 
-    private Api(Cluster cluster, String namespace, boolean remembers, String address, Selection pods) {
-        super(ID, "an API replica", pods, new HttpEndpoint(ID, address));
+    private Api(
+            Cluster cluster, String namespace, boolean remembers, boolean hasStores, String address, Selection pods) {
+        super(
+                ID,
+                "an API replica",
+                pods,
+                hasStores ? new HttpEndpoint(ID, address) : HttpEndpoint.ofTenantsAlone(ID, address));
         memories = new MemoryEndpoint(ID + " memories", address);
         this.remembers = remembers;
+        this.hasStores = hasStores;
+        this.address = address;
         this.cluster = cluster;
         this.namespace = namespace;
         this.pods = pods;
@@ -93,23 +117,31 @@ public class Api extends ReplicatedComponent implements HasSteadyChecks, KeepsWr
     /**
      * The same gateway, for memories: each is in the database and in the vector store, and a search asks both.
      *
-     * @throws Problem when the server that runs keeps none
+     * @throws Problem when the server that runs keeps none, or the scenario does not declare Qdrant and the cache
      */
     public Endpoint memories() {
         if (!remembers) {
             throw new Problem("upstream's API keeps no memories at this release", "Run it with --flavour api=offline.");
         }
+        if (!hasStores) {
+            throw ComponentAccess.refusal(String.join(" and ", MEMORY_STORES));
+        }
         return memories;
+    }
+
+    /** The same for a scenario that does not declare the stores of memories. */
+    Api withoutMemoryStores() {
+        return new Api(cluster, namespace, remembers, false, address);
     }
 
     @Override
     public List<Endpoint> endpoints() {
-        return remembers ? List.of(this, memories) : List.of(this);
+        return remembers && hasStores ? List.of(this, memories) : List.of(this);
     }
 
     @Override
     public void deleteEarlierWrites() {
-        if (!remembers) {
+        if (!remembers || !hasStores) {
             return;
         }
         try {

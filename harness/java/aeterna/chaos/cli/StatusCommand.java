@@ -123,9 +123,13 @@ final class StatusCommand implements Runnable {
         var folder = cliContext.home().resolve("stack");
         try {
             return Profile.read(
-                    folder,
-                    time.within(ONE_LOOK.dividedBy(2), () -> AeternaStack.DEFINITION.deployedProfile(testbed.cluster()))
-                            .orElse(StackRequest.PROFILE));
+                            folder,
+                            time.within(
+                                            ONE_LOOK.dividedBy(2),
+                                            () -> AeternaStack.DEFINITION.deployedProfile(testbed.cluster()))
+                                    .orElse(StackRequest.PROFILE))
+                    .without(time.within(
+                            ONE_LOOK.dividedBy(2), () -> AeternaStack.DEFINITION.leftOut(testbed.cluster())));
         } catch (Exception unknown) {
             return Profile.read(folder, StackRequest.PROFILE);
         }

@@ -30,10 +30,19 @@ public class HttpEndpoint implements Endpoint {
      * @param address such as {@code http://127.0.0.1:30080}
      */
     public HttpEndpoint(String name, String address) {
+        this(name, address, "ready");
+    }
+
+    private HttpEndpoint(String name, String address, String readyPath) {
         this.name = name;
         var root = HttpUrl.get(address);
         tenants = root.newBuilder().addPathSegments("api/v1/admin/tenants").build();
-        ready = root.newBuilder().addPathSegment("ready").build();
+        ready = root.newBuilder().addPathSegments(readyPath).build();
+    }
+
+    /** One for an API without its vector store, which {@code /ready} would report: it is open when it reads a tenant from the database. */
+    public static HttpEndpoint ofTenantsAlone(String name, String address) {
+        return new HttpEndpoint(name, address, "api/v1/admin/tenants/" + ALWAYS_THERE);
     }
 
     @Override

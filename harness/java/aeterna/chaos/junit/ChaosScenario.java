@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A class of experiments on the whole stack. Its tests take a {@link aeterna.chaos.aeterna.AeternaStack} and a
+ * A class of experiments on the stack ({@link Uses}). Its tests take a {@link aeterna.chaos.aeterna.AeternaStack} and a
  * {@link aeterna.chaos.run.Runner}; the testbed and the stack are made when they are first asked for, and stay warm.
  */
 @Documented

@@ -15,33 +15,38 @@ import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Tells a run that Maven starts how many scenarios there will be; {@code ./chaos run} says so in its request. JUnit finds
- * it by its service file.
+ * Tells a run that Maven starts how many scenarios there will be; {@code ./chaos run} says so in its request. Tells every
+ * run which components they use. JUnit finds it by its service file.
  */
 public final class PlannedScenarios implements LauncherSessionListener, TestExecutionListener {
-    private Consumer<List<Duration>> tell = planned -> {};
+    private Consumer<TestPlan> tell = plan -> {};
 
     @Override
     public void launcherSessionOpened(LauncherSession junit) {
-        tell = planned -> ScenarioRun.plan(junit, planned);
+        tell = plan -> ScenarioRun.plan(junit, planned(plan), UsedComponents.of(plan));
         junit.getLauncher().registerTestExecutionListeners(this);
     }
 
     @Override
     public void testPlanExecutionStarted(TestPlan plan) {
-        tell.accept(planned(plan));
+        tell.accept(plan);
     }
 
     /** How long each of the plan's scenarios usually takes; empty when there are none. */
     static List<Duration> planned(TestPlan plan) {
+        return methods(plan)
+                .map(MethodSource::getJavaMethod)
+                .flatMap(PlannedScenarios::usually)
+                .map(DurationText::parse)
+                .toList();
+    }
+
+    static Stream<MethodSource> methods(TestPlan plan) {
         return plan.getRoots().stream()
                 .flatMap(root -> plan.getDescendants(root).stream())
                 .flatMap(test -> test.getSource().stream())
                 .filter(MethodSource.class::isInstance)
-                .map(source -> ((MethodSource) source).getJavaMethod())
-                .flatMap(PlannedScenarios::usually)
-                .map(DurationText::parse)
-                .toList();
+                .map(MethodSource.class::cast);
     }
 
     private static Stream<String> usually(Method experiment) {

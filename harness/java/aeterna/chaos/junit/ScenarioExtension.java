@@ -57,7 +57,9 @@ public final class ScenarioExtension implements ParameterResolver {
             return session.ownStack();
         }
         if (StackParameter.is(type)) {
-            return StackParameter.as(type, session.stack());
+            var stack = session.stack();
+            var used = UsedComponents.of(scenario, context.getRequiredTestMethod());
+            return StackParameter.as(type, used.ids().map(stack::limitedTo).orElse(stack));
         }
         if (type.equals(Targets.class)) {
             return Targets.on(session.testbed());
@@ -96,8 +98,9 @@ public final class ScenarioExtension implements ParameterResolver {
 
     private static OpenSession open(RunRequest request, ExtensionContext context) {
         var environment = Environment.ofProcess();
+        var needed = ScenarioRun.used(context).ids().map(request::using).orElse(request);
         return new OpenSession(
-                Session.open(request, new SystemPrograms(environment.getOrDefault("PATH", "")), environment),
+                Session.open(needed, new SystemPrograms(environment.getOrDefault("PATH", "")), environment),
                 ScenarioRun.store(context));
     }
 

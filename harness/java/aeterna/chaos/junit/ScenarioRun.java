@@ -69,8 +69,14 @@ public final class ScenarioRun {
                 RunRequest.class);
     }
 
-    /** Says how long each of the scenarios that JUnit is about to run usually takes. */
-    static void plan(LauncherSession junit, List<Duration> planned) {
+    /** The components that the scenarios of this run use. */
+    static UsedComponents used(ExtensionContext context) {
+        return store(context).getOrDefault(UsedComponents.class, UsedComponents.class, UsedComponents.WHOLE_STACK);
+    }
+
+    /** Says how long each of the scenarios that JUnit is about to run usually takes, and which components they use. */
+    static void plan(LauncherSession junit, List<Duration> planned, UsedComponents used) {
+        junit.getStore().put(Namespace.create(STORE), UsedComponents.class, used);
         junit.getStore().put(Namespace.create(STORE), PLANNED, planned.toArray(Duration[]::new));
     }
 

@@ -14,6 +14,8 @@ import java.util.List;
  * @param context the kubeconfig context of an existing cluster; empty for a testbed
  * @param probeImage the image of the client pods in an existing cluster; empty for a testbed
  * @param stopConditions whether the run in an existing cluster had {@code --stop-when}; the values may hold credentials and are not kept
+ * @param deployed the ids of the components of Aeterna's stack that were deployed; empty if unknown, and for a custom stack
+ * @param leftOut the ids of those that were not, because no selected scenario uses them
  */
 public record ExperimentConditions(
         String nodeTimers,
@@ -23,7 +25,9 @@ public record ExperimentConditions(
         String stackFile,
         String context,
         String probeImage,
-        Boolean stopConditions) {
+        Boolean stopConditions,
+        List<String> deployed,
+        List<String> leftOut) {
     /** Those of a history of format 1 or 2. */
     public static final ExperimentConditions UNKNOWN =
             new ExperimentConditions("", Duration.ZERO, Duration.ZERO, List.of(), "", "");
@@ -32,6 +36,31 @@ public record ExperimentConditions(
         substitutes = List.copyOf(substitutes);
         probeImage = probeImage == null ? "" : probeImage;
         stopConditions = Boolean.TRUE.equals(stopConditions);
+        deployed = deployed == null ? List.of() : List.copyOf(deployed);
+        leftOut = leftOut == null ? List.of() : List.copyOf(leftOut);
+    }
+
+    /** Those that do not name components. */
+    public ExperimentConditions(
+            String nodeTimers,
+            Duration laterDetection,
+            Duration laterEviction,
+            List<String> substitutes,
+            String stackFile,
+            String context,
+            String probeImage,
+            Boolean stopConditions) {
+        this(
+                nodeTimers,
+                laterDetection,
+                laterEviction,
+                substitutes,
+                stackFile,
+                context,
+                probeImage,
+                stopConditions,
+                List.of(),
+                List.of());
     }
 
     /** Those without a probe image and stop conditions. */
@@ -43,5 +72,20 @@ public record ExperimentConditions(
             String stackFile,
             String context) {
         this(nodeTimers, laterDetection, laterEviction, substitutes, stackFile, context, "", false);
+    }
+
+    /** The same with the components that were deployed and left out. */
+    public ExperimentConditions withComponents(List<String> present, List<String> absent) {
+        return new ExperimentConditions(
+                nodeTimers,
+                laterDetection,
+                laterEviction,
+                substitutes,
+                stackFile,
+                context,
+                probeImage,
+                stopConditions,
+                present,
+                absent);
     }
 }

@@ -17,6 +17,8 @@ public record ConditionsSummary(
         Long stockEvictionAddsMs,
         SortedMap<String, String> flavours,
         List<String> substitutes,
+        List<String> deployed,
+        List<String> leftOut,
         String stackFile,
         String context,
         List<String> notes) {
@@ -30,6 +32,8 @@ public record ConditionsSummary(
                 known ? conditions.laterEviction().toMillis() : null,
                 setting.flavours(),
                 conditions.substitutes(),
+                conditions.deployed(),
+                conditions.leftOut(),
                 orNull(conditions.stackFile()),
                 orNull(conditions.context()),
                 VerdictConditions.notes(history));

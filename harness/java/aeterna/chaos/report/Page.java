@@ -145,6 +145,11 @@ final class Page {
         if (!setting.conditions().nodeTimers().isEmpty()) {
             fact("Node timers", setting.conditions().nodeTimers());
         }
+        histories.stream()
+                .map(history -> history.began().setting().conditions().deployed())
+                .filter(ids -> !ids.isEmpty())
+                .distinct()
+                .forEach(ids -> fact("Deployed", String.join(", ", ids)));
         page.raw("</dl>\n<p class=\"flavours\">");
         var flavours = Summary.of(histories).flavours();
         var standIns = components(flavours, "offline");

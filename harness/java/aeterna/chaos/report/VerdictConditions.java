@@ -57,6 +57,10 @@ final class VerdictConditions {
         add(parts, "context", conditions.context());
         add(parts, "node timers", conditions.nodeTimers());
         add(parts, "substitutes", String.join(", ", conditions.substitutes()));
+        if (!conditions.leftOut().isEmpty()) {
+            add(parts, "deployed", String.join(", ", conditions.deployed()));
+            add(parts, "left out", String.join(", ", conditions.leftOut()));
+        }
         var byFlavour = new TreeMap<String, List<String>>();
         setting.flavours()
                 .forEach((component, flavour) -> byFlavour

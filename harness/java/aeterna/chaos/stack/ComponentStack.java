@@ -41,9 +41,16 @@ public class ComponentStack {
     private final ExpectedFlaws known;
     private final RealFlavours upstream;
     private final Set<String> real;
+    private final ComponentAccess access;
 
     /** Nothing of it is deployed yet. */
     public ComponentStack(StackDefinition definition, StackSettings settings) {
+        this(definition, settings, ComponentAccess.ALL);
+    }
+
+    /** The same for a scenario that may only ask for some of the components. */
+    protected ComponentStack(StackDefinition definition, StackSettings settings, ComponentAccess access) {
+        this.access = access;
         this.definition = definition;
         this.settings = settings;
         cluster = settings.testbed().cluster();
@@ -84,17 +91,7 @@ public class ComponentStack {
 
     /** The component of that type. */
     public final <T extends Component> T component(Class<T> type) {
-        return only(type, components);
-    }
-
-    static <T extends Component> T only(Class<T> type, List<Component> components) {
-        return components.stream()
-                .filter(type::isInstance)
-                .map(type::cast)
-                .findFirst()
-                .orElseThrow(() -> new Problem(
-                        "the stack is deployed without its component " + type.getSimpleName(),
-                        "Choose a profile that names it under components."));
+        return access.to(type, components, settings.profile());
     }
 
     /**

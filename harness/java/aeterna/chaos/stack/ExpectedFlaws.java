@@ -97,6 +97,13 @@ public record ExpectedFlaws(List<KnownFlaw> entries) {
                 .toList());
     }
 
+    /** Those that are among some flaws. */
+    public ExpectedFlaws among(List<Flaw> found) {
+        return new ExpectedFlaws(entries.stream()
+                .filter(knownFlaw -> found.stream().anyMatch(flaw -> flaw.sameAs(knownFlaw.kind(), knownFlaw.object())))
+                .toList());
+    }
+
     /** Why it is so; empty when it is not known to be. */
     public Optional<String> because(Flaw.Kind kind, String object) {
         return entries.stream()

@@ -25,6 +25,7 @@ import java.util.TreeMap;
  * @param flavours which it demands, by component
  * @param components those that it has deployed beside the ones that every profile has, by their ids
  * @param testbed for what it is made, by the names of the testbed's options: {@code topology}, {@code timers}
+ * @param leftOut the ids of the components that a run does not deploy, because none of its scenarios uses them
  */
 public record Profile(
         String name,
@@ -34,7 +35,8 @@ public record Profile(
         ExpectedFlaws expected,
         Map<String, String> flavours,
         List<String> components,
-        Map<String, String> testbed) {
+        Map<String, String> testbed,
+        Set<String> leftOut) {
     private static final Set<String> BESIDE_VALUES =
             Set.of("basedOn", "testbed", "workarounds", "changes", "expected", "flavours", "components");
 
@@ -45,6 +47,20 @@ public record Profile(
         flavours = Map.copyOf(flavours);
         components = List.copyOf(components);
         testbed = Map.copyOf(testbed);
+        leftOut = Set.copyOf(leftOut);
+    }
+
+    /** One that deploys all of its components. */
+    public Profile(
+            String name,
+            SortedMap<String, String> values,
+            List<ManifestChange> changes,
+            List<Workaround> workarounds,
+            ExpectedFlaws expected,
+            Map<String, String> flavours,
+            List<String> components,
+            Map<String, String> testbed) {
+        this(name, values, changes, workarounds, expected, flavours, components, testbed, Set.of());
     }
 
     /** Values alone: nothing else is said. */
@@ -123,7 +139,12 @@ public record Profile(
         get(key);
         var changed = new TreeMap<>(values);
         changed.put(key, value);
-        return new Profile(name, changed, changes, workarounds, expected, flavours, components, testbed);
+        return new Profile(name, changed, changes, workarounds, expected, flavours, components, testbed, leftOut);
+    }
+
+    /** The same configuration, deployed without exactly those components. */
+    public Profile without(Set<String> ids) {
+        return new Profile(name, values, changes, workarounds, expected, flavours, components, testbed, ids);
     }
 
     /** The value of that name. */

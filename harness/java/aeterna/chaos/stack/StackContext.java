@@ -67,6 +67,6 @@ public record StackContext(
 
     /** The component of that type, which must have been made before. */
     public <T extends Component> T component(Class<T> type) {
-        return ComponentStack.only(type, earlier);
+        return ComponentAccess.ALL.to(type, earlier, profile());
     }
 }

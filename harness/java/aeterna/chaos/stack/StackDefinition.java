@@ -29,6 +29,7 @@ public record StackDefinition(String namespace, List<ComponentSpec> components) 
     private static final String PROFILE = "aeterna.chaos/profile";
 
     private static final String UPSTREAM = "aeterna.chaos/upstream";
+    private static final String LEFT_OUT = "aeterna.chaos/left-out";
 
     /** @throws IllegalArgumentException when a component needs one that does not come up before it */
     public StackDefinition {
@@ -50,8 +51,14 @@ public record StackDefinition(String namespace, List<ComponentSpec> components) 
                 .toList();
     }
 
-    /** The components that a profile deploys: those of every profile, and those that it names. */
+    /** The components that a profile deploys: those of every profile and those that it names, unless they are left out. */
     public List<ComponentSpec> deployedBy(Profile profile) {
+        return configuredBy(profile).stream()
+                .filter(component -> !profile.leftOut().contains(component.id()))
+                .toList();
+    }
+
+    private List<ComponentSpec> configuredBy(Profile profile) {
         profile.components().forEach(this::component);
         return components.stream()
                 .filter(component ->
@@ -102,7 +109,7 @@ public record StackDefinition(String namespace, List<ComponentSpec> components) 
 
     /** What a stack of these images is deployed with. */
     public StackManifests manifests(Path folder, Profile profile, Map<String, Image> images) {
-        return StackManifests.of(deployedBy(profile), folder, profile, images);
+        return StackManifests.of(configuredBy(profile), folder, profile, images);
     }
 
     /**
@@ -133,15 +140,46 @@ public record StackDefinition(String namespace, List<ComponentSpec> components) 
     /** The components that were last deployed with upstream's software on a cluster; none where no stack is. */
     public Set<String> deployedUpstream(Cluster cluster) {
         return deployedSoftware(cluster).stream()
-                .map(software -> software.replaceFirst("/.*", ""))
+                .map(StackDefinition::componentOf)
                 .collect(Collectors.toUnmodifiableSet());
     }
 
     /** The same as {@link StackManifests#software} has it. */
-    Set<String> deployedSoftware(Cluster cluster) {
+    private Set<String> deployedSoftware(Cluster cluster) {
+        return words(cluster, UPSTREAM);
+    }
+
+    /** The components that the stack on a cluster lacks; none where it is whole, or where no stack is. */
+    public Set<String> leftOut(Cluster cluster) {
+        return words(cluster, LEFT_OUT);
+    }
+
+    /** The profile with every component that a cluster already runs in that profile: a run adds components and removes none. */
+    public Profile keepingDeployed(Profile profile, Cluster cluster) {
+        if (profile.leftOut().isEmpty() || !deployedProfile(cluster).equals(Optional.of(profile.name()))) {
+            return profile;
+        }
+        return profile.without(
+                leftOut(cluster).stream().filter(profile.leftOut()::contains).collect(Collectors.toSet()));
+    }
+
+    /** Whether the components on a cluster run the software that is wanted; those that it lacks have none to compare. */
+    boolean runs(Set<String> software, Cluster cluster) {
+        var absent = leftOut(cluster);
+        return software.stream()
+                .filter(one -> !absent.contains(componentOf(one)))
+                .collect(Collectors.toSet())
+                .equals(deployedSoftware(cluster));
+    }
+
+    private static String componentOf(String software) {
+        return software.replaceFirst("/.*", "");
+    }
+
+    private Set<String> words(Cluster cluster, String annotation) {
         return cluster
                 .namespaceAnnotations(namespace)
-                .map(annotations -> annotations.getOrDefault(UPSTREAM, ""))
+                .map(annotations -> annotations.getOrDefault(annotation, ""))
                 .stream()
                 .flatMap(ids -> Stream.of(ids.split(" ")))
                 .filter(id -> !id.isEmpty())

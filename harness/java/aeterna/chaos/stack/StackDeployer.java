@@ -122,9 +122,8 @@ final class StackDeployer {
     void makeRoom(Set<String> software, Optional<String> outdated) {
         var other = definition
                 .deployedProfile(cluster)
-                .filter(name -> !name.equals(profile.name())
-                        || !definition.deployedSoftware(cluster).equals(software)
-                        || outdated.isPresent());
+                .filter(name ->
+                        !name.equals(profile.name()) || !definition.runs(software, cluster) || outdated.isPresent());
         if (other.isPresent()) {
             var what = other.get().equals(profile.name())
                     ? outdated.orElse("the one of other flavours")

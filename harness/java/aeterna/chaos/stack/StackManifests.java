@@ -22,13 +22,16 @@ import java.util.stream.Stream;
  * The stack's manifests as one profile and some flavours make them.
  *
  * @param folder the folder {@code stack/}
- * @param components the ids of the stack's components, in the order in which they are applied
+ * @param components the ids of the stack's components, in the order in which they are applied; those that are left out too
  * @param real those that run upstream's software
  * @param values what fills the manifests
  */
 public record StackManifests(
         Path folder, List<String> components, Set<String> real, Profile profile, Map<String, String> values) {
     private static final String BUILT = "/" + Image.Flavour.OFFLINE;
+
+    /** Fills in for the images of a component that is left out. Its manifests are read, so that changes find them, but never applied. */
+    private static final String NO_IMAGE = "left-out:0";
 
     public StackManifests {
         components = List.copyOf(components);
@@ -45,6 +48,10 @@ public record StackManifests(
         var upstream = RealFlavours.read(folder);
         var real = real(upstream, images);
         var values = new TreeMap<String, String>();
+        components.stream()
+                .filter(component -> profile.leftOut().contains(component.id()))
+                .flatMap(component -> imageNames(component, upstream))
+                .forEach(name -> values.put("image." + name, NO_IMAGE));
         images.forEach((name, image) -> values.put("image." + name, image.reference()));
         // What replaces a component stands wherever its manifests name ours.
         components.stream()
@@ -54,9 +61,17 @@ public record StackManifests(
                                 "image." + name,
                                 image(images, RealFlavours.PREFIX + component.id())
                                         .reference())));
+        values.put("stack.leftOut", String.join(" ", new TreeSet<>(profile.leftOut())));
         values.put("stack.upstream", String.join(" ", software(upstream, images)));
         return new StackManifests(
                 folder, components.stream().map(ComponentSpec::id).toList(), real, profile, profile.with(values));
+    }
+
+    private static Stream<String> imageNames(ComponentSpec component, RealFlavours upstream) {
+        var upstreams = Stream.ofNullable(upstream.components().get(component.id()))
+                .flatMap(software -> software.images().keySet().stream())
+                .map(name -> RealFlavours.PREFIX + name);
+        return Stream.concat(component.images().stream(), upstreams);
     }
 
     /** The components whose upstream images are among these. */
@@ -87,27 +102,38 @@ public record StackManifests(
             return written();
         }
         var fields = KubernetesFields.ofRelease();
-        return objects().stream().map(object -> fields.known(object).document()).toList();
+        var absent = read(profile.leftOut().stream().map(this::part)).stream()
+                .map(ManifestChange::id)
+                .collect(Collectors.toSet());
+        return objects().stream()
+                .filter(object -> !absent.contains(ManifestChange.id(object)))
+                .map(object -> fields.known(object).document())
+                .toList();
     }
 
-    /** Its objects as profile and flavours write them, fields that Kubernetes does not have included. */
+    /** Its objects as profile and flavours write them, with unknown fields and with the components that are left out. */
     public List<Yaml> objects() {
-        var objects = parts().flatMap(part -> new ManifestTemplates(part).filledFiles(values).entrySet().stream())
-                .flatMap(file -> Yaml.parseAll(name(file.getKey()), file.getValue()).stream())
-                .toList();
+        var objects = read(parts(components.stream()));
         for (var manifestChange : changes()) {
             objects = manifestChange.in(objects);
         }
         return objects;
     }
 
-    private List<String> written() {
-        return parts().flatMap(part -> new ManifestTemplates(part).filled(values).stream())
+    private List<Yaml> read(Stream<Path> parts) {
+        return parts.flatMap(part -> new ManifestTemplates(part).filledFiles(values).entrySet().stream())
+                .flatMap(file -> Yaml.parseAll(name(file.getKey()), file.getValue()).stream())
                 .toList();
     }
 
-    private Stream<Path> parts() {
-        return Stream.concat(Stream.of(folder), components.stream().map(this::part));
+    private List<String> written() {
+        return parts(components.stream().filter(id -> !profile.leftOut().contains(id)))
+                .flatMap(part -> new ManifestTemplates(part).filled(values).stream())
+                .toList();
+    }
+
+    private Stream<Path> parts(Stream<String> ids) {
+        return Stream.concat(Stream.of(folder), ids.map(this::part));
     }
 
     /** Such as {@code stack/api/api.yaml}, wherever the project is. */

@@ -136,6 +136,11 @@ public record FlavourChoice(Map<String, String> flavours, Map<String, String> im
     public ChosenFlavours decide(
             RealFlavours upstream, ImageMode mode, Map<String, String> profileWants, Source source) {
         check(upstream);
+        return choose(upstream, mode, profileWants, source);
+    }
+
+    private ChosenFlavours choose(
+            RealFlavours upstream, ImageMode mode, Map<String, String> profileWants, Source source) {
         var wanted = new TreeMap<String, String>();
         upstream.components().keySet().forEach(id -> wanted.put(id, wish(id, mode, profileWants)));
         var obstacles = new TreeMap<String, String>();
@@ -224,6 +229,11 @@ public record FlavourChoice(Map<String, String> flavours, Map<String, String> im
                             + " neither in the engine nor to be pulled",
                     "Load what is missing.");
         }
+    }
+
+    /** Whether that component is explicitly asked to run upstream's images. */
+    boolean asksForUpstream(String component, ImageMode mode, Profile profile) {
+        return wish(component, mode, profile.flavours()).equals("real");
     }
 
     private String wish(String component, ImageMode mode, Map<String, String> profileWants) {
@@ -330,7 +340,11 @@ public record FlavourChoice(Map<String, String> flavours, Map<String, String> im
             Source source,
             Function<List<String>, Map<String, Image>> ours) {
         var upstream = RealFlavours.read(stack);
-        var real = decide(upstream, mode, profile.flavours(), source).images();
+        check(upstream);
+        var deployed = new TreeMap<>(upstream.components());
+        deployed.keySet().removeAll(profile.leftOut());
+        var real = choose(new RealFlavours(deployed), mode, profile.flavours(), source)
+                .images();
         var ids = upstream.components().keySet().stream()
                 .filter(id -> real.containsKey(RealFlavours.PREFIX + id))
                 .collect(Collectors.toSet());

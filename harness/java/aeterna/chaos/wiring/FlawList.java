@@ -60,7 +60,9 @@ public record FlawList(ExpectedFlaws known, List<Flaw> found, List<Workaround> w
     private static FlawList seen(AeternaStack stack, List<Flaw> written, Profile profile) {
         // Of two that are the same, the one seen on the cluster says more, and comes first.
         var all = Stream.concat(stack.flaws().stream(), written.stream()).toList();
-        return new FlawList(stack.known(), ManifestAudit.distinct(all), profile.workarounds());
+        // A known flaw that is missing from a partial stack may belong to a component that is left out.
+        var known = profile.leftOut().isEmpty() ? stack.known() : stack.known().among(all);
+        return new FlawList(known, ManifestAudit.distinct(all), profile.workarounds());
     }
 
     /**

@@ -103,7 +103,7 @@ public final class Harness {
      */
     void requireRoom(TestbedRequest wanted, Optional<StackRequest> stack) {
         stack.filter(one -> one.own().isEmpty())
-                .ifPresent(one -> audit(one.profile(), one.flavours(), wanted.topology())
+                .ifPresent(one -> audit(one.profile().without(Set.of()), one.flavours(), wanted.topology())
                         .requirePlaces(wanted.topology().name()));
         new Headroom(Host.ofProcess(programs, environment))
                 .require(wanted.topology().nodes().size(), stack.isPresent());

@@ -1,10 +1,13 @@
 package aeterna.chaos.wiring;
 
+import aeterna.chaos.aeterna.Api;
+import aeterna.chaos.aeterna.PartialStack;
 import aeterna.chaos.cluster.TestbedRequest;
 import aeterna.chaos.fault.FaultKind;
 import aeterna.chaos.image.ImageMode;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -28,5 +31,17 @@ public record RunRequest(
     public RunRequest {
         faults = List.copyOf(faults);
         planned = List.copyOf(planned);
+    }
+
+    /** The same run with only those components of Aeterna's stack and their dependencies; a custom stack is always deployed whole. */
+    public RunRequest using(Collection<String> components) {
+        if (stack.own().isPresent()) {
+            return this;
+        }
+        var profile = stack.profile();
+        var leftOut =
+                PartialStack.leftOut(components, profile, stack.flavours().asksForUpstream(Api.ID, images, profile));
+        return new RunRequest(
+                home, testbed, images, stack.with(profile.without(leftOut)), trials, report, faults, planned);
     }
 }

@@ -30,6 +30,7 @@ import aeterna.chaos.report.VerdictTable;
 import aeterna.chaos.run.RunContext;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.run.StopConditions;
+import aeterna.chaos.stack.Component;
 import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.time.Timekeeper;
@@ -131,6 +132,11 @@ public final class Session {
                 request.stack(),
                 stack.flavours().keySet(),
                 stack.settings().images().keySet());
+        if (stack instanceof AeternaStack) {
+            conditions = conditions.withComponents(
+                    stack.components().stream().map(Component::id).toList(),
+                    stack.profile().leftOut().stream().sorted().toList());
+        }
         request.trials().gate().ifPresent(gate -> gate.baseline().demandComparable(setting("")));
         histories = HistoryFile.open(earlier.folder().history());
         request.report().reports().markLatest(earlier.folder());

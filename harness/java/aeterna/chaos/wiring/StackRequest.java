@@ -40,6 +40,11 @@ public record StackRequest(
         return new StackRequest(profile, flavours, steadyWithin, keep, own.map(one -> one.in(cluster)));
     }
 
+    /** The same with another profile. */
+    StackRequest with(Profile other) {
+        return new StackRequest(other, flavours, steadyWithin, keep, own);
+    }
+
     /** The profile unless told otherwise. */
     public static final String PROFILE = "recommended";
 

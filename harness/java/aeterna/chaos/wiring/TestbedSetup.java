@@ -13,6 +13,7 @@ import aeterna.chaos.stack.Profile;
 import aeterna.chaos.time.Timekeeper;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
@@ -22,12 +23,13 @@ import java.util.function.Consumer;
 public final class TestbedSetup implements AutoCloseable {
     private final Harness harness;
     private final TestbedRequest request;
-    private final StackRequest wanted;
+
     private final Timekeeper clock;
     private final Progress progress;
     private final Consumer<String> tell;
     private final Provider provider;
     private final Optional<OwnDeployment> own;
+    private StackRequest wanted;
     private CreatedResources created;
     private Map<String, Image> images;
     private Provider.Reservation reservation;
@@ -73,7 +75,8 @@ public final class TestbedSetup implements AutoCloseable {
         if (created.testbedIsOurs()) {
             harness.requireRoom(request, withStack ? Optional.of(wanted) : Optional.empty());
         }
-        if (withStack && !created.testbedIsOurs()) {
+        // Which images a partial stack needs depends on what the warm testbed runs already.
+        if (withStack && !created.testbedIsOurs() && wanted.profile().leftOut().isEmpty()) {
             images();
         }
         reservation = provider.reserve(request.name());
@@ -81,11 +84,20 @@ public final class TestbedSetup implements AutoCloseable {
         MovedPorts.line(request.topology(), testbed.topology()).ifPresent(tell);
         var journal = harness.journal(clock, Watcher.none());
         harness.leftovers(journal).undo(testbed, tell);
+        keepDeployed();
         if (!testbed.disposable()) {
             begun = Optional.of(ForeignRun.begin(journal, testbed));
             tell.accept(ForeignRun.HOW_TO_END);
         }
         return testbed;
+    }
+
+    private void keepDeployed() {
+        wanted = wanted.with(AeternaStack.DEFINITION.keepingDeployed(wanted.profile(), testbed.cluster()));
+        if (!wanted.profile().leftOut().isEmpty()) {
+            tell.accept("stack: left out, as no selected scenario uses them: "
+                    + String.join(", ", new TreeSet<>(wanted.profile().leftOut())));
+        }
     }
 
     /** Its nodes start as soon as their own images are there, while those of the stack are still made. */
@@ -164,7 +176,7 @@ public final class TestbedSetup implements AutoCloseable {
 
     /** The stack on this testbed, not deployed yet. */
     ComponentStack stack(Profile profile) {
-        return stackOn(testbed, profile);
+        return stackOn(testbed, profile.without(wanted.profile().leftOut()));
     }
 
     private ComponentStack stackOn(Testbed other, Profile profile) {

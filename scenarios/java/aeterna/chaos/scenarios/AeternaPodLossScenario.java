@@ -8,10 +8,12 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
 import aeterna.chaos.aeterna.AeternaStack;
+import aeterna.chaos.aeterna.Api;
 import aeterna.chaos.fault.KillPod;
 import aeterna.chaos.fault.OneShotFault;
 import aeterna.chaos.junit.ChaosScenario;
 import aeterna.chaos.junit.FromPage;
+import aeterna.chaos.junit.Uses;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.workload.AckedWrites;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.Test;
 @FromPage({"9.1", "2.1"})
 @Tag("smoke")
 @Tag("gate")
+@Uses(Api.ID)
 class AeternaPodLossScenario {
     @Test
     void theOthersServeOnWhenAPodDies(AeternaStack stack, Runner runner) {

@@ -7,11 +7,13 @@ import static aeterna.chaos.junit.Verdicts.assertHeld;
 import static java.time.Duration.ofSeconds;
 
 import aeterna.chaos.aeterna.AeternaStack;
+import aeterna.chaos.aeterna.Backup;
 import aeterna.chaos.aeterna.Postgres;
 import aeterna.chaos.client.SqlEndpoint;
 import aeterna.chaos.fault.TruncateTable;
 import aeterna.chaos.junit.ChaosScenario;
 import aeterna.chaos.junit.FromPage;
+import aeterna.chaos.junit.Uses;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.workload.RestoredWrites;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.Test;
  */
 @ChaosScenario(topology = "three-zones", usually = "65s")
 @FromPage({"3.6", "10.8"})
+@Uses({Postgres.ID, Backup.ID})
 class BackupRestoreScenario {
     @Test
     void everyWriteBeforeThePointIsBackAndNoneAfter(AeternaStack stack, Runner runner) {

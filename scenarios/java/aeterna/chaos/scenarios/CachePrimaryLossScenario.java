@@ -10,10 +10,14 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
 import aeterna.chaos.aeterna.AeternaStack;
+import aeterna.chaos.aeterna.Api;
+import aeterna.chaos.aeterna.Cache;
+import aeterna.chaos.aeterna.Qdrant;
 import aeterna.chaos.fault.KillPod;
 import aeterna.chaos.fault.OneShotFault;
 import aeterna.chaos.junit.ChaosScenario;
 import aeterna.chaos.junit.FromPage;
+import aeterna.chaos.junit.Uses;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.workload.AckedWrites;
@@ -28,6 +32,7 @@ import org.junit.jupiter.api.Test;
 @ChaosScenario(topology = "three-zones", usually = "50s")
 @FromPage({"6.1", "6.2"})
 @Tag("gate")
+@Uses({Cache.ID, Api.ID, Qdrant.ID})
 class CachePrimaryLossScenario {
     @Test
     void theReplicaTakesOverWhenThePrimaryDies(AeternaStack stack, Runner runner) {

@@ -11,10 +11,17 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
 import aeterna.chaos.aeterna.AeternaStack;
+import aeterna.chaos.aeterna.Api;
+import aeterna.chaos.aeterna.Cache;
+import aeterna.chaos.aeterna.Opal;
+import aeterna.chaos.aeterna.Pooler;
+import aeterna.chaos.aeterna.Postgres;
+import aeterna.chaos.aeterna.Qdrant;
 import aeterna.chaos.fault.KillPod;
 import aeterna.chaos.fault.Repeatedly;
 import aeterna.chaos.junit.ChaosScenario;
 import aeterna.chaos.junit.FromPage;
+import aeterna.chaos.junit.Uses;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.workload.AckedWrites;
@@ -28,6 +35,7 @@ import org.junit.jupiter.api.Test;
  */
 @ChaosScenario(topology = "three-zones", usually = "14m")
 @FromPage("10.10")
+@Uses({Postgres.ID, Pooler.ID, Api.ID, Qdrant.ID, Cache.ID, Opal.ID})
 class LoadUnderFailureScenario {
     @Test
     void tenMinutesOfOneLossAfterAnother(AeternaStack stack, Runner runner) {

@@ -10,10 +10,13 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
 import aeterna.chaos.aeterna.AeternaStack;
+import aeterna.chaos.aeterna.Opal;
+import aeterna.chaos.aeterna.Postgres;
 import aeterna.chaos.fault.KillPod;
 import aeterna.chaos.fault.OneShotFault;
 import aeterna.chaos.junit.ChaosScenario;
 import aeterna.chaos.junit.FromPage;
+import aeterna.chaos.junit.Uses;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.workload.AckedWrites;
@@ -28,6 +31,7 @@ import org.junit.jupiter.api.Test;
 @ChaosScenario(topology = "three-zones", usually = "50s")
 @FromPage("5.1")
 @Tag("gate")
+@Uses({Opal.ID, Postgres.ID})
 class OpalServerLossScenario {
     @Test
     void everyClientHasTheNewestUpdateWhenAServerDies(AeternaStack stack, Runner runner) {

@@ -9,10 +9,13 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
 import aeterna.chaos.aeterna.AeternaStack;
+import aeterna.chaos.aeterna.Api;
+import aeterna.chaos.aeterna.Pooler;
 import aeterna.chaos.fault.KillPod;
 import aeterna.chaos.fault.OneShotFault;
 import aeterna.chaos.junit.ChaosScenario;
 import aeterna.chaos.junit.FromPage;
+import aeterna.chaos.junit.Uses;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.workload.AckedWrites;
@@ -26,6 +29,7 @@ import org.junit.jupiter.api.Test;
 @ChaosScenario(topology = "three-zones", usually = "45s")
 @FromPage("3.4")
 @Tag("gate")
+@Uses({Pooler.ID, Api.ID})
 class PoolerLossScenario {
     @Test
     @Tag("smoke")

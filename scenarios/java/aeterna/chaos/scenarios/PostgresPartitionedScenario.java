@@ -12,9 +12,13 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
 import aeterna.chaos.aeterna.AeternaStack;
+import aeterna.chaos.aeterna.Api;
+import aeterna.chaos.aeterna.Pooler;
+import aeterna.chaos.aeterna.Postgres;
 import aeterna.chaos.fault.Partition;
 import aeterna.chaos.junit.ChaosScenario;
 import aeterna.chaos.junit.FromPage;
+import aeterna.chaos.junit.Uses;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.workload.AckedWrites;
@@ -28,6 +32,7 @@ import org.junit.jupiter.api.Test;
  */
 @ChaosScenario(topology = "three-zones", usually = "90s")
 @FromPage({"3.2", "3.5"})
+@Uses({Postgres.ID, Pooler.ID, Api.ID})
 class PostgresPartitionedScenario {
     @Test
     @Tag("gate")

@@ -12,11 +12,15 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
 import aeterna.chaos.aeterna.AeternaStack;
+import aeterna.chaos.aeterna.Api;
+import aeterna.chaos.aeterna.Pooler;
+import aeterna.chaos.aeterna.Postgres;
 import aeterna.chaos.fault.FreezePod;
 import aeterna.chaos.fault.FreezeProcess;
 import aeterna.chaos.fault.HeldFault;
 import aeterna.chaos.junit.ChaosScenario;
 import aeterna.chaos.junit.FromPage;
+import aeterna.chaos.junit.Uses;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.workload.AckedWrites;
@@ -30,6 +34,7 @@ import org.junit.jupiter.api.Test;
 @ChaosScenario(topology = "three-zones", usually = "95s")
 @FromPage("3.5")
 @Tag("gate")
+@Uses({Postgres.ID, Pooler.ID, Api.ID})
 class PostgresPrimaryHungScenario {
     @Test
     void aStandbyTakesOverFromAHangingPrimary(AeternaStack stack, Runner runner) {

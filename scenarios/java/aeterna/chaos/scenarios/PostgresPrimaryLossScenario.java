@@ -11,10 +11,14 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
 import aeterna.chaos.aeterna.AeternaStack;
+import aeterna.chaos.aeterna.Api;
+import aeterna.chaos.aeterna.Pooler;
+import aeterna.chaos.aeterna.Postgres;
 import aeterna.chaos.fault.KillPod;
 import aeterna.chaos.fault.OneShotFault;
 import aeterna.chaos.junit.ChaosScenario;
 import aeterna.chaos.junit.FromPage;
+import aeterna.chaos.junit.Uses;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.workload.AckedWrites;
@@ -29,6 +33,7 @@ import org.junit.jupiter.api.Test;
 @FromPage({"9.2", "3.3", "3.4"})
 @Tag("smoke")
 @Tag("gate")
+@Uses({Postgres.ID, Pooler.ID, Api.ID})
 class PostgresPrimaryLossScenario {
     @Test
     void aStandbyTakesOverFromADyingPrimary(AeternaStack stack, Runner runner) {

@@ -10,11 +10,14 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
 import aeterna.chaos.aeterna.AeternaStack;
+import aeterna.chaos.aeterna.Api;
+import aeterna.chaos.aeterna.Postgres;
 import aeterna.chaos.fault.FreezeNode;
 import aeterna.chaos.fault.KillPod;
 import aeterna.chaos.fault.Targets;
 import aeterna.chaos.junit.ChaosScenario;
 import aeterna.chaos.junit.FromPage;
+import aeterna.chaos.junit.Uses;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.workload.AckedWrites;
@@ -31,6 +34,7 @@ import org.junit.jupiter.api.Test;
 class PostgresStandbyLossScenario {
     @Test
     @Tag("smoke")
+    @Uses({Postgres.ID, Api.ID})
     void theOtherStandbyConfirmsWhenOneDies(AeternaStack stack, Runner runner) {
         assertHeld(runner.run(theOtherStandbyConfirms("writes go on when a standby dies", stack)
                 .inject(KillPod.of(stack.postgres().anyStandby()).abruptly())

@@ -11,11 +11,15 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
 import aeterna.chaos.aeterna.AeternaStack;
+import aeterna.chaos.aeterna.Api;
+import aeterna.chaos.aeterna.Cache;
+import aeterna.chaos.aeterna.Qdrant;
 import aeterna.chaos.fault.FreezeNode;
 import aeterna.chaos.fault.KillPod;
 import aeterna.chaos.fault.Targets;
 import aeterna.chaos.junit.ChaosScenario;
 import aeterna.chaos.junit.FromPage;
+import aeterna.chaos.junit.Uses;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.workload.AckedWrites;
@@ -33,6 +37,7 @@ import org.junit.jupiter.api.Test;
 class QdrantPeerLossScenario {
     @Test
     @Tag("smoke")
+    @Uses({Qdrant.ID, Api.ID, Cache.ID})
     void anotherPeerLeadsWhenTheLeaderDies(AeternaStack stack, Runner runner) {
         assertHeld(runner.run(twoPeersAreEnough("searches go on when Qdrant's leader dies", stack)
                 .inject(KillPod.of(stack.qdrant().leader()).abruptly())
@@ -45,6 +50,7 @@ class QdrantPeerLossScenario {
     }
 
     @Test
+    @Uses({Qdrant.ID, Api.ID, Cache.ID})
     void theQuorumStaysWhenAFollowerDies(AeternaStack stack, Runner runner) {
         assertHeld(runner.run(twoPeersAreEnough("searches go on when a follower of Qdrant's dies", stack)
                 .inject(KillPod.of(stack.qdrant().anyFollower()).abruptly())

@@ -10,9 +10,13 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
 import aeterna.chaos.aeterna.AeternaStack;
+import aeterna.chaos.aeterna.Api;
+import aeterna.chaos.aeterna.Cache;
+import aeterna.chaos.aeterna.Qdrant;
 import aeterna.chaos.fault.FreezePod;
 import aeterna.chaos.junit.ChaosScenario;
 import aeterna.chaos.junit.FromPage;
+import aeterna.chaos.junit.Uses;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.workload.AckedWrites;
@@ -26,6 +30,7 @@ import org.junit.jupiter.api.Test;
 @ChaosScenario(topology = "three-zones", usually = "90s")
 @FromPage("4.2")
 @Tag("gate")
+@Uses({Qdrant.ID, Api.ID, Cache.ID})
 class QdrantQuorumLossScenario {
     @Test
     void onePeerAloneAcknowledgesNothingItCannotKeep(AeternaStack stack, Runner runner) {

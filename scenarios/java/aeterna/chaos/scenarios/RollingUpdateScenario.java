@@ -18,6 +18,7 @@ import aeterna.chaos.fault.Targets;
 import aeterna.chaos.fault.Together;
 import aeterna.chaos.junit.ChaosScenario;
 import aeterna.chaos.junit.FromPage;
+import aeterna.chaos.junit.Uses;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.workload.AckedWrites;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 @FromPage({"2.1", "2.3"})
 class RollingUpdateScenario {
     @Test
+    @Uses(Api.ID)
     void isServedThroughout(AeternaStack stack, Runner runner) {
         assertHeld(
                 runner.run(aNewVersionIsRolledOut("nobody notices that a new version of the API is rolled out", stack)

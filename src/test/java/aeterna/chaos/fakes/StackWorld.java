@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A world with the pods of the whole stack, one of each per zone at most, and with Qdrant peers that say who leads: enough to find whom
@@ -112,10 +113,15 @@ public final class StackWorld implements AutoCloseable {
 
     /** The stack that these pods are. */
     public AeternaStack stack(Timekeeper clock) {
+        return stack(clock, Set.of());
+    }
+
+    /** The same without some components. */
+    public AeternaStack stack(Timekeeper clock, Set<String> leftOut) {
         return new AeternaStack(new StackSettings(
                 world.testbed(),
                 Path.of("stack"),
-                Profile.read(Path.of("stack"), "recommended"),
+                Profile.read(Path.of("stack"), "recommended").without(leftOut),
                 Map.of(),
                 Map.of(),
                 clock));

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.TagFilter;
@@ -34,5 +36,30 @@ class PlannedScenariosTest {
                 .containsExactly(Duration.ofSeconds(65));
         assertThat(planned(PlannedScenariosTest.class.getName())).isEmpty();
         assertThat(planned(EveryLoss.class.getName())).isEmpty();
+    }
+
+    private static Optional<Set<String>> used(String... scenarios) {
+        var request = LauncherDiscoveryRequestBuilder.request();
+        for (var scenario : scenarios) {
+            request.selectors(DiscoverySelectors.selectClass("aeterna.chaos." + scenario));
+        }
+        return UsedComponents.of(LauncherFactory.create().discover(request.build()))
+                .ids();
+    }
+
+    @Test
+    void aRunUsesWhatAnyOfItsScenariosDeclares() {
+        assertThat(used(
+                        "scenarios.PoolerLossScenario",
+                        "scenarios.OpalServerLossScenario",
+                        "junit.PlannedScenariosTest"))
+                .contains(Set.of("pooler", "api", "opal", "postgres"));
+    }
+
+    @Test
+    void oneExperimentThatDeclaresNothingGetsTheWholeStack() {
+        assertThat(used("scenarios.PoolerLossScenario", "scenarios.PostgresStandbyLossScenario"))
+                .isEmpty();
+        assertThat(used("junit.EveryFault")).isEmpty();
     }
 }

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.aeterna.AeternaStack;
 import aeterna.chaos.fault.Targets;
+import aeterna.chaos.junit.UsedComponents;
+import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.History;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.time.Timekeeper;
 import java.lang.reflect.Method;
@@ -17,6 +20,22 @@ class EveryScenarioTest extends ScenarioContract {
     static Stream<Method> experiments() {
         return experimentsOf(
                 ReflectionSupport.findAllClassesInPackage("aeterna.chaos.scenarios", type -> true, name -> true));
+    }
+
+    /** A node or a zone takes down whatever runs there, so all of it must be deployed. */
+    @Override
+    void alsoDemand(Method experiment, History history) {
+        if (!history.first(Entry.Injecting.class)
+                .orElseThrow()
+                .planned()
+                .hit()
+                .nodes()
+                .isEmpty()) {
+            assertThat(UsedComponents.of(experiment.getDeclaringClass(), experiment)
+                            .ids())
+                    .as("@Uses of an experiment that hits nodes")
+                    .isEmpty();
+        }
     }
 
     @Test

@@ -3,6 +3,7 @@ package aeterna.chaos.run;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import aeterna.chaos.aeterna.PartialStack;
 import aeterna.chaos.fakes.FakeService;
 import aeterna.chaos.fakes.FakeWorld.Sabotage;
 import aeterna.chaos.fakes.Rig;
@@ -11,6 +12,7 @@ import aeterna.chaos.fault.Targets;
 import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.junit.ChaosScenario;
 import aeterna.chaos.junit.EachOf;
+import aeterna.chaos.junit.UsedComponents;
 import aeterna.chaos.junit.Verdicts.NothingProven;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
@@ -77,7 +79,12 @@ abstract class ScenarioContract {
     /** The first case of several. */
     @SuppressWarnings("deprecation") // Programs of the first release ask for the stack by its earlier name.
     static void carryOut(Method experiment, StackWorld stack, Rig rig, Runner runner) throws Throwable {
-        var present = stack.stack(rig.time);
+        // As when it runs alone: a component that it does not declare is refused.
+        var whole = stack.stack(rig.time);
+        var present = UsedComponents.of(experiment.getDeclaringClass(), experiment)
+                .ids()
+                .map(used -> stack.stack(rig.time, PartialStack.leftOut(used, whole.profile(), false)))
+                .orElse(whole);
         var given = List.of(
                 present,
                 new Stack(present.settings()),

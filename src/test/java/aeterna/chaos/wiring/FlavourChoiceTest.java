@@ -3,10 +3,13 @@ package aeterna.chaos.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import aeterna.chaos.fakes.FakePrograms;
 import aeterna.chaos.image.ImageMode;
+import aeterna.chaos.image.Images;
 import aeterna.chaos.image.Recipes;
 import aeterna.chaos.model.Image;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.stack.Profile;
 import aeterna.chaos.stack.RealFlavours;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -16,11 +19,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class FlavourChoiceTest {
     private static final RealFlavours UPSTREAM = RealFlavours.read(Path.of("stack"));
+
+    @TempDir
+    private Path cache;
 
     private final Set<String> engine = new TreeSet<>();
     private final Set<String> asked = new TreeSet<>();
@@ -186,5 +193,31 @@ class FlavourChoiceTest {
         assertThatThrownBy(() -> FlavourChoice.of(properties).check(UPSTREAM))
                 .isInstanceOf(Problem.class)
                 .hasMessage(message);
+    }
+
+    @Test
+    void noImageOfAComponentThatIsLeftOutIsAskedFor() {
+        var stack = Path.of("stack");
+        var profile = Profile.read(stack, "recommended").without(Set.of("qdrant", "cache", "opal", "monitoring"));
+        var recipes = Images.of(
+                        Path.of("").toAbsolutePath(),
+                        ImageMode.OFFLINE,
+                        new FakePrograms(),
+                        Map.of("XDG_CACHE_HOME", cache.toString()))
+                .recipes();
+
+        var images = new FlavourChoice(Map.of("opal", "real"), Map.of(), Map.of())
+                .named(stack, recipes, ImageMode.AUTO, profile, this::obtain);
+
+        assertThat(images)
+                .containsOnlyKeys(
+                        "api",
+                        "s3",
+                        "real.postgres",
+                        "real.postgres-operator",
+                        "real.pooler",
+                        "real.backup",
+                        "real.backup-operator");
+        assertThat(asked).isNotEmpty().allMatch(reference -> reference.contains("cloudnative-pg"));
     }
 }
