@@ -44,6 +44,7 @@ public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEviden
 
     private static final String RESTORED = "aeterna-postgres-restored";
 
+    private static final String FULL_BACKUP = "backup: a full backup is there";
     private static final JsonMapper JSON = JsonMapper.shared();
 
     /** Whether the archiver's last attempt failed, how many files wait for it, and what it did last, on one line each. */
@@ -127,7 +128,13 @@ public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEviden
 
     @Override
     public List<SteadyCheck> steady(Profile profile) {
-        return List.of(archiving(), fullBackup());
+        return List.of(archiving(), SteadyCheck.named(FULL_BACKUP, this::lookForFullBackup));
+    }
+
+    /** Only a restore needs a base backup. */
+    @Override
+    public List<SteadyCheck> usable(Profile profile) {
+        return List.of(archiving());
     }
 
     /** The primary hands over its WAL: the last attempt did not fail, and files do not pile up. */
@@ -146,17 +153,25 @@ public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEviden
         });
     }
 
-    /** The object store has a whole base backup of the database. */
+    /** The object store has a whole base backup of the database. If it has none and the last attempt failed, a look starts another one. */
     public SteadyCheck fullBackup() {
-        return SteadyCheck.named("backup: a full backup is there", () -> {
-            var last = recoveryWindow().path("lastSuccessfulBackupTime").asString("");
-            return last.isEmpty()
-                    ? new Look(
-                            false,
-                            "the object store has no full backup: "
-                                    + lastBackup().path("message").asString("none was begun"))
-                    : new Look(true, "full backup of " + last);
+        return SteadyCheck.named(FULL_BACKUP, () -> {
+            var look = lookForFullBackup();
+            if (!look.steady()) {
+                answerFailure();
+            }
+            return look;
         });
+    }
+
+    private Look lookForFullBackup() {
+        var last = recoveryWindow().path("lastSuccessfulBackupTime").asString("");
+        return last.isEmpty()
+                ? new Look(
+                        false,
+                        "the object store has no full backup: "
+                                + lastBackup().path("message").asString("none was begun"))
+                : new Look(true, "full backup of " + last);
     }
 
     /** What the plugin says of the database: since when it can be restored, and when a backup last succeeded and failed. */
@@ -185,18 +200,18 @@ public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEviden
     }
 
     /**
-     * Sees to it that there is a backup, without which no time can be restored: the schedule takes the first one at once.
+     * Waits for the WAL archive. The schedule takes the first base backup at once; one that failed is started again, but not waited for.
      *
-     * @throws Problem while there is none
+     * @throws Problem while WAL is not archived
      */
     @Override
     public void settle(Profile profile) {
-        for (var check : List.of(archiving(), fullBackup())) {
-            var look = check.look();
-            if (!look.steady()) {
-                answerFailure();
-                throw new Problem("backups are being prepared: " + look.seen(), "Wait until they are.");
-            }
+        var look = archiving().look();
+        if (!look.steady()) {
+            throw new Problem("backups are being prepared: " + look.seen(), "Wait until they are.");
+        }
+        if (!lookForFullBackup().steady()) {
+            answerFailure();
         }
     }
 

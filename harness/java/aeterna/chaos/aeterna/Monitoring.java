@@ -118,8 +118,19 @@ public class Monitoring implements Component, HasSteadyChecks, HasFlaws, HasEvid
 
     @Override
     public List<SteadyCheck> steady(Profile profile) {
+        return checks(SteadyCheck.named(ID + ": every target is up", this::targets));
+    }
+
+    /** A new pod is scraped up to 25 s after it is Ready, and only scenarios about alerts need to wait for that. */
+    @Override
+    public List<SteadyCheck> usable(Profile profile) {
+        return checks(SteadyCheck.named(
+                ID + ": every job is scraped", () -> unknown(unwatchedJobs(), "every job has a target that is up")));
+    }
+
+    private List<SteadyCheck> checks(SteadyCheck scraping) {
         return List.of(
-                SteadyCheck.named(ID + ": every target is up", this::targets),
+                scraping,
                 SteadyCheck.named(ID + ": every rule can fire", this::rules),
                 SteadyCheck.named(ID + ": alerts are taken", this::alertsTaken),
                 SteadyCheck.named(ID + ": nothing is alarming", this::alarms));
@@ -130,6 +141,19 @@ public class Monitoring implements Component, HasSteadyChecks, HasFlaws, HasEvid
         var found = prometheus.targets();
         var missing = unwatched(found);
         return unknown(missing, found.size() + " targets are asked");
+    }
+
+    /** One pod that answers shows that the job for its kind of pods works. */
+    private List<Flaw> unwatchedJobs() {
+        var found = prometheus.targets();
+        var working = found.stream()
+                .filter(ScrapeTarget::up)
+                .map(ScrapeTarget::job)
+                .filter(perPod::containsKey)
+                .collect(Collectors.toSet());
+        return unwatched(found).stream()
+                .filter(flaw -> !working.contains(flaw.object()))
+                .toList();
     }
 
     private List<Flaw> unwatched(List<ScrapeTarget> found) {
@@ -158,7 +182,7 @@ public class Monitoring implements Component, HasSteadyChecks, HasFlaws, HasEvid
     public List<Flaw> flaws() {
         var flaws = new ArrayList<Flaw>();
         // Of many pods of one sort one line is enough.
-        unwatched(prometheus.targets()).stream()
+        unwatchedJobs().stream()
                 .collect(Collectors.toMap(Flaw::object, flaw -> flaw, (one, other) -> one, TreeMap::new))
                 .values()
                 .forEach(flaws::add);

@@ -3,7 +3,6 @@ package aeterna.chaos.stack;
 import aeterna.chaos.client.OperatorManifest;
 import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.ConfigurationChecksum;
-import aeterna.chaos.cluster.DisruptionBudget;
 import aeterna.chaos.cluster.Eviction;
 import aeterna.chaos.cluster.PodStatus;
 import aeterna.chaos.model.Capability;
@@ -178,7 +177,7 @@ public class ComponentStack {
         return settings.testbed().capabilities().contains(Capability.TRAFFIC);
     }
 
-    /** Every component is rolled out, no pod is coming or going, and every way in answers one question. */
+    /** Every deployed component is rolled out, no pod is coming or going, and every way in answers one question. */
     public final SteadyCheck everythingReady() {
         var checks = Stream.concat(
                         Stream.of(SteadyCheck.named(
@@ -197,7 +196,7 @@ public class ComponentStack {
                                 component.id() + ": rolled out",
                                 () -> readiness().look(component))),
                         component.endpoints().stream().map(SteadyChecks::open),
-                        demanded(component))
+                        demanded(component, HasSteadyChecks::steady))
                 .flatMap(Function.identity())
                 .toList();
         return SteadyChecks.all(component.id() + " is steady", checks);
@@ -215,17 +214,30 @@ public class ComponentStack {
     }
 
     /** What a component says of itself, without what is known not to hold. */
-    private Stream<SteadyCheck> demanded(Component component) {
-        return own(component).filter(check -> !known.has(Flaw.Kind.UNSTEADY, check.toString()));
+    private Stream<SteadyCheck> demanded(Component component, OwnChecks which) {
+        return own(component, which).filter(check -> !known.has(Flaw.Kind.UNSTEADY, check.toString()));
     }
 
-    private Stream<SteadyCheck> own(Component component) {
-        return component instanceof HasSteadyChecks more ? more.steady(profile).stream() : Stream.empty();
+    private Stream<SteadyCheck> own(Component component, OwnChecks which) {
+        return component instanceof HasSteadyChecks more ? which.of(more, profile).stream() : Stream.empty();
+    }
+
+    private interface OwnChecks {
+        List<SteadyCheck> of(HasSteadyChecks component, Profile profile);
     }
 
     /** Everything is ready, and each component says of itself that it is whole. */
     public final List<SteadyCheck> steady() {
-        return Stream.concat(Stream.of(everythingReady()), components.stream().flatMap(this::demanded))
+        return all(HasSteadyChecks::steady);
+    }
+
+    /** The same without the checks that only some scenarios wait for, such as a base backup. */
+    public final List<SteadyCheck> usable() {
+        return all(HasSteadyChecks::usable);
+    }
+
+    private List<SteadyCheck> all(OwnChecks which) {
+        return Stream.concat(Stream.of(everythingReady()), components.stream().flatMap(one -> demanded(one, which)))
                 .toList();
     }
 
@@ -270,43 +282,12 @@ public class ComponentStack {
     public final List<Flaw> flaws() {
         var readiness = readiness();
         var flaws = new ArrayList<>(readiness.placeless());
-        var budgets = cluster.budgets(definition.namespace());
-        for (var budget : budgets) {
-            // Counted here: of two budgets over one pod, Kubernetes keeps the count of one alone.
-            var ready = readiness.ready(budget.labels());
-            if (budget.observed()
-                    && budget.pods() > 0
-                    && ready <= budget.wanted()
-                    && having(HasRoles.class).stream().noneMatch(component -> component.handsOver(budget))) {
-                flaws.add(new Flaw(
-                        Flaw.Kind.BUDGET_BLOCKS,
-                        budget.name(),
-                        ready + " of " + budget.pods() + " pods are ready and " + budget.wanted() + " must stay"));
-            }
-        }
-        readiness.pods().stream()
-                .collect(
-                        Collectors.toMap(PodStatus::controller, Function.identity(), (one, other) -> one, TreeMap::new))
-                .forEach((workload, pod) -> {
-                    var over = budgets.stream()
-                            .filter(budget -> pod.labels()
-                                    .entrySet()
-                                    .containsAll(budget.labels().entrySet()))
-                            .map(DisruptionBudget::name)
-                            .toList();
-                    if (over.size() > 1) {
-                        flaws.add(new Flaw(
-                                Flaw.Kind.BUDGETS_OVERLAP,
-                                workload,
-                                "its pods are under " + String.join(" and ", over)
-                                        + ", and the API server refuses to evict a pod of two budgets"));
-                    }
-                });
+        flaws.addAll(BudgetFlaws.of(cluster.budgets(definition.namespace()), readiness, having(HasRoles.class)));
         for (var component : components) {
             if (component instanceof HasFlaws flawed) {
                 flaws.addAll(flawed.flaws());
             }
-            own(component).forEach(check -> {
+            own(component, HasSteadyChecks::usable).forEach(check -> {
                 var look = SteadyChecks.look(check);
                 if (!look.steady()) {
                     flaws.add(new Flaw(Flaw.Kind.UNSTEADY, check.toString(), look.seen()));
@@ -327,7 +308,7 @@ public class ComponentStack {
         var deployer = new StackDeployer(definition, settings, progress, patience, known);
         deployer.makeRoom(StackManifests.software(upstream, settings.images()), outdated());
         demandAccepted();
-        deployer.carryOut(operatorManifests(), ConfigurationChecksum.annotate(texts()), components, steady());
+        deployer.carryOut(operatorManifests(), ConfigurationChecksum.annotate(texts()), components, usable());
     }
 
     /** Why what is there cannot become what is wanted, as "the one …"; empty when it can. */

@@ -87,7 +87,7 @@ final class StackDeployer {
             install(operators);
         }
         var operated = !operators.isEmpty() || manifests.stream().anyMatch(text -> text.contains(OPERATED));
-        apply(manifests, operated ? OPERATORS_READY : Duration.ZERO);
+        apply(manifests, operated ? OPERATORS_READY : Duration.ZERO, !operators.isEmpty());
         try (var step = progress.begin("stack: until it is steady", USUALLY)) {
             try {
                 settle(step, components);
@@ -145,21 +145,39 @@ final class StackDeployer {
         }
     }
 
-    /** @param patience how long what is refused is tried again: an operator whose pod is starting refuses its own objects */
-    private void apply(List<String> manifests, Duration patience) {
+    /**
+     * @param patience how long what is refused is tried again: an operator whose pod is starting refuses its own objects
+     * @param anyOrder whether later manifests go ahead of a refused one, so that their pods start while the operator does
+     */
+    private void apply(List<String> manifests, Duration patience, boolean anyOrder) {
         try (var step =
                 progress.begin("stack: applying its manifests, profile " + profile.name(), Duration.ofSeconds(3))) {
             try {
-                for (var i = 0; i < manifests.size(); i++) {
-                    step.at(i, manifests.size(), "manifest " + (i + 1) + " of " + manifests.size());
-                    var manifest = manifests.get(i);
+                var left = anyOrder ? refusedOf(manifests) : manifests;
+                var done = manifests.size() - left.size();
+                for (var manifest : left) {
+                    step.at(done, manifests.size(), "manifest " + (done + 1) + " of " + manifests.size());
                     insist(() -> cluster.apply(manifest), patience);
+                    done++;
                 }
             } catch (RuntimeException refused) {
                 step.failed("see below");
                 throw refused;
             }
         }
+    }
+
+    /** Applies each once. */
+    private List<String> refusedOf(List<String> manifests) {
+        var left = new ArrayList<String>();
+        for (var manifest : manifests) {
+            try {
+                cluster.apply(manifest);
+            } catch (Problem notYet) {
+                left.add(manifest);
+            }
+        }
+        return left;
     }
 
     /** Does it, again and again while the patience lasts. */

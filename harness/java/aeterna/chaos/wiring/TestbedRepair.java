@@ -125,7 +125,7 @@ final class TestbedRepair {
 
     private Optional<String> unsteadyNow(ComponentStack stack) {
         return failure(() -> {
-            for (var check : stack.steady()) {
+            for (var check : stack.usable()) {
                 var look = check.look();
                 if (!look.steady()) {
                     return Optional.of(check + ": " + look.seen());

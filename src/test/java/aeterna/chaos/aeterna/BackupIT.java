@@ -20,6 +20,11 @@ class BackupIT {
 
     @Test
     void aPointInTimeHasExactlyWhatWasWrittenBeforeIt(AeternaStack stack) throws Exception {
+        assertThat(clock.eventually(
+                        Duration.ofMinutes(3),
+                        () -> stack.backup().fullBackup().look().steady()))
+                .as("a base backup")
+                .isTrue();
         var run = "backup-" + clock.wallTime().toEpochMilli() + "-";
         try (var client = stack.pooler().open(Op.Connection.REUSED)) {
             write(client, run + "before-");

@@ -116,18 +116,18 @@ class BackupTest {
     }
 
     @Test
-    void waitsForTheFirstBackupAndAnswersAFailureWithOneMore() {
+    void doesNotWaitForTheFirstBackupButAnswersAFailureWithOneMore() {
         demandSettled();
 
         cluster.objects.put(OBJECT_STORE, "{}");
-        assertThatThrownBy(this::demandSettled).isInstanceOf(Problem.class).hasMessageContaining("none was begun");
+        demandSettled();
         cluster.objects.put(CLUSTER, cluster("aeterna-postgres-2", lastBackup("BackupStarted", "starting up")));
-        assertThatThrownBy(this::demandSettled).isInstanceOf(Problem.class).hasMessageContaining("starting up");
+        demandSettled();
         assertThat(cluster.acts).noneMatch(act -> act.startsWith("apply"));
 
         cluster.objects.put(OBJECT_STORE, window("\"lastFailedBackupTime\":\"2026-05-01T02:00:09Z\""));
         cluster.objects.put(CLUSTER, cluster("aeterna-postgres-2", lastBackup("LastBackupFailed", "no space left")));
-        assertThatThrownBy(this::demandSettled).isInstanceOf(Problem.class).hasMessageContaining("no space left");
+        demandSettled();
         assertThat(cluster.acts).contains("apply backup.yaml");
         assertThat(filled).containsEntry("backup.name", "aeterna-postgres-again20260501020009");
     }
@@ -194,5 +194,21 @@ class BackupTest {
                 .last()
                 .asString()
                 .contains("last_archived_wal >= '000000020000000000000009'");
+    }
+
+    @Test
+    void onlyAScenarioThatWaitsForABackupStartsAnotherOne() {
+        var profile = Profile.read(Path.of("stack"), "recommended");
+        cluster.objects.put(OBJECT_STORE, window("\"lastFailedBackupTime\":\"2026-05-01T02:00:09Z\""));
+        cluster.objects.put(CLUSTER, cluster("aeterna-postgres-2", lastBackup("LastBackupFailed", "no space left")));
+
+        assertThat(backup.usable(profile))
+                .isNotEmpty()
+                .allMatch(check -> check.look().steady());
+        assertThat(backup.steady(profile)).anyMatch(check -> !check.look().steady());
+        assertThat(cluster.acts).noneMatch(act -> act.startsWith("apply"));
+
+        assertThat(backup.fullBackup().look().steady()).isFalse();
+        assertThat(cluster.acts).contains("apply backup.yaml");
     }
 }

@@ -202,4 +202,18 @@ class MonitoringTest {
         assertThat(prometheus.history(Duration.ofMinutes(5)))
                 .containsExactly("2026-01-02T03:04:05.500Z … 2026-01-02T03:04:10Z A firing {pod=p}");
     }
+
+    @Test
+    void aDeploymentWaitsForOneTargetOfEachJobAndNotForTheNewestPod() {
+        var scraping =
+                monitoring.usable(Profile.read(Path.of("stack"), "recommended")).get(0);
+        cluster.pod("aeterna-2", "node-1", Map.of("app.kubernetes.io/name", "aeterna"));
+
+        assertThat(scraping.look().steady()).isTrue();
+        assertThat(monitoring.flaws()).isEmpty();
+
+        answers.put("targets", targets("down"));
+        assertThat(scraping.look().seen()).contains("api aeterna-1 is down");
+        assertThat(monitoring.flaws()).hasSize(1);
+    }
 }

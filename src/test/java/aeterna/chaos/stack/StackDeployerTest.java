@@ -8,11 +8,14 @@ import aeterna.chaos.fakes.FakeMachines;
 import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.fakes.RecordedProgress;
 import aeterna.chaos.fakes.StackImages;
+import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.SteadyCheck.Look;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -70,5 +73,35 @@ class StackDeployerTest {
 
         assertThat(writes).hasValue(2);
         assertThat(progress.lines()).contains("begin " + "stack: database: wrote");
+    }
+
+    @Test
+    void whatAStartingOperatorRefusesHoldsUpNoOtherManifest() {
+        var cluster = new FakeCluster();
+        var accepted = new ArrayList<String>();
+        var refusals = new AtomicInteger(3);
+        cluster.applied = manifest -> {
+            if (manifest.equals("database") && refusals.getAndDecrement() > 0) {
+                throw new Problem("the webhook does not answer", "Wait.");
+            }
+            accepted.add(manifest);
+        };
+        var settings = new StackSettings(
+                cluster.on(new FakeMachines("node-1")),
+                FOLDER,
+                Profile.read(FOLDER, "recommended"),
+                Map.of(),
+                Map.of(),
+                new FakeTime());
+
+        new StackDeployer(
+                        new StackDefinition("aeterna", List.of()),
+                        settings,
+                        new RecordedProgress(),
+                        Duration.ofMinutes(1),
+                        ExpectedFlaws.none())
+                .carryOut(List.of("operator"), List.of("namespace", "database", "plugin"), List.of(), List.of());
+
+        assertThat(accepted).containsExactly("operator", "namespace", "plugin", "database");
     }
 }
