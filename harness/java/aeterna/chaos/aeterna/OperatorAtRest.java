@@ -2,8 +2,10 @@ package aeterna.chaos.aeterna;
 
 import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.PodStatus;
+import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Words;
+import aeterna.chaos.stack.Selection;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,12 +23,20 @@ final class OperatorAtRest implements SteadyCheck {
     /** An instance closes a connection on which it was asked nothing for twenty seconds. */
     private static final Duration KEPT = Duration.ofSeconds(21);
 
+    /** Where an instance answers the operator, 8000, as {@code /proc/net/tcp} writes it. */
+    private static final String STATUS_PORT = ":1F40";
+
+    private static final String LISTENING = "0A";
+    private static final String ESTABLISHED = "01";
+
     private final Cluster cluster;
+    private final Selection instances;
     private final Timekeeper time;
     private Optional<Double> looks = Optional.empty();
     private long since;
 
-    OperatorAtRest(Cluster cluster, Timekeeper time) {
+    OperatorAtRest(Cluster cluster, Selection instances, Timekeeper time) {
+        this.instances = instances;
         this.cluster = cluster;
         this.time = time;
     }
@@ -43,7 +53,30 @@ final class OperatorAtRest implements SteadyCheck {
             since = time.nanos();
         }
         var rested = time.since(since);
+        if (rested.compareTo(KEPT) < 0 && disconnected()) {
+            return new Look(true, "it has no connection to the primary");
+        }
         return new Look(rested.compareTo(KEPT) >= 0, "it looked at them " + Words.of(rested) + " ago");
+    }
+
+    /**
+     * The counter does not say when the operator last looked, so it costs the whole wait after every experiment. The primary's sockets
+     * show it at once, and the operator asks all instances together. If they cannot be read, the counter decides.
+     */
+    private boolean disconnected() {
+        try {
+            var states = instances.alive().stream()
+                    .filter(pod -> "primary".equals(pod.labels().get(Postgres.ROLE)))
+                    .flatMap(pod -> cluster.exec(pod.namespace(), pod.name(), "sh", "-c", "cat /proc/net/tcp*")
+                            .lines())
+                    .map(line -> line.strip().split("\\s+"))
+                    .filter(socket -> socket.length > 3 && socket[1].endsWith(STATUS_PORT))
+                    .map(socket -> socket[3])
+                    .toList();
+            return states.contains(LISTENING) && !states.contains(ESTABLISHED);
+        } catch (Problem unreadable) {
+            return false;
+        }
     }
 
     /** Only the one that leads has any. */

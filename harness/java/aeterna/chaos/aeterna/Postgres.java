@@ -74,7 +74,7 @@ public class Postgres
     /** What its instances carry. */
     static final Map<String, String> LABELS = Map.of("cnpg.io/cluster", CONTROLLER, "cnpg.io/podRole", "instance");
 
-    private static final String ROLE = "cnpg.io/instanceRole";
+    static final String ROLE = "cnpg.io/instanceRole";
 
     /** One row per standby that is connected: what is really sent and confirmed, which labels do not show. */
     private static final String STANDBYS =
@@ -116,7 +116,7 @@ public class Postgres
         led = new LedPods(pods, "standby of PostgreSQL", this::leader);
         cloudNativePg = new CloudNativePg(cluster, namespace);
         operator = new PostgresOperator(cluster);
-        operatorAtRest = new OperatorAtRest(cluster, time);
+        operatorAtRest = new OperatorAtRest(cluster, pods, time);
         lostInstances = new LostInstances(cluster, pods, this::well, () -> askPrimary("select pg_current_xact_id()"));
         diagnosis = new PostgresDiagnosis(cloudNativePg, operator, pods, lostInstances, this::asSuperuser);
     }

@@ -79,6 +79,28 @@ class PostgresTest {
     }
 
     @Test
+    void theOperatorIsAtRestAtOnceWhenThePrimaryHasNoConnectionOnItsStatusPort() {
+        cluster.pod("cnpg-system", "manager-1", "node-1", Map.of("app.kubernetes.io/name", "cloudnative-pg"));
+        var idle = """
+  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode
+   0: 05012A0A:1538 07022A0A:C350 01 00000000:00000000 00:00000000 00000000    26        0 101
+   1: 05012A0A:D000 07022A0A:1F40 01 00000000:00000000 00:00000000 00000000    26        0 102
+   0: 00000000000000000000000000000000:1F40 00000000000000000000000000000000:0000 0A 00000000:00000000
+   1: 0000000000000000FFFF000005012A0A:1F40 0000000000000000FFFF000009032A0A:9C40 06 00000000:00000000
+""";
+
+        cluster.exec = command -> idle.replace(":9C40 06", ":9C40 01");
+        assertThat(postgres.operatorAtRest().look().steady()).isFalse();
+        cluster.exec = command -> {
+            throw new Problem("the pod is gone", "Wait.");
+        };
+        assertThat(postgres.operatorAtRest().look().steady()).isFalse();
+        cluster.exec = command -> idle;
+        assertThat(postgres.operatorAtRest().look().steady()).isTrue();
+        assertThat(cluster.acts).allMatch(act -> act.startsWith("exec aeterna-postgres-2 "));
+    }
+
+    @Test
     void theOperatorIsAtRestOnceItsConnectionsAreClosed() {
         var looks = new AtomicInteger(7);
         assertThat(postgres.operatorAtRest().look().seen()).isEqualTo("it is not Ready");
