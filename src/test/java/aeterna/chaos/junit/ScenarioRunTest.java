@@ -11,8 +11,10 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.report.RunFolder;
 import aeterna.chaos.wiring.RunResult;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -81,5 +83,38 @@ class ScenarioRunTest {
         assertThatThrownBy(() -> ScenarioRun.of(request, List.of(selectClass(LeavesNone.class))))
                 .isInstanceOf(Problem.class)
                 .hasMessage("the run left no history");
+    }
+
+    /** Leaves the components that the run would leave out in the result's path. */
+    static final class TellsComponents implements BeforeAllCallback {
+        @Override
+        public void beforeAll(ExtensionContext context) {
+            var request = ScenarioRun.request(context)
+                    .using(ScenarioRun.used(context).ids().orElseThrow());
+            var leftOut =
+                    String.join("+", new TreeSet<>(request.stack().profile().leftOut()));
+            ScenarioRun.store(context)
+                    .put(RunResult.class, new RunResult(new RunFolder(Path.of(leftOut)), List.of(HELD)));
+        }
+    }
+
+    @ChaosScenario
+    @Uses("api")
+    @ExtendWith(TellsComponents.class)
+    static final class Declares {
+        @Test
+        void usesTheApi() {}
+
+        @Test
+        @Uses("opal")
+        void usesOpal() {}
+    }
+
+    @Test
+    void theComponentsOfTheSelectionAreKnownBeforeTheFirstScenario() {
+        var result = ScenarioRun.of(
+                RunProperties.request(new Properties(), List.of()), List.of(selectClass(Declares.class)));
+
+        assertThat(result.folder().path()).hasToString("cache+monitoring+qdrant");
     }
 }
