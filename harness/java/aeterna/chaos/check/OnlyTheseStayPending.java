@@ -18,6 +18,9 @@ import java.util.TreeSet;
  * @param free those that can run elsewhere; what is in neither list is no part of what is tested
  */
 record OnlyTheseStayPending(List<String> bound, List<String> free) implements Promise {
+    /** How long the pods get to settle before the fault is removed anyway. */
+    private static final Duration SETTLING = Duration.ofMinutes(1);
+
     OnlyTheseStayPending {
         bound = List.copyOf(bound);
         free = List.copyOf(free);
@@ -40,19 +43,34 @@ record OnlyTheseStayPending(List<String> bound, List<String> free) implements Pr
         if (act.isEmpty() || act.get().planned().hit().nodes().isEmpty() || healed.isEmpty()) {
             return Finding.of(this, Verdict.VOID, "no node was hit, or the fault never ended");
         }
-        var nodes = act.get().planned().hit().nodes();
-        var expected = Pods.names(Pods.at(history, act.get().at()).byUid().values().stream()
-                .filter(pod -> nodes.contains(pod.node()) && bound.contains(Pods.workload(pod)))
-                .toList());
-        var waiting = Pods.names(Pods.at(history, healed.getAsLong()).byUid().values().stream()
-                .filter(pod ->
-                        !pod.ready() && (bound.contains(Pods.workload(pod)) || free.contains(Pods.workload(pod))))
-                .toList());
+        var expected = expected(history, act.get());
+        var waiting = waiting(history, healed.getAsLong());
         return Finding.of(
                 this,
                 waiting.equals(expected) ? Verdict.HELD : Verdict.BROKEN,
                 "waiting when the fault ended: " + said(waiting)
                         + (waiting.equals(expected) ? "" : "; bound to what was hit: " + said(expected)));
+    }
+
+    @Override
+    public Duration hold(History soFar) {
+        var settled = soFar.first(Entry.Injecting.class)
+                .filter(act -> expected(soFar, act).equals(waiting(soFar, Long.MAX_VALUE)));
+        return settled.isPresent() ? Duration.ZERO : SETTLING;
+    }
+
+    private TreeSet<String> expected(History history, Entry.Injecting act) {
+        var nodes = act.planned().hit().nodes();
+        return Pods.names(Pods.at(history, act.at()).byUid().values().stream()
+                .filter(pod -> nodes.contains(pod.node()) && bound.contains(Pods.workload(pod)))
+                .toList());
+    }
+
+    private TreeSet<String> waiting(History history, long moment) {
+        return Pods.names(Pods.at(history, moment).byUid().values().stream()
+                .filter(pod ->
+                        !pod.ready() && (bound.contains(Pods.workload(pod)) || free.contains(Pods.workload(pod))))
+                .toList());
     }
 
     private static String said(TreeSet<String> names) {

@@ -36,6 +36,19 @@ record RescheduledWithin(Duration within, List<String> workloads) implements Pro
         return Optional.of(within);
     }
 
+    /** Until the pods run elsewhere, or the limit has passed. */
+    @Override
+    public Duration hold(History soFar) {
+        var done = soFar.first(Entry.Injecting.class).filter(act -> {
+            var before = Pods.at(soFar, act.at());
+            var now = Pods.at(soFar, Long.MAX_VALUE);
+            return workloads.stream()
+                    .allMatch(workload -> now.readyOff(act.planned().hit().nodes(), workload)
+                            >= before.ready(workload).size());
+        });
+        return done.isPresent() ? Duration.ZERO : within;
+    }
+
     @Override
     public Finding judge(History history) {
         var act = history.first(Entry.Injecting.class);

@@ -25,6 +25,14 @@ public interface Promise {
         return Duration.ZERO;
     }
 
+    /**
+     * How long a fault that is held until clients are served must stay for the promise to be judged, given the history so far. It is zero
+     * once the promise has seen what it waits for.
+     */
+    default Duration hold(History soFar) {
+        return Duration.ZERO;
+    }
+
     /** The number in it, such as 30 s; empty when it has none. Patience is another word and another number. */
     Optional<Duration> limit();
 

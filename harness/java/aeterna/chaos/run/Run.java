@@ -221,7 +221,8 @@ final class Run {
                     && switch (hold.kind()) {
                         case FIXED -> true;
                         case ONE_SHOT -> clients.served(landedAt);
-                        case UNTIL_SERVED -> clients.recovered(lastEvent) && clients.served(landedAt);
+                        case UNTIL_SERVED ->
+                            clients.recovered(lastEvent) && clients.served(landedAt) && heldAsPromisesNeed();
                     };
             if (hold.kind() != Hold.Kind.ONE_SHOT
                     && (enough || fault.sinceSighted().compareTo(STAYS) >= 0)) {
@@ -241,6 +242,12 @@ final class Run {
         } else if (!clients.served(landedAt)) {
             inquiry.askOnceMore();
         }
+    }
+
+    private boolean heldAsPromisesNeed() {
+        var soFar = notes.history();
+        return experiment.promises().stream()
+                .allMatch(promise -> time.since(landedAt).compareTo(promise.hold(soFar)) >= 0);
     }
 
     // 8

@@ -32,7 +32,7 @@ import aeterna.chaos.workload.AckedWrites;
  * does so within 60 s, and exactly what has its volume there waits (HA page, "Pod Disruption Budgets" 2.3, 4.3, 5.1 and 7.1, "Topology
  * Spread Constraints" 2.2).
  */
-@ChaosScenario(topology = "three-zones", usually = "120s")
+@ChaosScenario(topology = "three-zones", usually = "95s")
 @FromPage({"7.1", "2.3", "4.3", "5.1", "2.2"})
 class NodeDrainScenario {
     @EachOf({"node-1", "node-2", "node-3", "node-4", "node-5", "node-6"})
@@ -45,7 +45,7 @@ class NodeDrainScenario {
                         AckedWrites.through(stack.api(), ofMillis(200)),
                         AckedWrites.through(stack.api().memories(), ofMillis(200)),
                         AckedWrites.through(stack.pooler(), ofMillis(100)))
-                .inject(drain.untilServed(ofSeconds(60)))
+                .inject(drain.untilServed(ofSeconds(30)))
                 .promise(
                         servedAgainWithin(ofSeconds(30)),
                         neverFewerReady(Api.CONTROLLER, 2),

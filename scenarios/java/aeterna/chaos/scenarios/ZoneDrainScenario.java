@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * Hypothesis: a zone may be drained node by node: what can run elsewhere does so within 60 s, exactly what has its volume there
  * waits, and all is served (HA page, "Simulate Component Failure", 9.3, whose words are that <i>all</i> pods reschedule).
  */
-@ChaosScenario(topology = "three-zones", usually = "125s")
+@ChaosScenario(topology = "three-zones", usually = "110s")
 @FromPage("9.3")
 class ZoneDrainScenario {
     @Test
@@ -55,6 +55,6 @@ class ZoneDrainScenario {
                         AckedWrites.through(stack.api(), ofMillis(200)),
                         AckedWrites.through(stack.api().memories(), ofMillis(200)),
                         AckedWrites.through(stack.pooler(), ofMillis(100)))
-                .inject(DrainNode.of(zone, ofMinutes(3)).untilServed(ofSeconds(60)));
+                .inject(DrainNode.of(zone, ofMinutes(3)).untilServed(ofSeconds(30)));
     }
 }

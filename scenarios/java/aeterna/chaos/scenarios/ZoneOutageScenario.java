@@ -29,7 +29,7 @@ import aeterna.chaos.workload.Reads;
  * acknowledged is lost, nobody leads twice (HA page, "Zone Distribution", 1.4, "Simulate Component Failure", 9.3,
  * "Qdrant Vector Database", 4.1).
  */
-@ChaosScenario(topology = "three-zones", usually = "150s")
+@ChaosScenario(topology = "three-zones", usually = "115s")
 @FromPage({"1.4", "9.3", "4.1"})
 class ZoneOutageScenario {
     @EachOf({"zone-a", "zone-b", "zone-c"})
@@ -70,7 +70,7 @@ class ZoneOutageScenario {
                         Reads.through(stack.qdrant().anyPeer(), ofMillis(200)),
                         Reads.through(stack.cache().direct(), ofMillis(200)),
                         Reads.through(stack.opal().toCapacity(), ofMillis(500)))
-                .inject(fault.untilServed(ofSeconds(45)))
+                .inject(fault.untilServed(ofSeconds(30)))
                 .promise(
                         servedAgainWithin(ofSeconds(30)),
                         redundantAgainWithin(ofMinutes(4)),

@@ -217,4 +217,18 @@ class PodPromisesTest {
     private static Promise scaled(long seconds) {
         return Promises.scaledOutWithin("api", Duration.ofSeconds(seconds));
     }
+
+    @Test
+    void aDrainIsHeldUntilThePodsHaveSettled() {
+        var pending = Promises.onlyTheseStayPending(List.of("store"), List.of("api"));
+        hit().seen(11, "s-0", "node-1", STORE, false, false)
+                .api(11, "a", "node-1", false, true)
+                .api(12, "d", "node-4", false, false);
+        assertThat(whole(90).hold(histories.history())).hasSeconds(90);
+        assertThat(pending.hold(histories.history())).hasSeconds(60);
+
+        api(20, "d", "node-4", true, false);
+        assertThat(whole(90).hold(histories.history())).isZero();
+        assertThat(pending.hold(histories.history())).isZero();
+    }
 }
