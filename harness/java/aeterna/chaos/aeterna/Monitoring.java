@@ -27,7 +27,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -61,7 +60,7 @@ public class Monitoring implements Component, HasSteadyChecks, HasFlaws, HasEvid
     private final Prometheus prometheus;
     private final Alertmanager alertmanager;
     private final ExpectedFlaws known;
-    private final SortedMap<String, Map<String, String>> perPod;
+    private final Map<String, Map<String, String>> perPod;
 
     /** What watches over a stack. */
     public Monitoring(StackContext context) {
