@@ -10,11 +10,14 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
 import aeterna.chaos.aeterna.AeternaStack;
+import aeterna.chaos.aeterna.Api;
+import aeterna.chaos.aeterna.Postgres;
 import aeterna.chaos.fault.FreezeNode;
 import aeterna.chaos.fault.KillPod;
 import aeterna.chaos.fault.Targets;
 import aeterna.chaos.junit.ChaosScenario;
 import aeterna.chaos.junit.FromPage;
+import aeterna.chaos.junit.Uses;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.workload.AckedWrites;
@@ -31,6 +34,7 @@ import org.junit.jupiter.api.Test;
 class PostgresStandbyLossScenario {
     @Test
     @Tag("smoke")
+    @Uses({Postgres.ID, Api.ID})
     void theOtherStandbyConfirmsWhenOneDies(AeternaStack stack, Runner runner) {
         assertHeld(runner.run(theOtherStandbyConfirms("writes go on when a standby dies", stack)
                 .inject(KillPod.of(stack.postgres().anyStandby()).abruptly())
@@ -45,7 +49,7 @@ class PostgresStandbyLossScenario {
     void theOtherStandbyConfirmsWhenAStandbysNodeFreezes(AeternaStack stack, Targets targets, Runner runner) {
         var node = targets.nodeOf(stack.postgres().anyStandby());
         assertHeld(runner.run(theOtherStandbyConfirms("writes go on when a standby's node freezes", stack)
-                .inject(FreezeNode.of(node).untilServed(ofSeconds(45)))
+                .inject(FreezeNode.of(node).untilServed(ofSeconds(30)))
                 .promise(
                         servedAgainWithin(ofSeconds(30)),
                         redundantAgainWithin(ofMinutes(3)),

@@ -18,6 +18,7 @@ import aeterna.chaos.fault.Targets;
 import aeterna.chaos.fault.Together;
 import aeterna.chaos.junit.ChaosScenario;
 import aeterna.chaos.junit.FromPage;
+import aeterna.chaos.junit.Uses;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.workload.AckedWrites;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Test;
 @FromPage({"2.1", "2.3"})
 class RollingUpdateScenario {
     @Test
+    @Uses(Api.ID)
     void isServedThroughout(AeternaStack stack, Runner runner) {
         assertHeld(
                 runner.run(aNewVersionIsRolledOut("nobody notices that a new version of the API is rolled out", stack)
@@ -50,7 +52,7 @@ class RollingUpdateScenario {
         var lost = PowerOffNode.of(targets.nodeOf(stack.api().anyPod()));
         assertHeld(
                 runner.run(aNewVersionIsRolledOut("a node is lost while a new version of the API is rolled out", stack)
-                        .inject(Together.inSequence(ofSeconds(5), rollOut, lost).untilServed(ofSeconds(45)))
+                        .inject(Together.inSequence(ofSeconds(5), rollOut, lost).untilServed(ofSeconds(30)))
                         .promise(
                                 servedAgainWithin(ofSeconds(30)),
                                 redundantAgainWithin(ofMinutes(4)),
