@@ -38,7 +38,7 @@ class NetworkPolicyHoldsScenario {
                                 zone,
                                 stack.postgres().primary(),
                                 stack.postgres().standbys()))
-                        .untilServed(ofSeconds(30)))
+                        .untilServed(ofSeconds(45)))
                 .promise(
                         policyEnforced(),
                         servedAgainWithin(ofSeconds(30)),

@@ -97,7 +97,7 @@ class PostgresPrimaryNodeLossScenario {
                 .steadyWhen(stack.everythingReady(), stack.postgres().standbysStreaming(2))
                 .beginWhen(stack.postgres().operatorAtRest())
                 .under(writes(stack))
-                .inject(fault.untilServed(ofSeconds(30)))
+                .inject(fault.untilServed(ofSeconds(45)))
                 .promise(
                         servedAgainWithin(ofSeconds(30)),
                         redundantAgainWithin(ofMinutes(3)),

@@ -49,7 +49,7 @@ class PostgresStandbyLossScenario {
     void theOtherStandbyConfirmsWhenAStandbysNodeFreezes(AeternaStack stack, Targets targets, Runner runner) {
         var node = targets.nodeOf(stack.postgres().anyStandby());
         assertHeld(runner.run(theOtherStandbyConfirms("writes go on when a standby's node freezes", stack)
-                .inject(FreezeNode.of(node).untilServed(ofSeconds(30)))
+                .inject(FreezeNode.of(node).untilServed(ofSeconds(45)))
                 .promise(
                         servedAgainWithin(ofSeconds(30)),
                         redundantAgainWithin(ofMinutes(3)),

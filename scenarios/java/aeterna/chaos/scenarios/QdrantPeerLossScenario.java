@@ -65,7 +65,7 @@ class QdrantPeerLossScenario {
     void anotherPeerLeadsWhenTheLeadersNodeFreezes(AeternaStack stack, Targets targets, Runner runner) {
         var node = targets.nodeOf(stack.qdrant().leader());
         assertHeld(runner.run(twoPeersAreEnough("searches go on when the node of Qdrant's leader freezes", stack)
-                .inject(FreezeNode.of(node).untilServed(ofSeconds(30)))
+                .inject(FreezeNode.of(node).untilServed(ofSeconds(45)))
                 .promise(
                         servedAgainWithin(ofSeconds(30)),
                         leaderElectedWithin("qdrant", ofSeconds(5)),

@@ -52,7 +52,7 @@ class RollingUpdateScenario {
         var lost = PowerOffNode.of(targets.nodeOf(stack.api().anyPod()));
         assertHeld(
                 runner.run(aNewVersionIsRolledOut("a node is lost while a new version of the API is rolled out", stack)
-                        .inject(Together.inSequence(ofSeconds(5), rollOut, lost).untilServed(ofSeconds(30)))
+                        .inject(Together.inSequence(ofSeconds(5), rollOut, lost).untilServed(ofSeconds(45)))
                         .promise(
                                 servedAgainWithin(ofSeconds(30)),
                                 redundantAgainWithin(ofMinutes(4)),

@@ -70,7 +70,7 @@ class ZoneOutageScenario {
                         Reads.through(stack.qdrant().anyPeer(), ofMillis(200)),
                         Reads.through(stack.cache().direct(), ofMillis(200)),
                         Reads.through(stack.opal().toCapacity(), ofMillis(500)))
-                .inject(fault.untilServed(ofSeconds(30)))
+                .inject(fault.untilServed(ofSeconds(45)))
                 .promise(
                         servedAgainWithin(ofSeconds(30)),
                         redundantAgainWithin(ofMinutes(4)),
