@@ -20,6 +20,14 @@ DiskFullScenario:
     any: "NOT APPLICABLE (not-applicable): volumes are folders on the node's own disk, and filling one would fill the machine"
     k3s-offline: HELD
     kind-offline: HELD
+EveryFault.control-plane-outage:
+  any:
+    k3s: "NOT APPLICABLE (not-applicable): the controllers of upstream's k3s bypass the API's port, and would declare every worker dead"
+    k3s-offline: HELD
+ControlPlaneLossScenario:
+  any:
+    k3s: "NOT APPLICABLE (not-applicable): the controllers of upstream's k3s bypass the API's port, and would declare every worker dead"
+    k3s-offline: HELD
 DegradedNetworkScenario.slowZonesPromoteNobody[200]:
   any:
     any: "BROKEN (recoveryTime under 90s): with 200 ms each way between zones a request holds one of the API's five connections per replica for seconds; the page promises less than 10 ms (1.2)"

@@ -23,7 +23,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * The Kubernetes API cannot be reached, not even by its own controllers; the control plane's machine goes on and relays clients to
- * the stack as before.
+ * the stack as before. Not applicable on upstream's k3s, whose controllers bypass the API's port.
  */
 public final class ControlPlaneOutage implements HeldFault {
     /** Where the API listens on its machine, with every distribution that a testbed can be made of. */
@@ -40,7 +40,7 @@ public final class ControlPlaneOutage implements HeldFault {
 
     @Override
     public Set<Capability> requires() {
-        return Set.of(Capability.TRAFFIC);
+        return Set.of(Capability.TRAFFIC, Capability.API_OUTAGE);
     }
 
     @Override

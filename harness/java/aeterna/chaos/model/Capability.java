@@ -19,7 +19,9 @@ public enum Capability {
     /** Processor time and memory of one machine can be used up without hurting the others. */
     STRAIN("machines whose processors and memory can be used up"),
     /** Volumes of pods have file systems of their own, which can be looked at and filled. */
-    VOLUMES("volumes with file systems of their own");
+    VOLUMES("volumes with file systems of their own"),
+    /** Closing the API server's port cuts off the cluster's own controllers too. */
+    API_OUTAGE("an API server that its own controllers reach by the same port as everyone else");
 
     private final String inWords;
 

@@ -6,6 +6,7 @@ import aeterna.chaos.fault.parts.StuckFault;
 import aeterna.chaos.journal.Healer;
 import aeterna.chaos.journal.Journal;
 import aeterna.chaos.model.BlastRadius;
+import aeterna.chaos.model.Capability;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.Observation;
@@ -20,6 +21,7 @@ import java.util.Random;
 import java.util.TreeSet;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 
 /** The fault of one run, from the choice of its victims until it is undone. */
 final class RunningFault {
@@ -51,7 +53,9 @@ final class RunningFault {
         if (!missing.isEmpty()) {
             throw new InconclusiveException(
                     Reason.NOT_APPLICABLE,
-                    "not applicable: this testbed (" + testbed.provider() + ") cannot do " + missing);
+                    "not applicable: this testbed (" + testbed.provider() + ") cannot do " + missing
+                            + ", for which it needs "
+                            + missing.stream().map(Capability::inWords).collect(Collectors.joining(" and ")));
         }
     }
 

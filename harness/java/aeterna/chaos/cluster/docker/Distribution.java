@@ -11,6 +11,15 @@ public interface Distribution {
     /** Where its API server listens in the control plane's container. */
     int apiPort();
 
+    /**
+     * Whether its own controllers reach the API server by {@link #apiPort}, so that closing that port cuts them off.
+     *
+     * @param substituteNodes whether the nodes run this project's image in place of upstream's
+     */
+    default boolean controllersUseApiPort(boolean substituteNodes) {
+        return true;
+    }
+
     /** The administrator's kubeconfig in the control plane's container. */
     String kubeconfig();
 

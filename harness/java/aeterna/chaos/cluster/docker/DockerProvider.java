@@ -100,6 +100,7 @@ public final class DockerProvider implements Provider {
                 topology,
                 host,
                 server.getLabels().containsKey(Labels.VOLUMES),
+                distribution,
                 new ApiAccess(
                         dockerEngine,
                         distribution,

@@ -31,6 +31,7 @@ record DockerTestbed(
         Topology topology,
         String host,
         boolean ownVolumes,
+        Distribution distribution,
         ApiAccess api,
         Machines machines,
         PodProcesses podProcesses,
@@ -98,6 +99,9 @@ record DockerTestbed(
                 Capability.STRAIN);
         if (ownVolumes) {
             capabilities.add(Capability.VOLUMES);
+        }
+        if (distribution.controllersUseApiPort(substituteNodes())) {
+            capabilities.add(Capability.API_OUTAGE);
         }
         return capabilities;
     }

@@ -23,6 +23,16 @@ public final class K3s implements Distribution {
         return API_PORT;
     }
 
+    /**
+     * In upstream's k3s the port belongs to a proxy, and the controllers connect to the API server behind it, on 127.0.0.1:6444. They
+     * would declare every worker dead. Closing 6444 too does not help: without leader election they keep running, and act on the
+     * expired leases afterwards.
+     */
+    @Override
+    public boolean controllersUseApiPort(boolean substituteNodes) {
+        return substituteNodes;
+    }
+
     @Override
     public String kubeconfig() {
         return "/etc/rancher/k3s/k3s.yaml";

@@ -320,8 +320,11 @@ class FaultContractTest {
 
         assertThat(result.verdict()).isEqualTo(Verdict.VOID);
         assertThat(result.because())
-                .isEqualTo("not applicable: this testbed (fake) cannot do "
-                        + new TreeSet<>(fault(one, world).requires()));
+                .startsWith("not applicable: this testbed (fake) cannot do "
+                        + new TreeSet<>(fault(one, world).requires()))
+                .contains(fault(one, world).requires().stream()
+                        .map(Capability::inWords)
+                        .toList());
         assertThat(result.history().first(Entry.Injecting.class)).isEmpty();
         assertThat(world.state()).isEqualTo(before);
     }

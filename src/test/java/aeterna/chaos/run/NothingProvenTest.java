@@ -152,7 +152,8 @@ class NothingProvenTest extends RunnerRig {
     void aTestbedThatCannotDoIt() {
         rig.fault.requires(Capability.MACHINE_POWER);
         assertThat(runVoid(rig.experiment().inject(rig.fault)).because())
-                .isEqualTo("not applicable: this testbed (fake) cannot do [MACHINE_POWER]");
+                .isEqualTo("not applicable: this testbed (fake) cannot do [MACHINE_POWER],"
+                        + " for which it needs machines that can be switched off");
     }
 
     @Test
