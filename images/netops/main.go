@@ -51,6 +51,7 @@ func commands() []command {
 		{name: "burn", synopsis: "--tag T --container ID [--cores N] [--mebibytes N]", run: runBurn},
 		{name: "end", synopsis: "--tag T", run: runEnd},
 		{name: "limits", synopsis: "", run: runLimits},
+		{name: "bridgefilter", synopsis: "", run: runBridgeFilter},
 		{name: "load", synopsis: "look|limit --container ID [--container ID …] [--millicores N]", run: runLoad},
 		{name: "cpuwait", synopsis: "--container ID [--container ID …] [--interval 1s]", goOn: runCPUWait},
 		{name: "disk", synopsis: "state|fill|empty --container ID --pod UID --path P [--at-most BYTES]", run: runDisk},

@@ -225,7 +225,7 @@ public final class DockerProvider implements Provider {
         var nodes = new OwnNodes(dockerEngine, request.name(), request.topology(), Optional.empty());
         try (var netops = netops(request.name(), nodes)) {
             var testbedParts = new NewTestbed.TestbedParts(
-                    dockerEngine, blueprint.distribution(), materials, digest, new KernelLimits(netops));
+                    dockerEngine, blueprint.distribution(), materials, digest, new KernelLimits(netops::run));
             var making = new NewTestbed(testbedParts, placed, progress, time, () -> down(request.name()));
             return making.make(() -> find(request.name())
                     .orElseThrow(() -> new Problem(

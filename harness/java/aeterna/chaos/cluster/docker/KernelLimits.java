@@ -1,20 +1,48 @@
 package aeterna.chaos.cluster.docker;
 
+import aeterna.chaos.model.Image;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
+import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** What all nodes share of one kernel: that of the engine's machine, which may be another one than this. */
-record KernelLimits(Netops netops) {
+/**
+ * What all nodes share of one kernel: that of the engine's machine, which may be another one than this.
+ *
+ * @param netops runs a command of {@link Netops} on that machine
+ */
+record KernelLimits(Function<Stream<String>, List<JsonNode>> netops) {
     /**
-     * Raises limits that are too low for nodes, until that machine restarts, and says so.
+     * Raises limits that are too low for nodes and loads the module that they need, until that machine restarts, and says so.
      *
-     * @throws Problem naming those that cannot be raised from here
+     * @param node the nodes' image
+     * @throws Problem naming what cannot be changed from here
      */
-    void demand(Progress progress) {
-        var low = netops.run(Stream.of("limits"));
+    void demand(Image node, Progress progress) {
+        raiseLimits(progress);
+        loadBridgeFilter(node, progress);
+    }
+
+    private void loadBridgeFilter(Image node, Progress progress) {
+        var report = netops.apply(Stream.of("bridgefilter")).get(0);
+        var state = report.get("state").asString();
+        if (state.equals("loaded")) {
+            progress.tell("loaded the kernel module br_netfilter");
+        } else if (state.equals("missing") && node.flavour() == Image.Flavour.OFFLINE) {
+            // Upstream's nodes manage without: k3s writes a rule for which the kernel loads it, and kind's network has
+            // no bridge.
+            throw new Problem(
+                    "the kernel of the engine's machine lacks br_netfilter, so pods would not reach Services on their own node;"
+                            + " loading it failed: " + report.get("why").asString(),
+                    "Load it there: sudo modprobe br_netfilter");
+        }
+    }
+
+    private void raiseLimits(Progress progress) {
+        var low = netops.apply(Stream.of("limits"));
         low.stream()
                 .filter(limit -> limit.get("raised").asBoolean())
                 .forEach(limit -> progress.tell("raised " + inWords(limit)));

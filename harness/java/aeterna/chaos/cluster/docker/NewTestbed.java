@@ -193,7 +193,7 @@ final class NewTestbed {
     }
 
     private void start() {
-        testbedParts.kernelLimits().demand(progress);
+        testbedParts.kernelLimits().demand(testbedParts.materials().node(), progress);
         var labels = RequestLabel.labels(request, testbedParts.digest());
         var addresses = createNetwork(labels);
         var distribution = testbedParts.distribution();

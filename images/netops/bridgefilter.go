@@ -1,0 +1,74 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path"
+	"strings"
+	"syscall"
+	"time"
+)
+
+type bridgeFilterReport struct {
+	// State is "present", "loaded" (by this call) or "missing".
+	State string `json:"state"`
+	Why   string `json:"why,omitempty"`
+}
+
+// runBridgeFilter tells whether the kernel passes bridged packets through iptables, and
+// loads br_netfilter if it does not. Without it a pod cannot reach a Service whose
+// endpoint is on its own node. Since 27.3, Docker does not load the module by default.
+func runBridgeFilter(arguments []string, out io.Writer) error {
+	if len(arguments) > 0 {
+		return usageError{"bridgefilter: takes no options"}
+	}
+	return json.NewEncoder(out).Encode(ensureBridgeFilter("/", modprobeBridgeFilter))
+}
+
+func ensureBridgeFilter(root string, load func() error) bridgeFilterReport {
+	if hasBridgeFilter(root) {
+		return bridgeFilterReport{State: "present"}
+	}
+	err := load()
+	switch {
+	case hasBridgeFilter(root):
+		return bridgeFilterReport{State: "loaded"}
+	case err != nil:
+		return bridgeFilterReport{"missing", err.Error()}
+	default:
+		return bridgeFilterReport{"missing", "modprobe succeeded without effect"}
+	}
+}
+
+// hasBridgeFilter looks in two places. Built-in code has no entry among the modules, and
+// kernels before 5.3 show the setting in their first network namespace only.
+func hasBridgeFilter(root string) bool {
+	for _, sign := range []string{"proc/sys/net/bridge/bridge-nf-call-iptables", "sys/module/br_netfilter"} {
+		if _, err := os.Stat(path.Join(root, sign)); err == nil {
+			return true
+		}
+	}
+	return false
+}
+
+// modprobeBridgeFilter runs the modprobe of the engine's machine: this image has neither
+// the program nor the modules.
+func modprobeBridgeFilter() error {
+	program := "/sbin/modprobe"
+	if named, err := os.ReadFile("/proc/sys/kernel/modprobe"); err == nil && strings.HasPrefix(string(named), "/") {
+		program = strings.TrimSpace(string(named))
+	}
+	limited, cancel := context.WithTimeout(context.Background(), 10*time.Second)
+	defer cancel()
+	command := exec.CommandContext(limited, program, "br_netfilter")
+	command.Dir = "/"
+	command.SysProcAttr = &syscall.SysProcAttr{Chroot: "/proc/1/root"}
+	if said, err := command.CombinedOutput(); err != nil {
+		return fmt.Errorf("%s", strings.TrimSpace(err.Error()+" "+string(said)))
+	}
+	return nil
+}
