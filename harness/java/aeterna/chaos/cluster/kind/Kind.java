@@ -1,10 +1,12 @@
 package aeterna.chaos.cluster.kind;
 
+import aeterna.chaos.cluster.TestbedRequest;
 import aeterna.chaos.cluster.docker.Blueprint;
 import aeterna.chaos.cluster.docker.Distribution;
 import aeterna.chaos.cluster.docker.KindNodes;
 import aeterna.chaos.cluster.docker.NodeContainer;
 import aeterna.chaos.cluster.docker.ProcessorShares;
+import aeterna.chaos.model.Image;
 import aeterna.chaos.model.Node;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
@@ -57,7 +59,12 @@ public final class Kind implements Distribution {
     @Override
     public List<Runnable> starts(Blueprint.Materials materials, NodeContainer container, Progress progress) {
         var settings = new KindSettings(container.request(), materials, container.addresses()).text();
-        return List.of(() -> create(container, settings, progress));
+        return List.of(() -> {
+            create(container, settings, progress);
+            if (materials.node().flavour() == Image.Flavour.REAL) {
+                removeProvisioner(container.request());
+            }
+        });
     }
 
     private void create(NodeContainer container, String settings, Progress progress) {
@@ -136,6 +143,21 @@ public final class Kind implements Distribution {
             """.formatted(registry)));
         NodeContainer.CONNECTION_TRACKING.forEach((setting, value) ->
                 inside(containers.get(0), "echo " + value + " >/proc/sys/" + setting.replace('.', '/')));
+    }
+
+    /**
+     * {@code kindest/node} brings a default class and a provisioner with the same name as the testbed's own: both would create every
+     * volume. The class {@code standard} stays, as on our node image, and is served by the testbed's provisioner.
+     */
+    private void removeProvisioner(TestbedRequest request) {
+        inside(
+                KindNodes.container(
+                        request.name(), request.topology().controlPlane().name()),
+                """
+            export KUBECONFIG=%s
+            kubectl delete namespace local-path-storage --ignore-not-found --wait=false
+            kubectl annotate storageclass standard storageclass.kubernetes.io/is-default-class-
+            """.formatted(kubeconfig()));
     }
 
     private void inside(String container, String script) {

@@ -151,4 +151,20 @@ class KindTest {
                 .isInstanceOf(Problem.class)
                 .hasMessage("kind did not make the cluster t: failed to init node; no space left");
     }
+
+    @Test
+    void theProvisionerOfUpstreamsNodeImageMakesWayForTheTestbeds() {
+        make(Image.Flavour.OFFLINE);
+        assertThat(programs.commands()).noneMatch(command -> command.contains("kubectl"));
+
+        make(Image.Flavour.REAL);
+        assertThat(programs.commands("docker exec --privileged t-control-plane"))
+                .filteredOn(command -> command.contains("kubectl"))
+                .singleElement()
+                .asString()
+                .contains(
+                        "KUBECONFIG=/etc/kubernetes/admin.conf",
+                        "delete namespace local-path-storage",
+                        "annotate storageclass standard storageclass.kubernetes.io/is-default-class-");
+    }
 }
