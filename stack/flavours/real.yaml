@@ -5,7 +5,7 @@
 # upstream's are in real/<component>/ (in place of those of stack/<component>/), and real/<component>.yaml changes what is shared.
 postgres:
   images:
-    postgres: ghcr.io/cloudnative-pg/postgresql:18.7-system-trixie          # what operator 1.30.2 runs by itself
+    postgres: ghcr.io/cloudnative-pg/postgresql:18.7-minimal-trixie         # without Barman, which the backup plugin brings
     postgres-operator: ghcr.io/cloudnative-pg/cloudnative-pg:1.30.2
   # Recipes in images/, by the same names.
   built: {postgres: postgresql, postgres-operator: cloudnative-pg}
@@ -42,7 +42,7 @@ opal:
     opal: docker.io/permitio/opal-server:0.9.9
 
 api:
-  # Not because its image can be had, but with --flavour api=real or --images real.
+  # Only with --flavour api=real: neither --images auto nor --images real chooses it.
   onlyWhenAsked: a third of the scenarios write memories, which it does not keep
   images:
     api: ghcr.io/kikokikok/aeterna:v0.8.0-rc.12

@@ -140,9 +140,12 @@ data:
             labels: {severity: warning, component: postgres}
             annotations: {summary: "{{ $labels.pod }} waits {{ $value }} ms for its disk"}
           # The other thing that the page's expression may have meant ("Storage capacity vs. usage").
+          # Only for file systems of up to 8 GiB. Where a volume is a directory, as on upstream's k3s and kind, the kubelet reports the
+          # machine's whole disk. A nearly full laptop would then keep the stack from ever being steady.
           - alert: StorageAlmostFull
             expr: |
-              kubelet_volume_stats_available_bytes{namespace="aeterna"} / kubelet_volume_stats_capacity_bytes{namespace="aeterna"} < ${monitoring.leastFreeShare}
+              kubelet_volume_stats_available_bytes{namespace="aeterna"}
+                / (kubelet_volume_stats_capacity_bytes{namespace="aeterna"} <= 8589934592) < ${monitoring.leastFreeShare}
             for: ${monitoring.promiseFor}
             labels: {severity: critical}
             annotations: {summary: "{{ $labels.persistentvolumeclaim }} is almost full"}

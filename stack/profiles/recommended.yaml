@@ -105,7 +105,7 @@ monitoring:
   slowFor: 1m                 # for what is normal for a while during updates and scaling
   replicationLagBytes: 1000000 # the page's 1 MB
   slowSyncMillis: 200         # ms; SSDs need 1 to 10, throttled ones hundreds; the testbed's many databases on one disk up to 100
-  leastFreeShare: 0.05        # of the volume; the testbed's volumes share the machine's disk
+  leastFreeShare: 0.05        # of a volume that has a file system of its own
 
 # The API and the pooler, which can run anywhere.
 stateless:

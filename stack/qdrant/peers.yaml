@@ -14,6 +14,8 @@ data:
   initialize.sh: |
     #!/bin/sh
     set -eu
+    # Docker 29 starts containers with a soft limit of 1,024 open files. Qdrant asks for 10,000 and does not raise the limit itself.
+    ulimit -S -n "$(ulimit -H -n)" 2>/dev/null || true
     index=${HOSTNAME##*-}
     host() { echo "${HOSTNAME%-*}-$1.aeterna-qdrant-headless"; }
     # It answers there once it belongs to a cluster. Qdrant's own image has bash and no wget.

@@ -10,7 +10,9 @@ changes:
             securityContext: null
             containers:
               - name: opal-server
-                env:
-                  - {name: UVICORN_NUM_WORKERS, value: "1"}
+                # The command of our image. Upstream's start.sh leaves bash as process 1, which ignores SIGTERM: every deletion would
+                # last the whole grace period and end in SIGKILL.
+                command: [python3, -m, uvicorn, "opal_server.main:app", --host, 0.0.0.0, --port, "7002", --loop, asyncio,
+                          --no-access-log, --timeout-graceful-shutdown, "5"]
                 securityContext: null
                 resources: {limits: {memory: 512Mi}}

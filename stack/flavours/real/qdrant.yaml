@@ -9,5 +9,8 @@ changes:
           spec:
             containers:
               - name: qdrant
+                env:
+                  # Otherwise every peer reports its usage to Qdrant's makers.
+                  - {name: QDRANT__TELEMETRY_DISABLED, value: "true"}
                 securityContext: {readOnlyRootFilesystem: false}
                 resources: {limits: {memory: 1Gi}}
