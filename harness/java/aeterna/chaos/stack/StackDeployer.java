@@ -48,6 +48,7 @@ final class StackDeployer {
     private final long began;
     private final Failing failing;
     private final RefusedPods refused;
+    private final ImagePulls pulls;
     private final ExpectedFlaws known;
 
     /**
@@ -72,6 +73,7 @@ final class StackDeployer {
         began = clock.nanos();
         failing = new Failing(clock);
         refused = new RefusedPods(cluster, namespace, clock);
+        pulls = new ImagePulls(testbed, namespace, clock);
     }
 
     /**
@@ -243,7 +245,7 @@ final class StackDeployer {
     }
 
     private void await(Progress.Step step, IntSupplier done, int total, Supplier<Optional<Unsteady>> looking) {
-        var left = patience.minus(clock.since(began));
+        var left = patience.plus(pulls.counted()).minus(clock.since(began));
         var hopeless = new AtomicReference<Optional<Problem>>(Optional.empty());
         var steady = clock.eventually(
                 left,
@@ -261,7 +263,9 @@ final class StackDeployer {
         hopeless.get().ifPresent(problem -> {
             throw problem;
         });
-        if (steady.isEmpty()) {
+        if (steady.isEmpty() && pulls.recount()) {
+            await(step, done, total, looking);
+        } else if (steady.isEmpty()) {
             throw new Problem(
                     "the stack was not steady after " + DurationText.of(patience) + ": " + failing + "\n" + diagnosis(),
                     "Mend what it says, and run again.");
