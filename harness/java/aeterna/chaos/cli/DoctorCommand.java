@@ -62,7 +62,7 @@ final class DoctorCommand implements Callable<Integer> {
         var diagnoses = context.isGiven() ? conditions() : prerequisites.cured(cliContext);
         var flavours = context.isGiven() ? List.<Diagnosis>of() : flavours(diagnoses);
         prerequisites.show(
-                cliContext, Stream.concat(diagnoses.stream(), flavours.stream()).toList(), false);
+                cliContext, Stream.concat(diagnoses.stream(), flavours.stream()).toList(), List.of());
         boolean lacking = diagnoses.stream().anyMatch(diagnosis -> diagnosis.state() == Diagnosis.State.MISSING);
         return lacking ? ExitCode.PROBLEM : ExitCode.OK;
     }

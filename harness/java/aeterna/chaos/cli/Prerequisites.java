@@ -8,6 +8,7 @@ import aeterna.chaos.doctor.Installer;
 import aeterna.chaos.image.GoToolchain;
 import aeterna.chaos.image.Recipes;
 import aeterna.chaos.model.PortMapping;
+import aeterna.chaos.wiring.ImageNeeds;
 import aeterna.chaos.wiring.TestbedDefaults;
 import java.util.List;
 import java.util.SortedSet;
@@ -37,7 +38,7 @@ final class Prerequisites {
         if (fixes.isEmpty()) {
             return diagnoses;
         }
-        show(cliContext, diagnoses, true);
+        show(cliContext, diagnoses, fixes);
         var out = cliContext.console().out();
         out.println("Doing this now (--no-install: only look):");
         fixes.forEach(fix -> out.println("  " + fix));
@@ -45,14 +46,21 @@ final class Prerequisites {
         return doctor.examine();
     }
 
-    /** Prints one line for each. */
-    void show(CliContext cliContext, List<Diagnosis> diagnoses, boolean curing) {
+    /**
+     * Prints one line for each.
+     *
+     * @param fixes what is about to be done; the packages of all diagnoses are one of them
+     */
+    void show(CliContext cliContext, List<Diagnosis> diagnoses, List<Diagnosis.Fix> fixes) {
         int width = diagnoses.stream()
                 .mapToInt(diagnosis -> diagnosis.subject().length())
                 .max()
                 .orElse(0);
         for (Diagnosis diagnosis : diagnoses) {
-            boolean now = curing && diagnosis.fix().isPresent();
+            boolean now = diagnosis
+                    .fix()
+                    .filter(fix -> fixes.stream().anyMatch(fix.getClass()::isInstance))
+                    .isPresent();
             String state = now ? "installing" : diagnosis.state().toString();
             String remedy = diagnosis.remedy().isEmpty() || now ? "" : ". " + diagnosis.remedy();
             cliContext
@@ -65,7 +73,11 @@ final class Prerequisites {
 
     private static Doctor doctor(CliContext cliContext, Host host) {
         return new Doctor(
-                host, toolchain(cliContext), Recipes.read(cliContext.home().resolve("images")), ports(cliContext));
+                host,
+                toolchain(cliContext),
+                Recipes.read(cliContext.home().resolve("images")),
+                ports(cliContext),
+                () -> ImageNeeds.unbuilt(cliContext.home(), cliContext.programs(), cliContext.environment()));
     }
 
     private static GoToolchain toolchain(CliContext cliContext) {

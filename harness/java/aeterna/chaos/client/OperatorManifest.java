@@ -2,6 +2,8 @@ package aeterna.chaos.client;
 
 import aeterna.chaos.download.ProxyVariables;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.time.Retries;
+import aeterna.chaos.time.Timekeeper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -63,7 +65,7 @@ public final class OperatorManifest {
     }
 
     private static String text(String source) {
-        return isRemote(source) ? download(source) : file(source);
+        return isRemote(source) ? download(source, new Retries(Timekeeper.system())) : file(source);
     }
 
     private static String file(String name) {
@@ -80,7 +82,11 @@ public final class OperatorManifest {
         }
     }
 
-    private static String download(String address) {
+    static String download(String address, Retries retries) {
+        return retries.of(() -> downloadOnce(address));
+    }
+
+    private static String downloadOnce(String address) {
         var client = ProxyVariables.ofProcess()
                 .client()
                 .connectTimeout(CONNECT)

@@ -5,6 +5,7 @@ import aeterna.chaos.download.ProxyVariables;
 import aeterna.chaos.image.BuildCache;
 import aeterna.chaos.image.GoToolchain;
 import aeterna.chaos.image.KindProgram;
+import aeterna.chaos.image.Recipe;
 import aeterna.chaos.image.Recipes;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.process.Invocation;
@@ -19,6 +20,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -35,7 +38,7 @@ public final class Doctor {
     private static final double GIB = 1024.0 * 1024 * 1024;
     private static final double COMFORTABLE_DISK = 12;
     private static final double LEAST_DISK = 4;
-    private static final double COMFORTABLE_MEMORY = 6;
+    private static final double COMFORTABLE_MEMORY = 7;
     private static final Duration PATIENCE = Duration.ofSeconds(15);
     private static final String ENGINE_SOCKET = "/var/run/docker.sock";
     private static final List<String> ENGINE_PACKAGES = List.of("docker.io", "containerd", "runc", "iptables");
@@ -45,11 +48,33 @@ public final class Doctor {
     private final GoToolchain toolchain;
     private final Recipes recipes;
     private final SortedSet<Integer> ports;
+    private final Supplier<List<Recipe>> unbuilt;
 
     /**
+     * One for a machine on which every image has to be built.
+     *
      * @param ports what testbeds publish on the loopback address
      */
     public Doctor(Host host, GoToolchain toolchain, Recipes recipes, SortedSet<Integer> ports) {
+        this(
+                host,
+                toolchain,
+                recipes,
+                ports,
+                () -> recipes.names().stream().map(recipes::get).toList());
+    }
+
+    /**
+     * @param ports what testbeds publish on the loopback address
+     * @param unbuilt what would be built now; asked only when a tool for that is missing
+     */
+    public Doctor(
+            Host host,
+            GoToolchain toolchain,
+            Recipes recipes,
+            SortedSet<Integer> ports,
+            Supplier<List<Recipe>> unbuilt) {
+        this.unbuilt = unbuilt;
         this.host = host;
         this.toolchain = toolchain;
         this.recipes = recipes;
@@ -93,6 +118,7 @@ public final class Doctor {
             diagnoses.add(cgroup());
             diagnoses.add(limit("fs.inotify.max_user_instances", INOTIFY_INSTANCES));
             diagnoses.add(limit("fs.inotify.max_user_watches", INOTIFY_WATCHES));
+            diagnoses.add(bridgeFilter());
         }
         diagnoses.add(
                 disk("disk of the caches", BuildCache.of(host.environment()).folder()));
@@ -196,8 +222,24 @@ public final class Doctor {
         if (host.programs().find("debootstrap").isPresent()) {
             return Diagnosis.ok("debootstrap", "there");
         }
-        return Diagnosis.missing("debootstrap", "not there", "Install it; it is needed to build images.")
-                .fixedBy(new Fix.Packages(List.of("debootstrap")));
+        return absent(
+                "debootstrap", "debootstrap", recipe -> recipe.debootstrap().isPresent());
+    }
+
+    /** A tool that only some recipes need. It is installed where that is allowed in any case, for {@code --images offline}. */
+    private Diagnosis absent(String tool, String debianPackage, Predicate<Recipe> needsIt) {
+        boolean needed;
+        try {
+            needed = unbuilt.get().stream().anyMatch(needsIt);
+        } catch (Problem unknown) {
+            // Without an engine nobody knows what it has.
+            needed = true;
+        }
+        return (needed
+                        ? Diagnosis.missing(tool, "not there", "Install it; it is needed to build images.")
+                        : Diagnosis.warning(
+                                tool, "not there", "./chaos up builds nothing with it now; --images offline may."))
+                .fixedBy(new Fix.Packages(List.of(debianPackage)));
     }
 
     private Diagnosis pip() {
@@ -208,8 +250,7 @@ public final class Doctor {
                         .ok();
         return there
                 ? Diagnosis.ok("pip", "there")
-                : Diagnosis.missing("pip", "not there", "Install it; it is needed to build images.")
-                        .fixedBy(new Fix.Packages(List.of("python3-pip")));
+                : absent("pip", "python3-pip", recipe -> !recipe.wheels().isEmpty());
     }
 
     private Diagnosis cgroup() {
@@ -218,6 +259,19 @@ public final class Doctor {
                 Files.exists(host.file("/sys/fs/cgroup/cgroup.controllers"))
                         ? "version 2"
                         : Files.exists(host.file("/sys/fs/cgroup")) ? "version 1" : "not of this machine");
+    }
+
+    /** Only a warning: the engine may have a kernel of its own, as Docker Desktop has, and a new testbed looks at that one. */
+    private Diagnosis bridgeFilter() {
+        if (!Files.exists(host.file("/proc/sys/net"))) {
+            return Diagnosis.ok("br_netfilter", "not of this machine");
+        }
+        return Files.exists(host.file("/proc/sys/net/bridge/bridge-nf-call-iptables"))
+                ? Diagnosis.ok("br_netfilter", "there")
+                : Diagnosis.warning(
+                        "br_netfilter",
+                        "not loaded",
+                        "./chaos up loads it where it may; elsewhere run sudo modprobe br_netfilter.");
     }
 
     private Diagnosis limit(String setting, long enough) {
@@ -270,7 +324,8 @@ public final class Doctor {
                 : Diagnosis.warning(
                         "memory",
                         seen,
-                        String.format(Locale.ROOT, "A testbed with the stack wants %.0f GiB.", COMFORTABLE_MEMORY));
+                        String.format(
+                                Locale.ROOT, "A testbed with the stack wants up to %.0f GiB.", COMFORTABLE_MEMORY));
     }
 
     private Diagnosis ports(boolean engine) {

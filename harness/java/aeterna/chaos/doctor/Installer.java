@@ -40,7 +40,12 @@ public final class Installer {
     /** What would be done about the diagnoses, in order; empty when nothing can be done here. */
     public List<Fix> fixes(Collection<Diagnosis> diagnoses) {
         if (!host.mayInstall()) {
-            return List.of();
+            // A toolchain goes into the user's own module cache.
+            return diagnoses.stream()
+                    .flatMap(diagnosis -> diagnosis.fix().stream())
+                    .filter(fix -> fix instanceof Fix.Toolchain
+                            && toolchain.installed().isPresent())
+                    .toList();
         }
         var packages = new LinkedHashSet<String>();
         var others = new LinkedHashSet<Fix>();

@@ -73,7 +73,7 @@ final class Builder {
      * @param base gives the tag of what a recipe starts from
      */
     void build(List<Recipe> recipes, Recipes base, EngineCommand engineCommand, Progress progress) {
-        checkBefore(recipes, engineCommand);
+        checkBefore(recipes, engineCommand, progress);
         var lanes = Executors.newFixedThreadPool(2);
         try {
             var done = new ExecutorCompletionService<Void>(lanes);
@@ -127,14 +127,15 @@ final class Builder {
         }
     }
 
-    private void checkBefore(List<Recipe> recipes, EngineCommand engineCommand) {
+    private void checkBefore(List<Recipe> recipes, EngineCommand engineCommand, Progress progress) {
         var space = new DiskSpace(disks);
         for (Recipe recipe : recipes) {
             if (recipe.debootstrap().isPresent() && !Files.exists(rootfs(recipe))) {
                 if (!root) {
                     throw new Problem(
                             "the image " + recipe.name() + " is made by debootstrap, which only root may run",
-                            "Run ./chaos images as root once; the other commands work without.");
+                            "Upstream's images need no root: ./chaos doctor says why they are not used. To build ours,"
+                                    + " run ./chaos images as root once.");
                 }
                 requireProgram("debootstrap", "apt-get install debootstrap");
                 space.need(cache.folder(), 1, "the Debian tree");
@@ -148,6 +149,7 @@ final class Builder {
                 .anyMatch(recipe ->
                         recipe.go().stream().anyMatch(binary -> !Files.exists(compiler.compiled(recipe, binary))));
         if (compiling) {
+            compiler.toolchain().fetchIfTooOld(progress);
             compiler.caches().forEach(folder -> space.need(folder, 3.5, "Go's caches"));
             space.need(cache.folder(), 0.5, "compiled programs");
         }

@@ -1,9 +1,12 @@
 package aeterna.chaos.image;
 
 import aeterna.chaos.download.ProxyVariables;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.time.Retries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +21,7 @@ import org.apache.commons.codec.digest.DigestUtils;
  *
  * @param environment this process's variables: conda's own names a mirror
  */
-record CondaForge(Map<String, String> environment) {
+record CondaForge(Map<String, String> environment, Retries retries) {
     private static final String CHANNELS = "https://conda.anaconda.org";
     private static final Duration SILENCE = Duration.ofSeconds(20);
 
@@ -43,7 +46,8 @@ record CondaForge(Map<String, String> environment) {
         try {
             for (var one : packages) {
                 var file = folder.resolve(one.file());
-                get(client, channel.newBuilder().addPathSegments(one.path()).build(), file);
+                retries.of(() -> get(
+                        client, channel.newBuilder().addPathSegments(one.path()).build(), file));
                 try (var content = Files.newInputStream(file)) {
                     if (!DigestUtils.sha256Hex(content).equals(one.sha256())) {
                         return Optional.of(one.file() + " holds something else there than its SHA-256 says");
@@ -51,20 +55,23 @@ record CondaForge(Map<String, String> environment) {
                 }
             }
             return Optional.empty();
-        } catch (IOException failed) {
+        } catch (IOException | Problem failed) {
             return Optional.of(failed.getMessage());
         } finally {
             client.connectionPool().evictAll();
         }
     }
 
-    private static void get(OkHttpClient client, HttpUrl from, Path file) throws IOException {
+    private static Path get(OkHttpClient client, HttpUrl from, Path file) {
         try (var answer =
                 client.newCall(new Request.Builder().url(from).build()).execute()) {
             if (!answer.isSuccessful()) {
                 throw new IOException(from.redact() + " answers " + answer.code());
             }
-            Files.copy(answer.body().byteStream(), file);
+            Files.copy(answer.body().byteStream(), file, StandardCopyOption.REPLACE_EXISTING);
+            return file;
+        } catch (IOException failed) {
+            throw new Problem(String.valueOf(failed.getMessage()), "Check the network or CONDA_CHANNEL_ALIAS.", failed);
         }
     }
 }

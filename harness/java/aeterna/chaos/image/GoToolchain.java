@@ -86,6 +86,18 @@ public final class GoToolchain {
         return version("go");
     }
 
+    /** Whether there is a Go that is new enough, or an older one that can fetch it. */
+    boolean obtainable() {
+        return installed().isPresent() || find().isPresent();
+    }
+
+    /** Fetches a current toolchain if the only Go is too old. It goes into the user's module cache, which needs no root. */
+    void fetchIfTooOld(Progress progress) {
+        if (find().isEmpty() && installed().isPresent()) {
+            fetch(progress);
+        }
+    }
+
     /** Fetches a current toolchain as a Go module, with the old Go that is on the PATH. */
     public void fetch(Progress progress) {
         String module = "golang.org/toolchain@v0.0.1-" + FETCHED + "." + platform();

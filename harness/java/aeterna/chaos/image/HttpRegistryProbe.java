@@ -4,43 +4,60 @@ import aeterna.chaos.download.ProxyVariables;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
 import okhttp3.Call;
 import okhttp3.Callback;
 import okhttp3.Request;
 import okhttp3.Response;
 
 /**
- * Asks a registry for its version endpoint, once per host and process: an engine would try for minutes where nothing
- * answers. Thread-safe.
+ * Asks a registry for its version endpoint, up to three times per host and process: an engine would try for minutes where
+ * nothing answers. Thread-safe.
  */
 final class HttpRegistryProbe implements RegistryProbe {
     private static final Duration CONNECT = Duration.ofSeconds(2);
     /** Looking up the name has no limit of its own. */
     private static final Duration ALL = Duration.ofSeconds(4);
 
-    private static final int PROXY_REFUSES = 407;
+    private static final int ATTEMPTS = 3;
 
-    private final Map<String, String> environment;
+    /** What a firewall or a proxy answers in a registry's place. A registry itself answers 200 or 401. */
+    private static final Set<Integer> BLOCKED = Set.of(403, 407);
+
+    private final RegistryProbe once;
     private final Map<String, Boolean> answers = new ConcurrentHashMap<>();
 
     /**
      * @param environment this process's variables: their proxies count
      */
     HttpRegistryProbe(Map<String, String> environment) {
-        this.environment = environment;
+        this(host -> ask(environment, host));
+    }
+
+    /** @param once makes a single request */
+    HttpRegistryProbe(RegistryProbe once) {
+        this.once = once;
     }
 
     @Override
     public boolean answers(String host) {
-        return answers.computeIfAbsent(host, this::ask);
+        // Without pauses: a machine that has no network would pay for them with every command.
+        return answers.computeIfAbsent(
+                host, asked -> IntStream.range(0, ATTEMPTS).anyMatch(attempt -> once.answers(asked)));
     }
 
-    private boolean ask(String host) {
+    /** Whether an answer with that status comes from a registry, be it an overloaded one. */
+    static boolean fromRegistry(int status) {
+        return !BLOCKED.contains(status);
+    }
+
+    static boolean ask(Map<String, String> environment, String host) {
         var client = new ProxyVariables(environment)
                 .client()
                 .connectTimeout(CONNECT)
@@ -54,8 +71,7 @@ final class HttpRegistryProbe implements RegistryProbe {
             @Override
             public void onResponse(Call call, Response response) {
                 response.close();
-                // 401 is the usual answer of a registry that can be reached.
-                reached.complete(response.code() != PROXY_REFUSES);
+                reached.complete(fromRegistry(response.code()));
             }
 
             @Override

@@ -5,6 +5,9 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.process.Invocation;
 import aeterna.chaos.process.Programs;
+import aeterna.chaos.time.OtherThreads;
+import aeterna.chaos.time.Retries;
+import aeterna.chaos.time.Timekeeper;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /** The images a testbed is made of: says which are in the engine, and gets the others. */
@@ -29,16 +33,7 @@ public final class Images {
     private final Builder builder;
     private final EngineCommand engineCommand;
     private final HubMirror mirror;
-
-    Images(
-            Recipes recipes,
-            ImageMode mode,
-            Programs programs,
-            BuildCache cache,
-            RegistryProbe registries,
-            Builder builder) {
-        this(recipes, mode, programs, cache, registries, builder, new HubMirror(""));
-    }
+    private final Retries retries;
 
     Images(
             Recipes recipes,
@@ -47,7 +42,8 @@ public final class Images {
             BuildCache cache,
             RegistryProbe registries,
             Builder builder,
-            HubMirror mirror) {
+            HubMirror mirror,
+            Retries retries) {
         this.recipes = recipes;
         this.mode = mode;
         this.programs = programs;
@@ -56,6 +52,7 @@ public final class Images {
         this.builder = builder;
         this.engineCommand = new EngineCommand(programs);
         this.mirror = mirror;
+        this.retries = retries;
     }
 
     /**
@@ -67,11 +64,12 @@ public final class Images {
     public static Images of(Path home, ImageMode mode, Programs programs, Map<String, String> environment) {
         var cache = BuildCache.of(environment);
         boolean root = "root".equals(System.getProperty("user.name"));
+        var retries = new Retries(Timekeeper.system());
         var builder = new Builder(
                 programs,
                 cache,
                 new GoToolchain(programs, environment),
-                new CondaForge(environment),
+                new CondaForge(environment, retries),
                 DiskSpace.Disks.ofMachine(),
                 root);
         return new Images(
@@ -81,7 +79,8 @@ public final class Images {
                 cache,
                 new HttpRegistryProbe(environment),
                 builder,
-                HubMirror.of(environment));
+                HubMirror.of(environment),
+                retries);
     }
 
     /** How each image is made. */
@@ -130,6 +129,7 @@ public final class Images {
      * ours where not.
      *
      * @return each name's image, in the order of the names
+     * @throws Problem when a registry answers and a pull from it fails three times
      */
     public Map<String, Image> ensure(Collection<String> names, Progress progress) {
         names.forEach(recipes::get);
@@ -169,6 +169,7 @@ public final class Images {
      *
      * @param pull false to look at the engine alone
      * @return those that are in the engine now
+     * @throws Problem when a registry answers and a pull from it fails three times
      */
     public Set<String> obtain(Collection<String> references, boolean pull, Progress progress) {
         Set<String> there = engineCommand.references();
@@ -207,19 +208,32 @@ public final class Images {
                                 : answering.contains(mirror.host(reference)) ? Whence.REGISTRY : Whence.NOWHERE));
     }
 
-    /** The hosts of their registries that answer. */
+    /** The hosts of their registries that answer. Each has a thread of its own, so that silent ones are waited for together. */
     private Set<String> answering(Collection<String> references) {
-        return references.stream().map(mirror::host).collect(Collectors.toSet()).parallelStream()
-                .filter(registries::answers)
+        var answers = references.stream()
+                .map(mirror::host)
+                .distinct()
+                .collect(Collectors.toMap(
+                        host -> host,
+                        host -> CompletableFuture.supplyAsync(
+                                () -> registries.answers(host),
+                                asking -> new Thread(asking, "registry " + host).start())));
+        return answers.keySet().stream()
+                .filter(host -> OtherThreads.result(answers.get(host)::get, "asking the registries was interrupted"))
                 .collect(Collectors.toSet());
+    }
+
+    /** What would be built to get the named recipes' images: those that the engine lacks, and what they start from. */
+    public List<Recipe> unbuilt(Collection<String> names) {
+        Set<String> there = engineCommand.references();
+        return recipes.withBases(names).stream()
+                .filter(recipe -> !there.contains(recipe.tag()))
+                .toList();
     }
 
     /** Looked at again, since another build may have made them while this one waited; how many were built. */
     private int build(List<String> names, Progress progress) {
-        Set<String> there = engineCommand.references();
-        List<Recipe> needed = recipes.withBases(names).stream()
-                .filter(recipe -> !there.contains(recipe.tag()))
-                .toList();
+        List<Recipe> needed = unbuilt(names);
         if (!needed.isEmpty()) {
             builder.build(needed, recipes, engineCommand, progress);
         }
@@ -246,14 +260,15 @@ public final class Images {
         Set<String> answering = answering(wanted);
         var pulled = new HashSet<String>();
         for (String reference : wanted) {
-            if (answering.contains(mirror.host(reference)) && pull(reference, progress)) {
-                pulled.add(EngineCommand.familiar(reference));
+            if (answering.contains(mirror.host(reference))) {
+                pulled.add(retries.of(() -> pull(reference, progress)));
             }
         }
         return pulled;
     }
 
-    private boolean pull(String reference, Progress progress) {
+    /** One attempt; the familiar name of what came. A failure is no reason to build ours: a substitute would be judged unnoticed. */
+    private String pull(String reference, Progress progress) {
         var step = progress.begin("pulling " + reference, Duration.ZERO);
         var layers = new HashSet<String>();
         var complete = new HashSet<String>();
@@ -270,14 +285,17 @@ public final class Images {
             }
             step.at(complete.size(), layers.size(), line);
         });
-        if (exitCode == 0) {
-            if (!source.equals(reference)) {
-                engineCommand.name(source, reference);
-            }
-            step.close();
-        } else {
+        if (exitCode != 0) {
             step.failed(last[0]);
+            throw new Problem(
+                    source + " cannot be pulled, although its registry answers: " + last[0],
+                    "Run it again later. Against a rate limit, use `docker login`, or name a mirror of Docker Hub in"
+                            + " TESTCONTAINERS_HUB_IMAGE_NAME_PREFIX. To build the images here instead, use --images offline.");
         }
-        return exitCode == 0;
+        if (!source.equals(reference)) {
+            engineCommand.name(source, reference);
+        }
+        step.close();
+        return EngineCommand.familiar(reference);
     }
 }

@@ -63,8 +63,7 @@ public final class KindProgram {
         var without = installed
                 .map(one -> "the one on the PATH is " + one.version() + ", older than " + OLDEST)
                 .orElse("not on the PATH");
-        return Optional.of(without + ": --provider kind builds it")
-                .filter(built -> toolchain.find().isPresent());
+        return Optional.of(without + ": --provider kind builds it").filter(built -> toolchain.obtainable());
     }
 
     /**
@@ -79,7 +78,7 @@ public final class KindProgram {
             return installed.get().program();
         }
         var wanted = List.of(RECIPE);
-        if (images.have(wanted).isEmpty() && toolchain.find().isEmpty()) {
+        if (images.have(wanted).isEmpty() && !toolchain.obtainable()) {
             throw new Problem(
                     installed
                                     .map(one -> "the program kind on the PATH is " + one.version() + ", and " + OLDEST

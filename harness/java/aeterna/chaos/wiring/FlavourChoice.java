@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -142,7 +143,7 @@ public record FlavourChoice(Map<String, String> flavours, Map<String, String> im
     private ChosenFlavours choose(
             RealFlavours upstream, ImageMode mode, Map<String, String> profileWants, Source source) {
         var wanted = new TreeMap<String, String>();
-        upstream.components().keySet().forEach(id -> wanted.put(id, wish(id, mode, profileWants)));
+        upstream.components().forEach((id, component) -> wanted.put(id, wish(component, mode, profileWants)));
         var obstacles = new TreeMap<String, String>();
         upstream.components()
                 .forEach((id, upstreamComponent) -> upstreamComponent
@@ -158,11 +159,8 @@ public record FlavourChoice(Map<String, String> flavours, Map<String, String> im
                 .collect(Collectors.toCollection(TreeSet::new)));
         var chosen = new TreeMap<String, Map<String, Image>>();
         for (var upstreamComponent : candidates) {
-            try {
-                chosen.put(upstreamComponent.id(), whole(upstreamComponent, there, source));
-            } catch (Problem obstacle) {
-                obstacles.put(upstreamComponent.id(), obstacle.getMessage());
-            }
+            whole(upstreamComponent, there, source, why -> obstacles.put(upstreamComponent.id(), why))
+                    .ifPresent(whole -> chosen.put(upstreamComponent.id(), whole));
         }
         obstacles.keySet().stream()
                 .filter(id -> wanted.get(id).equals("real"))
@@ -189,20 +187,36 @@ public record FlavourChoice(Map<String, String> flavours, Map<String, String> im
         return references;
     }
 
-    /** All images that a component runs, by name: the pinned ones, and those that its operator's manifest names beside them. */
-    private Map<String, Image> whole(
-            RealFlavours.UpstreamComponent upstreamComponent, Set<String> there, Source source) {
+    /**
+     * All images that a component runs, by name: the pinned ones, and those that its operator's manifest names beside them.
+     *
+     * @param obstacle hears why there are none. A pull that fails is no obstacle: it ends the command
+     */
+    private Optional<Map<String, Image>> whole(
+            RealFlavours.UpstreamComponent upstreamComponent,
+            Set<String> there,
+            Source source,
+            Consumer<String> obstacle) {
         var whole = pinned(upstreamComponent);
-        requireAll(whole.values(), there);
-        upstreamComponent.operator().ifPresent(usual -> {
-            var beside = new TreeSet<>(source.namedBy(operators.getOrDefault(upstreamComponent.id(), usual)));
-            beside.removeAll(upstreamComponent.images().values());
-            if (!beside.isEmpty()) {
-                requireAll(beside, source.obtain(beside));
-                beside.forEach(image -> whole.put(image, image));
-            }
-        });
-        return named(whole, Image.Flavour.REAL);
+        if (lacks(whole.values(), there, obstacle)) {
+            return Optional.empty();
+        }
+        var beside = new TreeSet<String>();
+        try {
+            upstreamComponent
+                    .operator()
+                    .ifPresent(usual ->
+                            beside.addAll(source.namedBy(operators.getOrDefault(upstreamComponent.id(), usual))));
+        } catch (Problem noManifest) {
+            obstacle.accept(noManifest.getMessage());
+            return Optional.empty();
+        }
+        beside.removeAll(upstreamComponent.images().values());
+        if (!beside.isEmpty() && lacks(beside, source.obtain(beside), obstacle)) {
+            return Optional.empty();
+        }
+        beside.forEach(image -> whole.put(image, image));
+        return Optional.of(named(whole, Image.Flavour.REAL));
     }
 
     /** The same software as upstream's images have, built from its own source. */
@@ -220,23 +234,23 @@ public record FlavourChoice(Map<String, String> flavours, Map<String, String> im
         return images;
     }
 
-    private static void requireAll(Collection<String> wanted, Set<String> there) {
+    private static boolean lacks(Collection<String> wanted, Set<String> there, Consumer<String> obstacle) {
         var missing = new TreeSet<>(wanted);
         missing.removeAll(there);
         if (!missing.isEmpty()) {
-            throw new Problem(
-                    String.join(" and ", missing) + (missing.size() == 1 ? " is" : " are")
-                            + " neither in the engine nor to be pulled",
-                    "Load what is missing.");
+            obstacle.accept(String.join(" and ", missing) + (missing.size() == 1 ? " is" : " are")
+                    + " neither in the engine nor to be pulled");
         }
+        return !missing.isEmpty();
     }
 
     /** Whether that component is explicitly asked to run upstream's images. */
-    boolean asksForUpstream(String component, ImageMode mode, Profile profile) {
+    boolean asksForUpstream(RealFlavours.UpstreamComponent component, ImageMode mode, Profile profile) {
         return wish(component, mode, profile.flavours()).equals("real");
     }
 
-    private String wish(String component, ImageMode mode, Map<String, String> profileWants) {
+    private String wish(RealFlavours.UpstreamComponent upstream, ImageMode mode, Map<String, String> profileWants) {
+        var component = upstream.id();
         var said = Optional.ofNullable(flavours.get(component));
         var demanded = profileWants.get(component);
         if (demanded != null) {
@@ -246,7 +260,9 @@ public record FlavourChoice(Map<String, String> flavours, Map<String, String> im
             }
             return demanded;
         }
-        return said.orElse(mode.toString());
+        // --images real asks for no component by name.
+        boolean unasked = mode == ImageMode.REAL && upstream.onlyWhenAsked().isPresent();
+        return said.orElse((unasked ? ImageMode.AUTO : mode).toString());
     }
 
     /**
@@ -275,7 +291,13 @@ public record FlavourChoice(Map<String, String> flavours, Map<String, String> im
 
                     @Override
                     public Set<String> namedBy(String manifest) {
-                        return OperatorManifest.images(manifest);
+                        try {
+                            return OperatorManifest.images(manifest);
+                        } catch (Problem away) {
+                            progress.tell(
+                                    "upstream's operator is not used: " + away.getMessage() + ". " + away.remedy());
+                            throw away;
+                        }
                     }
                 },
                 names -> {

@@ -41,7 +41,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -106,7 +105,7 @@ public final class Harness {
                 .ifPresent(one -> audit(one.profile().without(Set.of()), one.flavours(), wanted.topology())
                         .requirePlaces(wanted.topology().name()));
         new Headroom(Host.ofProcess(programs, environment))
-                .require(wanted.topology().nodes().size(), stack.isPresent());
+                .require(wanted.topology().nodes().size(), stack.isPresent(), upstreamShare(wanted.provider(), stack));
     }
 
     /** The machine on which a testbed publishes its ports. */
@@ -188,7 +187,7 @@ public final class Harness {
      * @param provider the testbed's
      * @param stack what would be deployed on it; empty for the cluster alone
      */
-    SortedMap<String, List<String>> imageOutlook(String provider, Optional<StackRequest> stack) {
+    ImageOutlook imageOutlook(String provider, Optional<StackRequest> stack) {
         var wanted = new TreeMap<String, Image>();
         imageNames(provider)
                 .forEach(name -> wanted.put(
@@ -197,10 +196,20 @@ public final class Harness {
                                 name,
                                 Image.Flavour.OFFLINE,
                                 images.recipes().get(name).tag())));
-        var outlook = new ImageOutlook(images, mode);
-        stack.ifPresent(one -> wanted.putAll(one.flavours()
-                .named(home.resolve("stack"), images.recipes(), mode, one.profile(), outlook::obtainable)));
-        return outlook.of(wanted.values());
+        var ofStack = stack.map(one -> one.flavours()
+                        .named(
+                                home.resolve("stack"),
+                                images.recipes(),
+                                mode,
+                                one.profile(),
+                                some -> ImageOutlook.obtainable(images, some)))
+                .orElse(Map.of());
+        return new ImageOutlook(images, mode, wanted.get(NODES.get(provider)), wanted.values(), ofStack.values());
+    }
+
+    /** How much of a new testbed would run upstream's images. Nothing is known of the size of those of a stack of one's own. */
+    Headroom.UpstreamShare upstreamShare(String provider, Optional<StackRequest> stack) {
+        return imageOutlook(provider, stack.filter(one -> one.own().isEmpty())).upstreamShare();
     }
 
     /** What the stack's manifests say that it cannot be on a topology; neither engine nor cluster is asked. */

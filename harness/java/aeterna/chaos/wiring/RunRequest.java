@@ -5,6 +5,7 @@ import aeterna.chaos.aeterna.PartialStack;
 import aeterna.chaos.cluster.TestbedRequest;
 import aeterna.chaos.fault.FaultKind;
 import aeterna.chaos.image.ImageMode;
+import aeterna.chaos.stack.RealFlavours;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -39,8 +40,8 @@ public record RunRequest(
             return this;
         }
         var profile = stack.profile();
-        var leftOut =
-                PartialStack.leftOut(components, profile, stack.flavours().asksForUpstream(Api.ID, images, profile));
+        var api = RealFlavours.read(home.resolve("stack")).get(Api.ID);
+        var leftOut = PartialStack.leftOut(components, profile, stack.flavours().asksForUpstream(api, images, profile));
         return new RunRequest(
                 home, testbed, images, stack.with(profile.without(leftOut)), trials, report, faults, planned);
     }

@@ -37,10 +37,13 @@ public final class TestbedPlan {
                         + zone));
         lines.add("ports   " + look(lines, harness::ports).orElse("") + ":" + topology.apiPort() + " the API; "
                 + ports(topology));
-        look(lines, () -> harness.imageOutlook(request.provider(), stack))
-                .ifPresent(outlook -> outlook.forEach(
-                        (state, names) -> lines.add("images  " + state + ": " + String.join(", ", names))));
-        lines.add("needs   " + Headroom.needed(topology.nodes().size(), stack.isPresent()));
+        var images = look(
+                lines, () -> harness.imageOutlook(request.provider(), stack).names());
+        images.ifPresent(outlook ->
+                outlook.forEach((state, names) -> lines.add("images  " + state + ": " + String.join(", ", names))));
+        var upstream =
+                images.isPresent() ? harness.upstreamShare(request.provider(), stack) : Headroom.UpstreamShare.NONE;
+        lines.add("needs   " + Headroom.needed(topology.nodes().size(), stack.isPresent(), upstream));
         if (!prospect.there()) {
             try {
                 harness.requireRoom(request, stack);

@@ -3,6 +3,7 @@ package aeterna.chaos.cluster.k3s;
 import aeterna.chaos.cluster.TestbedRequest;
 import aeterna.chaos.cluster.docker.Addresses;
 import aeterna.chaos.cluster.docker.Blueprint;
+import aeterna.chaos.model.Image;
 import aeterna.chaos.model.Node;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -82,11 +83,17 @@ final class K3sNodes {
                         .getHostConfig()
                         .withCgroupnsMode("private"))
                 .withEnv("K3S_TOKEN", token)
-                // Kubernetes clears away its memory less often: seven nodes on one machine need processors more than
-                // memory.
-                .withEnv("GOGC", "400")
+                .withEnv(garbageCollection(materials.node()))
                 .withCopyToContainer(Transferable.of(registries()), "/etc/rancher/k3s/registries.yaml")
                 .withCopyToContainer(Transferable.of(kubeletConfig()), KUBELET_CONFIG);
+    }
+
+    /**
+     * Our nodes collect garbage less often: seven of them on one machine need CPU more than memory. Upstream's need 3 GB as they are,
+     * and their heaps must not grow to five times the live data.
+     */
+    static Map<String, String> garbageCollection(Image node) {
+        return node.flavour() == Image.Flavour.OFFLINE ? Map.of("GOGC", "400") : Map.of();
     }
 
     private String[] serverCommand(Node node) {

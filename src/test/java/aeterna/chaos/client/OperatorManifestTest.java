@@ -4,11 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.time.Retries;
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,5 +61,29 @@ class OperatorManifestTest {
                 .hasMessageContaining("the operator's manifest 'no/such.yaml' is not there");
         assertThatCode(() -> OperatorManifest.check("https://example.invalid/operator.yaml"))
                 .doesNotThrowAnyException();
+    }
+
+    @Test
+    void aDownloadIsTriedThreeTimes() throws IOException {
+        var refusals = new AtomicInteger(2);
+        var server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(refusals.getAndDecrement() > 0 ? 429 : 200, 0);
+            try (var body = exchange.getResponseBody()) {
+                body.write(MANIFEST.getBytes(StandardCharsets.UTF_8));
+            }
+        });
+        server.start();
+        try {
+            var address = "http://127.0.0.1:" + server.getAddress().getPort() + "/operator.yaml";
+            var retries = new Retries(new FakeTime());
+            assertThat(OperatorManifest.download(address, retries)).isEqualTo(MANIFEST);
+
+            refusals.set(3);
+            assertThatThrownBy(() -> OperatorManifest.download(address, retries))
+                    .hasMessageEndingWith("answered 429");
+        } finally {
+            server.stop(0);
+        }
     }
 }

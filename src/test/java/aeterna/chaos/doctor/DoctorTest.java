@@ -22,6 +22,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DoctorTest {
     @TempDir
@@ -121,6 +123,42 @@ class DoctorTest {
         programs.removed("debootstrap");
         user = "somebody";
         assertThat(fixes()).isEmpty();
+    }
+
+    @Test
+    void anOrdinaryUserGetsACurrentGoAndNothingElse() {
+        user = "somebody";
+        programs.removed("debootstrap");
+        programs.prints("go env GOVERSION", "go1.22.2");
+        assertThat(fixes()).containsExactly(new Fix.Toolchain());
+
+        programs.removed("go");
+        assertThat(fixes()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"netops, WARNING, WARNING", "base, MISSING, WARNING", "opal, WARNING, MISSING"})
+    void aBuildToolIsMissingOnlyForWhatWouldBeBuilt(String unbuilt, State debootstrap, State pip) {
+        programs.removed("debootstrap", "python3");
+        var recipes = Recipes.read(Path.of("images"));
+
+        assertThat(new Doctor(host(), toolchain(), recipes, new TreeSet<>(), () -> List.of(recipes.get(unbuilt)))
+                        .examine())
+                .filteredOn(diagnosis -> List.of("debootstrap", "pip").contains(diagnosis.subject()))
+                .extracting(Diagnosis::state)
+                .containsExactly(debootstrap, pip);
+    }
+
+    @Test
+    void aKernelWithoutTheBridgeFilterIsToldHowToGetIt() throws IOException {
+        assertThat(state("br_netfilter")).as("on a machine that is no Linux").isEqualTo(State.OK);
+
+        write("proc/sys/net/ipv4/ip_forward", "1");
+        assertThat(state("br_netfilter")).isEqualTo(State.WARNING);
+        assertThat(diagnosis("br_netfilter").remedy()).contains("sudo modprobe br_netfilter");
+
+        write("proc/sys/net/bridge/bridge-nf-call-iptables", "0");
+        assertThat(state("br_netfilter")).isEqualTo(State.OK);
     }
 
     @Test

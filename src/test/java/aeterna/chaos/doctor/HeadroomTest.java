@@ -1,5 +1,6 @@
 package aeterna.chaos.doctor;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -27,6 +28,21 @@ class HeadroomTest {
                         + " (/proc/meminfo), 3.6 GiB are needed (as measured by ./chaos bench)");
         assertThatCode(() -> headroom().require(7, false)).doesNotThrowAnyException();
         assertThatThrownBy(() -> headroom().require(20, false)).hasMessageContaining("20 nodes: 2.0 GiB");
+    }
+
+    @Test
+    void upstreamsImagesNeedMore() throws IOException {
+        var all = new Headroom.UpstreamShare(true, 1, 1);
+        assertThat(Headroom.needed(7, true, all)).isEqualTo("7.0 GiB of memory, 12.1 GiB of disk");
+        assertThat(Headroom.needed(7, true, new Headroom.UpstreamShare(true, 1, 0)))
+                .endsWith(" 9.1 GiB of disk");
+
+        available(6L << 20);
+        assertThatCode(() -> headroom().require(7, true)).doesNotThrowAnyException();
+        assertThatThrownBy(() -> headroom().require(7, true, all))
+                .hasMessageEndingWith("7.0 GiB are needed (as estimated for upstream's images)")
+                .isInstanceOfSatisfying(
+                        Problem.class, problem -> assertThat(problem.remedy()).contains("--images offline"));
     }
 
     @Test

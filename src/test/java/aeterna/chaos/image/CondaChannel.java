@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.apache.commons.codec.digest.DigestUtils;
 
@@ -18,12 +19,15 @@ final class CondaChannel implements AutoCloseable {
     private final HttpServer server;
     private final List<String> names;
 
+    /** How many of the next requests fail. */
+    final AtomicInteger failures = new AtomicInteger();
+
     CondaChannel(String... names) throws IOException {
         this.names = List.of(names);
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/conda-forge/" + machine() + "/", exchange -> {
             var asked = exchange.getRequestURI().getPath().replaceAll(".*/|[.]conda$", "");
-            var there = this.names.contains(asked);
+            var there = failures.getAndDecrement() <= 0 && this.names.contains(asked);
             exchange.sendResponseHeaders(there ? OK : NOT_FOUND, there ? asked.length() : -1);
             try (var body = exchange.getResponseBody()) {
                 if (there) {

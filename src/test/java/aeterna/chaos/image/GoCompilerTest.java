@@ -3,9 +3,11 @@ package aeterna.chaos.image;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.fakes.FakePrograms;
+import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.fakes.RecordedProgress;
 import aeterna.chaos.process.Invocation;
 import aeterna.chaos.process.Output;
+import aeterna.chaos.time.Retries;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -40,6 +42,15 @@ class GoCompilerTest {
     }
 
     @Test
+    void aDownloadThatFailsTwiceCompilesNothing() throws IOException {
+        try (var channel = new CondaChannel("one")) {
+            channel.failures.set(2);
+            assertThat(compile(channel, channel.packages()).resolve("one.conda"))
+                    .hasContent("one");
+        }
+    }
+
+    @Test
     void whatCondaForgeLacksIsCompiledAndTheReasonTold() throws IOException {
         try (var channel = new CondaChannel("one")) {
             assertThat(compile(channel, channel.packages().replace("one.conda", "gone.conda")))
@@ -66,7 +77,7 @@ class GoCompilerTest {
                 programs,
                 new BuildCache(temporary.resolve("cache")),
                 new GoToolchain(programs, Map.of("HOME", temporary.toString())),
-                new CondaForge(channel.environment()));
+                new CondaForge(channel.environment(), new Retries(new FakeTime())));
         compiler.compile(recipe, recipe.go().get(0), progress);
         return compiler.compiled(recipe, recipe.go().get(0));
     }

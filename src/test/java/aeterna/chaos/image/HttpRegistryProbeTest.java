@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -26,7 +29,7 @@ class HttpRegistryProbeTest {
     @Timeout(LIMIT_SECONDS)
     void aListenerThatSaysNothingIsNotWaitedForLong() throws IOException {
         try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            assertThat(new HttpRegistryProbe(Map.of()).answers("127.0.0.1:" + silent.getLocalPort()))
+            assertThat(HttpRegistryProbe.ask(Map.of(), "127.0.0.1:" + silent.getLocalPort()))
                     .isFalse();
         }
     }
@@ -38,5 +41,21 @@ class HttpRegistryProbeTest {
         assertThat(EngineCommand.registryHost("registry.k8s.io/metrics-server/metrics-server:v0.8.0"))
                 .isEqualTo("registry.k8s.io");
         assertThat(EngineCommand.registryHost("localhost:5000/thing:1")).isEqualTo("localhost:5000");
+    }
+
+    @Test
+    void aRegistryIsAskedThreeTimesAndItsAnswerKept() {
+        var asked = new ArrayList<String>();
+        var probe = new HttpRegistryProbe(host -> asked.add(host) && asked.equals(List.of("slow", "slow", "slow")));
+
+        assertThat(Stream.of("slow", "slow", "away", "away").map(probe::answers))
+                .containsExactly(true, true, false, false);
+        assertThat(asked).containsExactly("slow", "slow", "slow", "away", "away", "away");
+    }
+
+    @Test
+    void aFirewallsRefusalIsNoAnswerOfARegistry() {
+        assertThat(Stream.of(200, 401, 403, 407, 429, 503).filter(HttpRegistryProbe::fromRegistry))
+                .containsExactly(200, 401, 429, 503);
     }
 }

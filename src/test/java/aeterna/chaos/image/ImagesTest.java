@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import aeterna.chaos.fakes.FakePrograms;
+import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.fakes.RecordedProgress;
 import aeterna.chaos.model.Image;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.process.Invocation;
 import aeterna.chaos.process.Output;
+import aeterna.chaos.time.Retries;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -255,18 +257,6 @@ class ImagesTest {
     }
 
     @Test
-    void autoBuildsWhatCannotBePulled() {
-        registriesAnswer = true;
-        programs.fails("docker pull", "denied");
-        assertThat(images(ImageMode.AUTO)
-                        .ensure(List.of("server"), progress)
-                        .get("server")
-                        .flavour())
-                .isEqualTo(Image.Flavour.OFFLINE);
-        assertThat(progress.lines()).contains("failed pulling example.org/server:v1: denied");
-    }
-
-    @Test
     void realNamesTheImageThatIsMissing() {
         var problem =
                 catchThrowableOfType(Problem.class, () -> images(ImageMode.REAL).ensure(List.of("server"), progress));
@@ -334,11 +324,14 @@ class ImagesTest {
     }
 
     @Test
-    void aGoThatIsTooOldIsNamed() {
-        programs.prints("go env GOVERSION", "go1.19.8");
+    void aGoThatIsTooOldFetchesANewOneWithoutRoot() {
+        root = false;
+        engine.add(Recipes.read(recipes).get("base").tag());
+        programs.prints("go env GOVERSION", "go1.22.2");
+        programs.fails("go mod download golang.org/toolchain", "no such host");
         var problem = catchThrowableOfType(
                 Problem.class, () -> images(ImageMode.OFFLINE).ensure(List.of("server"), progress));
-        assertThat(problem).hasMessage("the Go on this machine, go1.19.8, is too old: 1.24 is needed");
+        assertThat(problem).hasMessageStartingWith("go mod download golang.org/toolchain@");
     }
 
     @Test
@@ -351,18 +344,20 @@ class ImagesTest {
 
     private Images images(ImageMode mode) {
         var cache = new BuildCache(temporary.resolve("cache"));
+        var retries = new Retries(new FakeTime());
         var builder = new Builder(
                 programs,
                 cache,
                 new GoToolchain(programs, Map.of("HOME", temporary.toString())),
-                new CondaForge(Map.of()),
+                new CondaForge(Map.of(), retries),
                 folder -> new DiskSpace.Disk("disk", freeBytes),
                 root);
         RegistryProbe registries = host -> {
             asked.add(host);
             return registriesAnswer;
         };
-        return new Images(Recipes.read(recipes), mode, programs, cache, registries, builder);
+        return new Images(
+                Recipes.read(recipes), mode, programs, cache, registries, builder, new HubMirror(""), retries);
     }
 
     private Output remember(String reference) {

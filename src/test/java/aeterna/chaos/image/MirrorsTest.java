@@ -3,8 +3,10 @@ package aeterna.chaos.image;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.fakes.FakePrograms;
+import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.fakes.RecordedProgress;
 import aeterna.chaos.process.Output;
+import aeterna.chaos.time.Retries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +39,8 @@ class MirrorsTest {
                 new BuildCache(folder),
                 host -> Set.of("mirror.example", "quay.io").contains(host),
                 null,
-                HubMirror.of(Map.of(PREFIX, "mirror.example/hub/")));
+                HubMirror.of(Map.of(PREFIX, "mirror.example/hub/")),
+                new Retries(new FakeTime()));
 
         assertThat(images.whence(List.of("rancher/k3s:v1")).values()).containsExactly(Images.Whence.REGISTRY);
         images.obtain(List.of("docker.io/rancher/k3s:v1", "quay.io/thing:2"), true, new RecordedProgress());

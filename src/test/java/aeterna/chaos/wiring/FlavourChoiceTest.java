@@ -220,4 +220,36 @@ class FlavourChoiceTest {
                         "real.backup-operator");
         assertThat(asked).isNotEmpty().allMatch(reference -> reference.contains("cloudnative-pg"));
     }
+
+    @Test
+    void upstreamsImagesForAllLeaveTheApiOurs() {
+        UPSTREAM.components().keySet().forEach(this::there);
+
+        assertThat(choose(Map.of(), Map.of(), ImageMode.REAL))
+                .containsKey("real.qdrant")
+                .doesNotContainKey("real.api");
+        assertThat(choose(Map.of("api", "real"), Map.of(), ImageMode.REAL)).containsKey("real.api");
+    }
+
+    @Test
+    void aFailedPullOfWhatAManifestNamesIsNotAnsweredWithASubstitute() {
+        there("cache");
+        var source = new FlavourChoice.Source() {
+            @Override
+            public Set<String> obtain(Collection<String> references) {
+                if (references.contains("quay.io/proxy:1")) {
+                    throw new Problem("toomanyrequests", "Run it again later.");
+                }
+                return FlavourChoiceTest.this.obtain(references);
+            }
+
+            @Override
+            public Set<String> namedBy(String manifest) {
+                return Set.of("quay.io/proxy:1");
+            }
+        };
+
+        assertThatThrownBy(() -> FlavourChoice.none().decide(UPSTREAM, ImageMode.AUTO, Map.of(), source))
+                .hasMessage("toomanyrequests");
+    }
 }

@@ -7,15 +7,19 @@ import aeterna.chaos.fakes.FakeMachines;
 import aeterna.chaos.fakes.FakePrograms;
 import aeterna.chaos.fakes.FakeProvider;
 import aeterna.chaos.image.ImageMode;
+import aeterna.chaos.image.Recipe;
 import aeterna.chaos.image.Recipes;
 import aeterna.chaos.process.Output;
 import aeterna.chaos.stack.Profile;
+import aeterna.chaos.stack.RealFlavours;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class TestbedPlanTest {
@@ -25,9 +29,11 @@ class TestbedPlanTest {
     private final FakePrograms programs = new FakePrograms().installed("docker");
     private final FakeProvider provider = new FakeProvider(new FakeCluster().on(new FakeMachines("node-1")));
 
+    private ImageMode mode = ImageMode.OFFLINE;
+
     private List<String> plan(String topology, boolean stack) {
         return TestbedPlan.lines(
-                new Harness(HOME, "second", ImageMode.OFFLINE, programs, Map.of()),
+                new Harness(HOME, "second", mode, programs, Map.of()),
                 provider,
                 TestbedDefaults.request(HOME, PROFILE, "second", topology, "", remark -> {}),
                 stack
@@ -58,6 +64,37 @@ class TestbedPlanTest {
         assertThat(plan("two-zones", true))
                 .contains("needs   3.1 GiB of memory, 3.6 GiB of disk")
                 .anyMatch(line -> line.contains("postgres"));
+    }
+
+    /** With all of them in the engine, no registry is asked. */
+    private void upstreamsImagesAreThere() {
+        var recipes = Recipes.read(HOME.resolve("images"));
+        var references = Stream.concat(
+                recipes.names().stream().flatMap(name -> recipes.get(name).real().stream()),
+                RealFlavours.read(HOME.resolve("stack")).components().values().stream()
+                        .flatMap(component -> component.images().values().stream()));
+        programs.prints("docker image ls", references.collect(Collectors.joining("\n")));
+    }
+
+    @Test
+    void whatIsNeededDependsOnWhoseImagesRun() {
+        upstreamsImagesAreThere();
+        assertThat(plan("three-zones", true)).anyMatch(line -> line.startsWith("needs   3.6 GiB of memory, 4."));
+
+        mode = ImageMode.AUTO;
+        assertThat(plan("three-zones", true)).contains("needs   7.0 GiB of memory, 9.1 GiB of disk");
+        assertThat(plan("three-zones", false)).contains("needs   3.0 GiB of memory, 2.1 GiB of disk");
+    }
+
+    @Test
+    void withUpstreamsImagesNothingIsBuiltThatNeedsRootOrPip() {
+        upstreamsImagesAreThere();
+
+        assertThat(ImageNeeds.unbuilt(HOME, programs, Map.of()))
+                .noneMatch(recipe ->
+                        recipe.debootstrap().isPresent() || !recipe.wheels().isEmpty())
+                .extracting(Recipe::name)
+                .contains("netops", "api");
     }
 
     @Test

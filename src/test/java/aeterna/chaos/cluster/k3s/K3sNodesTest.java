@@ -2,6 +2,8 @@ package aeterna.chaos.cluster.k3s;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import aeterna.chaos.model.Image;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -16,5 +18,13 @@ class K3sNodesTest {
     })
     void noMirrorIsAskedForAnImageThatTheEngineHas(String reference, String name) {
         assertThat(K3sNodes.imageName(reference).asCanonicalNameString()).isEqualTo(name);
+    }
+
+    @Test
+    void onlyOurNodesTradeMemoryForCpu() {
+        assertThat(K3sNodes.garbageCollection(new Image("node", Image.Flavour.OFFLINE, "node:1")))
+                .containsEntry("GOGC", "400");
+        assertThat(K3sNodes.garbageCollection(new Image("node", Image.Flavour.REAL, "rancher/k3s:v1")))
+                .isEmpty();
     }
 }

@@ -1,0 +1,28 @@
+package aeterna.chaos.wiring;
+
+import aeterna.chaos.image.ImageMode;
+import aeterna.chaos.image.Recipe;
+import aeterna.chaos.process.Programs;
+import aeterna.chaos.stack.Profile;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What {@code ./chaos up} without options would build on this machine now. */
+public final class ImageNeeds {
+    private ImageNeeds() {}
+
+    /** The recipes, with those that they start from. The engine and the registries are asked; nothing is pulled or built. */
+    public static List<Recipe> unbuilt(Path home, Programs programs, Map<String, String> environment) {
+        var stack = new StackRequest(
+                Profile.read(home.resolve("stack"), StackRequest.PROFILE),
+                FlavourChoice.none(),
+                Duration.ofMinutes(1),
+                false);
+        return new Harness(home, "any", ImageMode.AUTO, programs, environment)
+                .imageOutlook(TestbedDefaults.provider(""), Optional.of(stack))
+                .unbuilt();
+    }
+}
