@@ -19,7 +19,7 @@
         <!-- What fabric8 8.0.0 was built with; docker-java would otherwise drag the annotations back. -->
         <jackson3.version>3.2.3</jackson3.version>
         <jackson.annotations.version>2.22</jackson.annotations.version>
-        <junit.version>5.14.1</junit.version>
+        <junit.version>5.14.5</junit.version>
         <errorprone.version>2.42.0</errorprone.version>
         <slf4j.version>2.0.20</slf4j.version>
 
@@ -99,7 +99,7 @@
         <dependency>
             <groupId>org.postgresql</groupId>
             <artifactId>postgresql</artifactId>
-            <version>42.7.14</version>
+            <version>42.7.15</version>
         </dependency>
         <!-- The cache, in Redis's protocol: blocking, so that a request is one call; no reconnecting and no buffering behind the caller's back. -->
         <dependency>
@@ -111,13 +111,13 @@
         <dependency>
             <groupId>org.awaitility</groupId>
             <artifactId>awaitility</artifactId>
-            <version>4.3.0</version>
+            <version>4.4.0</version>
         </dependency>
         <!-- YAML with line numbers, for error messages that say where. -->
         <dependency>
             <groupId>org.snakeyaml</groupId>
             <artifactId>snakeyaml-engine</artifactId>
-            <version>3.1.1</version>
+            <version>3.2</version>
         </dependency>
         <!-- JSON, the same library that fabric8 uses. -->
         <dependency>
@@ -161,7 +161,7 @@
         <dependency>
             <groupId>io.micrometer</groupId>
             <artifactId>micrometer-registry-prometheus</artifactId>
-            <version>1.16.0</version>
+            <version>1.18.0</version>
         </dependency>
 
         <!-- The front door for tests is part of the harness, and ./chaos run goes through it. -->
