@@ -1,64 +1,97 @@
-# A ready workflow for GitHub Actions: copy it into .github/workflows/. Other systems need the same three commands.
-# Nightly: the whole catalogue, once each. Gate: the group `gate` against reports/baseline.json, until a sequential test decides.
-# Make that baseline first, on the same kind of runner: ./chaos run gate --trials auto && ./chaos baseline
+# A workflow for GitHub Actions: copy it into .github/workflows/. Each job of the matrix runs one shard on its own runner, and the
+# last job merges them. Require that job: it fails if a shard is missing.
+#
+#   nightly   the whole catalogue, once each
+#   gate      for a tag: the group `gate` against reports/baseline.json, until a sequential test decides
+#   baseline  records a baseline on these runners. Start it by hand before the first gate, and commit baseline.json of its artifact.
 name: aeterna-chaos
 on:
   schedule:
     - cron: "17 2 * * *"
   workflow_dispatch:
     inputs:
+      mode:
+        description: What to run
+        type: choice
+        options: [nightly, gate, baseline]
+        default: nightly
       scenario:
-        description: Only this scenario, by name (./chaos list)
+        description: Only this scenario or group (./chaos list)
         required: false
   push:
     tags: ["v*"]
 
-concurrency:
-  # One testbed per machine: a run never shares it.
-  group: aeterna-chaos
-  cancel-in-progress: false
+permissions:
+  contents: read
+
+env:
+  MODE: ${{ github.event_name == 'push' && 'gate' || inputs.mode || 'nightly' }}
 
 jobs:
-  nightly:
-    if: github.event_name != 'push'
-    runs-on: [self-hosted, linux, docker] # 4 cores and 16 GB; on fewer the measured times say more about the machine
-    timeout-minutes: 240
+  shard:
+    # Public repositories get 4 CPUs and 16 GB. The standard runner of a private repository has too little memory: name a larger one.
+    runs-on: ubuntu-24.04
+    timeout-minutes: 360 # The limit of hosted runners. If a gate needs more, add shards.
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4, 5, 6]
     steps:
+      - name: Free disk space
+        run: |
+          sudo rm -rf /usr/share/dotnet /usr/local/lib/android /usr/local/.ghcup /opt/hostedtoolcache/CodeQL
+          docker image prune --all --force
+          df -h /
       - uses: actions/checkout@v4
-      - name: Run
+      - name: Run the shard
+        timeout-minutes: 340 # Leaves time to upload what there is.
         env:
-          CI: "true"
+          SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}
           SCENARIO: ${{ inputs.scenario }}
-        # A VOID is repeated once if its cause does not depend on the outcome. An attempt that missed a limit is never repeated.
-        run: ./chaos run ${SCENARIO:+"$SCENARIO"}
-      - &report
-        name: Report
+        run: |
+          case $MODE in
+            nightly) set -- ${SCENARIO:+"$SCENARIO"} ;;
+            gate) set -- "${SCENARIO:-gate}" --trials auto --gate ;;
+            baseline) set -- "${SCENARIO:-gate}" --trials auto ;;
+          esac
+          ./chaos run "$@" --shard "$SHARD" --seed "$GITHUB_RUN_ID"
+      - name: Upload the shard
         if: always()
         uses: actions/upload-artifact@v4
         with:
-          name: chaos-report-${{ github.job }}
+          name: chaos-shard-${{ matrix.shard }}
           path: reports/2*/
-          retention-days: 30
-      - &verdicts
-        name: Verdicts
-        if: always()
-        run: ./chaos report | tee -a "$GITHUB_STEP_SUMMARY"
-      - &down
-        name: Remove the testbed
-        if: always()
-        run: ./chaos down
+          overwrite: true # A job that is run again replaces its shard.
+          retention-days: 7
 
-  gate:
-    if: github.event_name == 'push'
-    runs-on: [self-hosted, linux, docker]
-    timeout-minutes: 1440 # An unchanged experiment needs about seven trials; each may use its whole budget.
+  merge:
+    needs: shard
+    if: ${{ !cancelled() }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v4
-      - name: Run, and compare with reports/baseline.json
-        env:
-          CI: "true"
-        # 0 as expected and nothing worse, 1 a promise broken or something worse, 2 environment, 3 not enough evidence.
-        run: ./chaos run gate --trials auto --trial-budget 45m --gate
-      - *report
-      - *verdicts
-      - *down
+      - uses: actions/download-artifact@v4
+        with:
+          pattern: chaos-shard-*
+          path: shards
+      # 0 as expected and nothing worse, 1 a promise broken or something worse, 2 usage or environment, 3 not enough evidence.
+      - name: Merge the shards, and gate them
+        shell: bash # With pipefail, so that the exit code survives tee.
+        run: |
+          if [ "$MODE" = gate ]; then set -- --gate; fi
+          ./chaos report --merge shards "$@" | tee verdicts.txt
+      - name: Show the verdicts
+        if: ${{ !cancelled() }}
+        run: sed 's/^/    /' verdicts.txt >>"$GITHUB_STEP_SUMMARY"
+      - name: Record the baseline
+        if: ${{ !cancelled() && env.MODE == 'baseline' }}
+        run: ./chaos baseline && cp reports/baseline.json reports/latest/
+      - name: Upload the report
+        if: ${{ !cancelled() }}
+        uses: actions/upload-artifact@v4
+        with:
+          name: chaos-report
+          path: reports/*-merged/
+          overwrite: true
+          retention-days: 30

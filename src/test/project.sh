@@ -86,13 +86,33 @@ test_python() {
   )
 }
 
+# The example workflow. This release of actionlint still builds with the Go of Debian 12; it is installed into target/.
+test_workflows() {
+  local version=v1.7.7
+  local -x GOBIN=$home/target/actionlint-$version
+  if [ ! -x "$GOBIN/actionlint" ]; then
+    if ! command -v go >/dev/null && may_install; then
+      apt_install golang-go ca-certificates
+      hash -r
+    fi
+    if ! command -v go >/dev/null; then
+      say "NOT CHECKED: the example workflow, as there is no go to build actionlint (on Debian: apt-get install golang-go)"
+      return
+    fi
+    CGO_ENABLED=0 go install "github.com/rhysd/actionlint/cmd/actionlint@$version" ||
+      problem "actionlint $version cannot be installed" "The reasons are above. Go downloads it through GOPROXY."
+  fi
+  (cd "$home" && "$GOBIN/actionlint" docs/ci/*.yaml)
+  say "actionlint: the example workflow is clean"
+}
+
 test_project() {
   local arguments=() argument
   for argument in "$@"; do
     case $argument in
       -h | --help)
         echo "Usage: ./chaos test [--no-install] [MAVEN ARGUMENT…]"
-        echo "Test the project itself: shell scripts, Go modules, Python code, other people's settings, mvn verify, the package. Needs no Docker."
+        echo "Test the project itself: shell scripts, Go modules, Python code, the example workflow, other people's settings, mvn verify, the package. Needs no Docker."
         exit 0
         ;;
       *) arguments+=("$argument") ;;
@@ -103,6 +123,7 @@ test_project() {
   require_browser
   test_scripts
   test_go
+  test_workflows
   test_python
   "$home/src/test/environments.sh"
   (cd "$home" && mvn -B verify ${arguments[@]+"${arguments[@]}"})

@@ -40,7 +40,13 @@ final class BaselineCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var histories = run.report(reports).histories();
+        var report = run.report(reports);
+        if (!report.incomplete().isEmpty()) {
+            throw new Problem(
+                    "the run " + report.folder().name() + " is incomplete: " + String.join("; ", report.incomplete()),
+                    "Run those shards again, and merge again.");
+        }
+        var histories = report.histories();
         var file = baselineFile.file(cliContext.home()).toAbsolutePath();
         var before = add ? Baseline.read(file) : Optional.<Baseline>empty();
         var made = before.isEmpty() ? Baseline.of(histories) : Baseline.proven(histories);

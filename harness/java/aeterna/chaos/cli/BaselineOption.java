@@ -9,6 +9,10 @@ final class BaselineOption {
     @Option(names = "--baseline", paramLabel = "FILE", description = "The baseline (default: reports/baseline.json).")
     private Path file;
 
+    boolean isGiven() {
+        return file != null;
+    }
+
     Path file(Path home) {
         return file == null ? Home.ofResults(home).resolve("reports/baseline.json") : file;
     }

@@ -5,12 +5,16 @@ import aeterna.chaos.junit.EachOf;
 import aeterna.chaos.junit.FromPage;
 import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.time.DurationText;
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -94,6 +98,11 @@ record Catalogue(List<Class<?>> classes) {
         }
     }
 
+    /** How long each of those usually takes, by name. */
+    static Map<String, Duration> durations(List<Case> cases) {
+        return cases.stream().collect(Collectors.toMap(Case::toString, one -> DurationText.parse(one.usually())));
+    }
+
     /** The cases of an experiment, in order; empty when it is carried out once. */
     static List<String> cases(Method method) {
         return AnnotationSupport.findAnnotation(method, EachOf.class).stream()
@@ -131,6 +140,23 @@ record Catalogue(List<Class<?>> classes) {
                 .flatMap(name -> named(name, all).stream())
                 .distinct()
                 .toList();
+    }
+
+    /**
+     * Those of them that are in a group, or all for a group that is null.
+     *
+     * @throws Problem when there is none
+     */
+    List<Case> chosen(List<String> names, String group) {
+        var chosen = chosen(names).stream()
+                .filter(one -> group == null || groups(one.method()).contains(group))
+                .toList();
+        if (chosen.isEmpty()) {
+            throw new Problem(
+                    "there is no such scenario in the group '" + group + "'",
+                    "./chaos list names the scenarios and their groups.");
+        }
+        return chosen;
     }
 
     private static Stream<Case> split(Method method) {

@@ -9,6 +9,9 @@ final class ExitCode {
     static final int FOUND = 1;
     /** Bad usage, or something that the user or the environment must put right. */
     static final int PROBLEM = 2;
+    /** Evidence is lacking, and nothing failed. */
+    static final int UNPROVEN = 3;
+
     /** Ended by Ctrl-C, as shells count it. */
     static final int INTERRUPTED = 130;
 

@@ -48,15 +48,16 @@ final class GateCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var policy = gate.policy(cliContext.home());
-        var histories = run.report(reports).histories();
+        var report = run.report(reports);
         var required = new TreeSet<>(policy.baseline().scenarios().keySet());
         if (!selection.isEmpty()) {
             var known = new TreeSet<>(required);
-            histories.forEach(history -> known.add(history.began().setting().scenario()));
+            report.histories()
+                    .forEach(history -> known.add(history.began().setting().scenario()));
             required.clear();
             selection.forEach(name -> required.addAll(experiments(name, known)));
         }
-        return GateOptions.compare(policy, histories, required, cliContext.console());
+        return GateOptions.compare(policy, report, required, cliContext.console());
     }
 
     /** The catalogue does not know the experiments of a custom stack, so those are looked up in the baseline and the run. */

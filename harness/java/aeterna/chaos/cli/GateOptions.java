@@ -3,11 +3,10 @@ package aeterna.chaos.cli;
 import aeterna.chaos.console.Console;
 import aeterna.chaos.gate.Baseline;
 import aeterna.chaos.gate.GatePolicy;
-import aeterna.chaos.model.History;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.report.Report;
 import java.nio.file.Path;
 import java.util.Collection;
-import java.util.List;
 import java.util.OptionalDouble;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,6 +22,11 @@ final class GateOptions {
             description = "The gate passes only if the trials rule out a slowdown of this size in every time"
                     + " (default: 30, and more for a time whose baseline is too noisy for that).")
     private String maxSlowdown;
+
+    /** Whether any of these options is given. */
+    boolean isGiven() {
+        return baseline.isGiven() || maxSlowdown != null;
+    }
 
     /** The policy, whose baseline must exist: told before a run that is to be compared with it, not after. */
     GatePolicy policy(Path home) {
@@ -49,8 +53,9 @@ final class GateOptions {
     }
 
     /** Compares, and prints the result; the exit code. */
-    static int compare(GatePolicy policy, List<History> histories, Collection<String> required, Console console) {
-        var gate = policy.compare(histories, required);
+    static int compare(GatePolicy policy, Report run, Collection<String> required, Console console) {
+        var histories = run.histories();
+        var gate = policy.compare(histories, required).lacking(run.incomplete());
         var out = console.out();
         gate.withinTolerance().forEach(line -> out.println("gate: within tolerance: " + line));
         gate.notCompared().forEach(line -> out.println("gate: not compared: " + line));
@@ -58,11 +63,16 @@ final class GateOptions {
         gate.worse().forEach(line -> out.println("gate: WORSE: " + line));
         if (policy.baseline().flavours().isEmpty()
                 && !histories.get(0).began().setting().flavours().isEmpty()) {
-            out.println("gate: the baseline does not record its flavours and node timers, so they were not checked");
+            out.println(
+                    "gate: the baseline does not record its flavours, substitutes and node timers, so they were not checked;"
+                            + " ./chaos baseline records a new one");
         }
         if (gate.worse().isEmpty() && !gate.passed()) {
-            out.println("gate: to add trials, run again with --trials auto --gate --into "
-                    + histories.get(0).began().setting().run() + "; ./chaos baseline --add adds a run to the baseline");
+            var again = run.merge().isPresent()
+                    ? "run the shards again with --trials auto --gate, and merge them"
+                    : "run again with --trials auto --gate --into "
+                            + histories.get(0).began().setting().run();
+            out.println("gate: to add trials, " + again + "; ./chaos baseline --add adds a run to the baseline");
         }
         out.println("gate against the " + policy.baseline().names() + ": " + gate);
         return gate.exitCode();

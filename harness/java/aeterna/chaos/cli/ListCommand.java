@@ -4,14 +4,19 @@ import aeterna.chaos.cluster.Rollout;
 import aeterna.chaos.console.Console;
 import aeterna.chaos.expect.PromisePage;
 import aeterna.chaos.fault.FaultKind;
+import aeterna.chaos.junit.EveryFault;
 import aeterna.chaos.junit.Loss;
 import aeterna.chaos.junit.PossibleLosses;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Shard;
 import aeterna.chaos.own.OwnManifests;
 import aeterna.chaos.own.StackFile;
 import aeterna.chaos.stack.RealFlavours;
+import aeterna.chaos.time.DurationText;
 import aeterna.chaos.wiring.OwnRequest;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -51,6 +56,16 @@ final class ListCommand implements Runnable {
     @Mixin
     private ContextOption context;
 
+    @Option(
+            names = "--shard",
+            paramLabel = "I/N",
+            description =
+                    "List the scenarios or faults that ./chaos run --shard I/N runs, and how long each shard usually takes.")
+    private String shard = "";
+
+    @Option(names = "--group", paramLabel = "NAME", description = "With --shard: split only that group of scenarios.")
+    private String group;
+
     ListCommand(CliContext cliContext) {
         this.cliContext = cliContext;
         console = cliContext.console();
@@ -58,6 +73,16 @@ final class ListCommand implements Runnable {
 
     @Override
     public void run() {
+        var part = Shard.parse(shard);
+        if (group != null && (part.isEmpty() || listing != Listing.SCENARIOS)) {
+            throw new Problem(
+                    "--group selects the scenarios that --shard splits",
+                    "Use it as in ./chaos list --shard 1/4 --group gate.");
+        }
+        if (part.isPresent()) {
+            shard(part.get());
+            return;
+        }
         if (context.isGiven()) {
             lossesThere();
             return;
@@ -98,6 +123,30 @@ final class ListCommand implements Runnable {
         console.out()
                 .println("./chaos run NAME…  runs some of them: a scenario, Scenario.experiment,"
                         + " 'Scenario.experiment[case]', or a group; ./chaos run all of them.");
+    }
+
+    private void shard(Shard part) {
+        if (context.isGiven() || own != null || listing == Listing.FLAVOURS) {
+            throw new Problem(
+                    "--shard lists only the scenarios and the faults of the catalogue",
+                    "./chaos run --stack FILE --shard I/N --dry-run shows the losses of a shard.");
+        }
+        var usually = listing == Listing.FAULTS
+                ? EveryFault.experiments(EveryFault.chosen(""))
+                : Catalogue.durations(Catalogue.onClassPath().chosen(List.of(), group));
+        var plan = part.split(usually);
+        plan.experiments().stream()
+                .sorted()
+                .forEach(name -> console.out().printf("%11s  %s%n", DurationText.of(usually.get(name)), name));
+        console.out().println();
+        for (var index = 1; index <= part.count(); index++) {
+            var experiments = plan.parts().get(index - 1);
+            var total = experiments.stream().map(usually::get).reduce(Duration.ZERO, Duration::plus);
+            console.out()
+                    .println("shard " + new Shard(index, part.count()) + ": " + experiments.size() + " of "
+                            + usually.size() + " experiments, " + DurationText.of(total)
+                            + (index == part.index() ? " (listed above)" : ""));
+        }
     }
 
     private void losses() {

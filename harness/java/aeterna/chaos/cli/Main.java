@@ -55,7 +55,7 @@ public final class Main {
                 new RunCommand(cliContext),
                 new ListCommand(cliContext),
                 new InitCommand(cliContext),
-                new ReportCommand(cliContext.console(), cliContext.reports()),
+                new ReportCommand(cliContext, cliContext.reports()),
                 new BaselineCommand(cliContext, cliContext.reports()),
                 new GateCommand(cliContext, cliContext.reports()),
                 new StatusCommand(cliContext),

@@ -1,44 +1,116 @@
 package aeterna.chaos.cli;
 
 import aeterna.chaos.console.Console;
+import aeterna.chaos.expect.Tally;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.report.Report;
 import aeterna.chaos.report.Reports;
+import aeterna.chaos.report.ShardSet;
 import aeterna.chaos.report.VerdictTable;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
-/** Makes the reports of a run again, from its history alone. */
+/** Makes the reports of a run again from its history alone, or one report from the shards of a run. */
 @Command(
         name = "report",
-        description = "Make a run's report again, from its history alone.",
+        description = "Make a run's report again from its history alone, or one report from the shards of a run.",
         footer = {
             "",
             "Writes report.html, summary.json, junit.xml and allure-results/ into the run's folder. Ends with 2 when a part"
-                    + " of the history is damaged; the rest is reported all the same."
+                    + " of the history is damaged; the rest is reported all the same. Ends with 3 for a merged run that is"
+                    + " incomplete.",
+            "",
+            "Exit code with --merge: 0 all as expected, 1 a promise was unexpectedly BROKEN or something got worse, 2 usage, or"
+                    + " the shards do not belong together, 3 a shard is missing or unfinished, or something was VOID or unproven."
         })
 final class ReportCommand implements Callable<Integer> {
+    private final CliContext cliContext;
     private final Console console;
     private final Reports reports;
 
     @Mixin
     private RunArgument run;
 
-    ReportCommand(Console console, Reports reports) {
-        this.console = console;
+    @Option(
+            names = "--merge",
+            arity = "1..*",
+            paramLabel = "DIR",
+            description = "Merge the runs of ./chaos run --shard I/N into a new run, and report that. Each DIR is the"
+                    + " directory of a shard, or has such directories below it.")
+    private List<Path> shards = List.of();
+
+    @Option(
+            names = "--gate",
+            description =
+                    "With --merge: compare the merged run with the baseline. Implied if a shard ran with --gate, and"
+                            + " by --baseline and --max-slowdown.")
+    private boolean gated;
+
+    @Mixin
+    private GateOptions gate;
+
+    ReportCommand(CliContext cliContext, Reports reports) {
+        this.cliContext = cliContext;
         this.reports = reports;
+        console = cliContext.console();
     }
 
     @Override
     public Integer call() {
+        if (!shards.isEmpty()) {
+            return merge();
+        }
+        if (gated || gate.isGiven()) {
+            throw new Problem(
+                    "--gate, --baseline and --max-slowdown need --merge",
+                    "./chaos gate compares a stored run with the baseline.");
+        }
         var report = run.report(reports);
-        report.write();
-        console.out().print(VerdictTable.of(report.histories()));
-        console.out().println();
-        console.out().println("report: " + report.folder().page().toUri());
+        write(report);
         for (var problem : report.damage()) {
             console.err().println("chaos: " + problem.getMessage());
             console.err().println("  " + problem.remedy());
         }
-        return report.damage().isEmpty() ? ExitCode.OK : ExitCode.PROBLEM;
+        var completeness = completeness(report.incomplete());
+        return report.damage().isEmpty() ? completeness : ExitCode.PROBLEM;
+    }
+
+    private int merge() {
+        if (run.isGiven()) {
+            throw new Problem(
+                    "--merge takes directories in place of a run's name", "Put every directory after --merge.");
+        }
+        var found = ShardSet.read(shards);
+        var merged = found.merge(run.folder(reports));
+        if (merged.isEmpty()) {
+            completeness(found.incomplete());
+            console.out().println("no report: no shard has a history");
+            return ExitCode.UNPROVEN;
+        }
+        var report = merged.get();
+        write(report);
+        var code = RunCommand.worst(Tally.of(report.histories()).exitCode(), completeness(report.incomplete()));
+        if (!gated && !gate.isGiven() && !found.gated()) {
+            return code;
+        }
+        var policy = gate.policy(cliContext.home());
+        var required = found.required(policy.baseline().scenarios().keySet());
+        return RunCommand.worst(GateOptions.compare(policy, report, required, console), code);
+    }
+
+    private void write(Report report) {
+        report.write();
+        console.out().print(VerdictTable.of(report.histories()));
+        console.out().println();
+        console.out().println("report: " + report.folder().page().toUri());
+    }
+
+    private int completeness(List<String> incomplete) {
+        incomplete.forEach(line -> console.out().println("INCOMPLETE: " + line));
+        return incomplete.isEmpty() ? ExitCode.OK : ExitCode.UNPROVEN;
     }
 }

@@ -10,15 +10,23 @@ final class RunArgument {
     @Parameters(
             arity = "0..1",
             paramLabel = "RUN",
-            defaultValue = "latest",
             description = "The run's name, as its folder is called; the last run unless given.")
     private String run;
 
     @Mixin
     private ReportsOption folder;
 
+    boolean isGiven() {
+        return run != null;
+    }
+
+    /** The folder of all runs. */
+    Reports folder(Reports usual) {
+        return folder.or(usual);
+    }
+
     /** Its report, read back. */
     Report report(Reports reports) {
-        return Report.read(folder.or(reports).find(run));
+        return Report.read(folder(reports).find(isGiven() ? run : "latest"));
     }
 }

@@ -9,15 +9,21 @@ import aeterna.chaos.junit.ScenarioRun;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Shard;
 import aeterna.chaos.observe.StopWhen;
 import aeterna.chaos.own.OwnManifests;
+import aeterna.chaos.report.Report;
+import aeterna.chaos.report.ShardFile;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.time.DurationText;
 import aeterna.chaos.wiring.ReportRequest;
 import aeterna.chaos.wiring.RunRequest;
 import aeterna.chaos.wiring.RunResult;
 import aeterna.chaos.wiring.Session;
+import aeterna.chaos.wiring.ShardProgress;
+import aeterna.chaos.wiring.ShardRequest;
 import aeterna.chaos.wiring.TrialRequest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -109,6 +115,14 @@ final class RunCommand implements Callable<Integer> {
     private String group;
 
     @Option(
+            names = "--shard",
+            paramLabel = "I/N",
+            defaultValue = "${sys:chaos.shard:-}",
+            description = "Split the selection into N parts of about equal duration, and run part I, counted from 1."
+                    + " ./chaos report --merge makes one report of the parts.")
+    private String shard;
+
+    @Option(
             names = "--into",
             paramLabel = "RUN",
             defaultValue = "${sys:chaos.into:-}",
@@ -191,14 +205,26 @@ final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var scenarios = faults || own.isGiven() ? List.<Catalogue.Case>of() : scenarios();
-        var request = request(scenarios);
+        var selected = faults || own.isGiven()
+                ? List.<Catalogue.Case>of()
+                : Catalogue.onClassPath().chosen(names, group);
+        var request = request(selected);
+        if (request.shard().filter(ShardRequest::idle).isPresent()) {
+            return ShardProgress.finishIdle(
+                            request, cliContext.clock(), cliContext.console().out()::println)
+                    .exitCode();
+        }
+        var scenarios = selected.stream()
+                .filter(one -> request.shard()
+                        .filter(part -> part.excludes(one.toString()))
+                        .isEmpty())
+                .toList();
         request.stack()
                 .own()
                 .filter(stack -> stack.file().source().isPresent())
                 .ifPresent(stack -> Loss.demandKnown(stack, OwnManifests.of(stack.file(), cliContext.programs())));
         var policy = request.trials().gate();
-        policy.ifPresent(with -> warnIfUnprovable(with, required(with, scenarios, List.of())));
+        policy.ifPresent(with -> warnIfUnprovable(with, required(with, selected, List.of())));
         if (!context.isGiven()) {
             prerequisites.complete(cliContext);
         }
@@ -208,11 +234,21 @@ final class RunCommand implements Callable<Integer> {
         if (request.trials().dryRun()) {
             return previewed(result.histories());
         }
-        var histories = result.histories();
-        return policy.map(with -> GateOptions.compare(
-                        with, histories, required(with, scenarios, histories), cliContext.console()))
-                .map(compared -> worst(compared, result.exitCode()))
+        return policy.map(with -> worst(gate(with, scenarios, result), result.exitCode()))
                 .orElseGet(result::exitCode);
+    }
+
+    /** A shard answers only for its own experiments. The merge requires those of the other shards, and those that no shard has. */
+    int gate(GatePolicy policy, List<Catalogue.Case> scenarios, RunResult result) {
+        var required = new ArrayList<>(required(policy, scenarios, result.histories()));
+        var plan = ShardFile.read(result.folder()).map(ShardFile::plan);
+        plan.ifPresent(part -> required.retainAll(part.experiments()));
+        if (plan.isPresent() && required.isEmpty()) {
+            cliContext.console().out().println("gate: shard " + plan.get().shard() + " has no required experiment");
+            return ExitCode.OK;
+        }
+        return GateOptions.compare(
+                policy, new Report(result.folder(), result.histories(), List.of()), required, cliContext.console());
     }
 
     /** A proven failure outranks a lack of evidence. */
@@ -222,7 +258,7 @@ final class RunCommand implements Callable<Integer> {
 
     /** The selected experiments, or the baseline's if none is selected. Losses and faults get their names only when they run. */
     List<String> required(GatePolicy policy, List<Catalogue.Case> scenarios, List<History> histories) {
-        if (names.isEmpty() && group == null) {
+        if (!narrowed()) {
             return List.copyOf(policy.baseline().scenarios().keySet());
         }
         return scenarios.isEmpty()
@@ -231,6 +267,10 @@ final class RunCommand implements Callable<Integer> {
                         .distinct()
                         .toList()
                 : scenarios.stream().map(Catalogue.Case::toString).toList();
+    }
+
+    private boolean narrowed() {
+        return !names.isEmpty() || group != null;
     }
 
     /** Said before the run, which may take hours. */
@@ -246,18 +286,6 @@ final class RunCommand implements Callable<Integer> {
         }
     }
 
-    private List<Catalogue.Case> scenarios() {
-        var chosen = Catalogue.onClassPath().chosen(names).stream()
-                .filter(one -> group == null || Catalogue.groups(one.method()).contains(group))
-                .toList();
-        if (chosen.isEmpty()) {
-            throw new Problem(
-                    "there is no such scenario in the group '" + group + "'",
-                    "./chaos list names the scenarios and their groups.");
-        }
-        return chosen;
-    }
-
     private static List<DiscoverySelector> selectors(List<Catalogue.Case> scenarios) {
         return scenarios.stream().map(Catalogue.Case::selector).toList();
     }
@@ -266,7 +294,7 @@ final class RunCommand implements Callable<Integer> {
         return List.of(DiscoverySelectors.selectClass(tests));
     }
 
-    /** @param scenarios those that are run; none for faults, which are one test to JUnit however many they are */
+    /** @param scenarios those that are selected; none for faults, which are one test to JUnit however many they are */
     RunRequest request(List<Catalogue.Case> scenarios) {
         var home = cliContext.home();
         if (own.isGiven() && (group != null || faults)) {
@@ -284,12 +312,18 @@ final class RunCommand implements Callable<Integer> {
                     "no image is named for the pods in which the stack's clients work",
                     "Say --probe-image REFERENCE, which the cluster can pull (docs/foreign-clusters.md).");
         }
+        var part = Shard.parse(shard);
+        if (part.isPresent() && context.isGiven()) {
+            throw new Problem(
+                    "--shard cannot be used with --context: the shards would inject their faults into one cluster at the same time",
+                    "Leave out --shard.");
+        }
         var wanted = context.of(
                 own.request(stack, names).orElseGet(() -> stack.request(home, testbed.flavours(home))),
                 probeImage,
                 stopWhen,
                 cliContext.environment());
-        return new RunRequest(
+        var whole = new RunRequest(
                 home,
                 context.of(testbed.request(cliContext, wanted.profile())),
                 testbed.mode(),
@@ -305,6 +339,9 @@ final class RunCommand implements Callable<Integer> {
                 ReportRequest.of(reports.or(cliContext.reports()), into, pushMetrics),
                 faults ? EveryFault.chosen(String.join(",", names)) : List.of(),
                 scenarios.stream().map(one -> DurationText.parse(one.usually())).toList());
+        var experiments = faults ? EveryFault.experiments(whole.faults()) : Catalogue.durations(scenarios);
+        return part.map(one -> whole.in(new ShardRequest(one, narrowed(), experiments)))
+                .orElse(whole);
     }
 
     /** What each would hit; 0 when all could be said, 2 when one cannot be aimed or hits more than it may. */

@@ -1,9 +1,11 @@
 package aeterna.chaos.gate;
 
+import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Series;
 import aeterna.chaos.model.Setting;
+import aeterna.chaos.model.Substitutes;
 import aeterna.chaos.model.Verdict;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,6 +29,7 @@ import java.util.stream.Stream;
  * @param flavours where each component's image came from; empty if unknown
  * @param nodeTimers the name of the testbeds' node timers; empty if unknown
  * @param scenarios by name
+ * @param substitutes the parts written for this project that ran in place of the originals; no list if unknown
  */
 public record Baseline(
         List<String> runs,
@@ -34,8 +38,10 @@ public record Baseline(
         String profile,
         SortedMap<String, String> flavours,
         String nodeTimers,
-        SortedMap<String, ScenarioBaseline> scenarios) {
-    private static final String OWN_BASELINE = "a baseline of its own: ./chaos baseline --baseline FILE makes one.";
+        SortedMap<String, ScenarioBaseline> scenarios,
+        Optional<List<String>> substitutes) {
+    private static final String OWN_BASELINE =
+            "a baseline of its own: run without --gate, then record it with ./chaos baseline (--baseline FILE keeps the old one).";
 
     public Baseline {
         runs = List.copyOf(runs);
@@ -43,16 +49,17 @@ public record Baseline(
         Stream.concat(flavours.values().stream(), scenarios.values().stream()).forEach(Objects::requireNonNull);
         flavours = Collections.unmodifiableSortedMap(new TreeMap<>(flavours));
         scenarios = Collections.unmodifiableSortedMap(new TreeMap<>(scenarios));
+        substitutes = substitutes.map(names -> List.copyOf(new TreeSet<>(names)));
     }
 
-    /** One with unknown flavours and node timers. */
+    /** One with unknown flavours, substitutes and node timers. */
     public Baseline(
             List<String> runs,
             String provider,
             String topology,
             String profile,
             SortedMap<String, ScenarioBaseline> scenarios) {
-        this(runs, provider, topology, profile, new TreeMap<>(), "", scenarios);
+        this(runs, provider, topology, profile, new TreeMap<>(), "", scenarios, Optional.empty());
     }
 
     /**
@@ -133,7 +140,7 @@ public record Baseline(
     /**
      * What a run can add to a baseline: every experiment that is not {@linkplain #unproven unproven}.
      *
-     * @throws Problem when parts of the run had different flavours or node timers
+     * @throws Problem when parts of the run had different flavours, substitutes or node timers
      */
     public static Baseline proven(List<History> histories) {
         var scenarios = new TreeMap<String, ScenarioBaseline>();
@@ -156,7 +163,10 @@ public record Baseline(
                 setting.profile(),
                 setting.flavours(),
                 setting.conditions().nodeTimers(),
-                new TreeMap<>());
+                new TreeMap<>(),
+                Optional.of(setting.conditions())
+                        .filter(known -> !known.equals(ExperimentConditions.UNKNOWN))
+                        .map(ExperimentConditions::substitutes));
     }
 
     /** The experiments of a run that have no judged trial although they should, a line for each with the reason. */
@@ -203,7 +213,10 @@ public record Baseline(
                 profile,
                 known,
                 nodeTimers.isEmpty() ? other.nodeTimers : nodeTimers,
-                allScenarios);
+                allScenarios,
+                Stream.concat(substitutes.stream(), other.substitutes.stream())
+                        .reduce((mine, others) ->
+                                Stream.concat(mine.stream(), others.stream()).toList()));
     }
 
     /** The scenarios with another verdict in the other one, a line for each. */
@@ -239,6 +252,17 @@ public record Baseline(
                 flavours(differing, ", "),
                 other.flavours(differing, ", "),
                 "Run with --flavour " + flavours(differing, " --flavour ") + ", or compare it with ");
+        if (substitutes.isPresent() && other.substitutes.isPresent()) {
+            var before = new Substitutes(substitutes.get(), flavours.keySet());
+            var now = new Substitutes(other.substitutes.get(), other.flavours.keySet());
+            if (!before.lackedBy(now).isEmpty() || !now.lackedBy(before).isEmpty()) {
+                demandSame(
+                        "substitutes",
+                        listed(before),
+                        listed(now),
+                        "Run with the baseline's --images and --flavour, or compare it with ");
+            }
+        }
         if (!nodeTimers.isEmpty() && !other.nodeTimers.isEmpty()) {
             demandSame(
                     "node timers",
@@ -246,6 +270,10 @@ public record Baseline(
                     other.nodeTimers,
                     "Run with --timers " + nodeTimers + ", or compare it with ");
         }
+    }
+
+    private static String listed(Substitutes substitutes) {
+        return substitutes.names().isEmpty() ? "none" : String.join(", ", substitutes.names());
     }
 
     private String flavours(List<String> components, String separator) {

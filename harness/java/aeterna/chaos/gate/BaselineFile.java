@@ -73,6 +73,7 @@ final class BaselineFile {
                         file + " is a baseline of format " + format + ", and this version writes format " + FORMAT,
                         "Use the version that wrote it, or make a new baseline with `./chaos baseline`.");
             }
+            tree.putIfAbsent("substitutes", tree.nullNode());
             return MAPPER.treeToValue(tree, Baseline.class);
         } catch (IOException | JacksonException | IllegalArgumentException malformed) {
             throw new Problem(

@@ -3,6 +3,7 @@ package aeterna.chaos.gate;
 import aeterna.chaos.model.History;
 import java.util.List;
 import java.util.OptionalDouble;
+import java.util.stream.Stream;
 
 /**
  * The result of comparing a run with the baseline; each list holds one line apiece.
@@ -44,6 +45,12 @@ public record Gate(
      */
     public static Gate of(Baseline baseline, List<History> histories) {
         return new GatePolicy(baseline).compare(histories, baseline.scenarios().keySet());
+    }
+
+    /** The same for a run that is known to lack that evidence, one line each. */
+    public Gate lacking(List<String> evidence) {
+        var all = Stream.concat(evidence.stream(), unproven.stream()).toList();
+        return new Gate(worse, all, notCompared, comparisons, untold, withinTolerance, noisy, detectable);
     }
 
     /** True when nothing got worse and nothing required is unproven. */

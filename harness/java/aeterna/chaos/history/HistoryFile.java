@@ -10,24 +10,38 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The file that holds the histories of a whole run, one scenario's after the other. */
 public final class HistoryFile implements AutoCloseable {
     private final JsonLines<Entry> lines;
 
-    private HistoryFile(JsonLines<Entry> lines) {
+    private final Supplier<List<Entry>> preceding;
+
+    private HistoryFile(JsonLines<Entry> lines, Supplier<List<Entry>> preceding) {
         this.lines = lines;
+        this.preceding = preceding;
     }
 
     /** Opens a run's file, new or to be continued. */
     public static HistoryFile open(Path file) {
-        return new HistoryFile(JsonLines.append(file, Entry.class));
+        return open(file, List::of);
+    }
+
+    /**
+     * Opens a run's file, new or to be continued.
+     *
+     * @param preceding what happened since the last history; it is recorded at the start of the next one
+     */
+    public static HistoryFile open(Path file, Supplier<List<Entry>> preceding) {
+        return new HistoryFile(JsonLines.append(file, Entry.class), preceding);
     }
 
     /** Begins the next scenario's history; the one before is closed by then. */
     public Recording begin(Entry.Began began) {
         var recording = new Recording(lines);
         recording.record(began);
+        preceding.get().forEach(recording::record);
         return recording;
     }
 

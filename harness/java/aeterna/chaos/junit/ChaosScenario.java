@@ -14,14 +14,15 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Documented
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
-@ExtendWith(ScenarioExtension.class)
+@ExtendWith({ShardCondition.class, ScenarioExtension.class})
 public @interface ChaosScenario {
     /** The topology it needs, or any with as many zones: a file of {@code kind-config/}; empty when every one will do. */
     String topology() default "";
 
     /**
      * How long one of its experiments usually takes on two cores, with what is mended before it, such as {@code 75s}: how long a run
-     * will still take is told by it. Empty for tests that see to a steady stack themselves, experiment by experiment.
+     * will still take and how it is split into shards are computed from it. Empty for tests that see to a steady stack themselves,
+     * experiment by experiment.
      */
     String usually() default "75s";
 }

@@ -11,13 +11,17 @@ import aeterna.chaos.fault.OneShotFault;
 import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.run.Experiment;
+import aeterna.chaos.time.DurationText;
 import aeterna.chaos.wiring.RunRequest;
 import aeterna.chaos.wiring.Session;
 import aeterna.chaos.wiring.StackAims;
 import aeterna.chaos.workload.AckedWrites;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -33,8 +37,21 @@ public final class EveryFault {
 
     @TestFactory
     Stream<DynamicTest> isSeenAndUndone(Session session, RunRequest request) {
+        var own = session.share(experiments(request.faults()));
         return request.faults().stream()
+                .filter(kind -> own.test(name(kind)))
                 .map(kind -> DynamicTest.dynamicTest(kind.toString(), () -> run(session, kind)));
+    }
+
+    /** How long the experiment of each of those kinds usually takes, by its name. */
+    public static Map<String, Duration> experiments(List<FaultKind> kinds) {
+        var usually = DurationText.parse(
+                EveryFault.class.getAnnotation(ChaosScenario.class).usually());
+        return kinds.stream().distinct().collect(Collectors.toMap(EveryFault::name, kind -> usually));
+    }
+
+    private static String name(FaultKind kind) {
+        return "EveryFault." + kind;
     }
 
     /** The kinds of fault of those names, with commas between them; all kinds for an empty text. */
@@ -77,6 +94,6 @@ public final class EveryFault {
         var whole = fault instanceof HeldFault held
                 ? experiment.inject(held.holdFor(ofSeconds(10)))
                 : experiment.inject((OneShotFault) fault);
-        Verdicts.assertHeld(session.runner("EveryFault." + kind).run(whole));
+        Verdicts.assertHeld(session.runner(name(kind)).run(whole));
     }
 }

@@ -6,6 +6,7 @@ import aeterna.chaos.wiring.OwnRequest;
 import aeterna.chaos.wiring.RunRequest;
 import aeterna.chaos.wiring.Session;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -23,15 +24,23 @@ public final class EveryLoss {
                 : Loss.there(stack.controllers(), stack.deployments(), stack.file());
         var possible = PossibleLosses.on(session.testbed());
         possible.demandWithin(chosen, all);
-        var losses = possible.of(Loss.named(chosen, all), !chosen.isEmpty());
+        var selected = possible.of(Loss.named(chosen, all), !chosen.isEmpty());
+        var own = session.share(selected.stream()
+                .collect(Collectors.toMap(loss -> name(stack, loss), loss -> Loss.USUALLY, (one, same) -> one)));
+        var losses =
+                selected.stream().filter(loss -> own.test(name(stack, loss))).toList();
         if (!request.trials().dryRun()) {
             session.tryOut(losses.stream().map(Loss::name).toList());
         }
         return losses.stream().map(loss -> DynamicTest.dynamicTest(loss.name(), () -> run(session, loss)));
     }
 
+    private static String name(OwnStack stack, Loss loss) {
+        return stack.file().name() + "." + loss.name();
+    }
+
     private static void run(Session session, Loss loss) {
-        var scenario = session.ownStack().file().name() + "." + loss.name();
+        var scenario = name(session.ownStack(), loss);
         session.ready(scenario, Loss.USUALLY);
         // Asked for again: a testbed that was lost has been replaced since.
         var stack = session.ownStack();

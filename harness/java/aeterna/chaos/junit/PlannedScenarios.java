@@ -3,10 +3,13 @@ package aeterna.chaos.junit;
 import aeterna.chaos.time.DurationText;
 import java.lang.reflect.Method;
 import java.time.Duration;
-import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.LauncherSession;
@@ -19,37 +22,61 @@ import org.junit.platform.launcher.TestPlan;
  * it by its service file.
  */
 public final class PlannedScenarios implements LauncherSessionListener, TestExecutionListener {
-    private Consumer<List<Duration>> tell = planned -> {};
+    private Consumer<TestPlan> tell = plan -> {};
 
     @Override
     public void launcherSessionOpened(LauncherSession junit) {
-        tell = planned -> ScenarioRun.plan(junit, planned);
-        junit.getLauncher().registerTestExecutionListeners(this);
+        tell = plan -> ScenarioRun.plan(junit, planned(plan), experiments(plan));
+        junit.getLauncher().registerTestExecutionListeners(this, new ShardAbort(junit));
     }
 
     @Override
     public void testPlanExecutionStarted(TestPlan plan) {
-        tell.accept(planned(plan));
+        tell.accept(plan);
     }
 
     /** How long each of the plan's scenarios usually takes; empty when there are none. */
     static List<Duration> planned(TestPlan plan) {
+        return methods(plan)
+                .flatMap(source -> usually(source).values().stream())
+                .toList();
+    }
+
+    /** The same by name, without the test factories: they split their experiments themselves. */
+    static Map<String, Duration> experiments(TestPlan plan) {
+        var experiments = new TreeMap<String, Duration>();
+        methods(plan)
+                .filter(source -> !AnnotationSupport.isAnnotated(source.getJavaMethod(), TestFactory.class))
+                .forEach(source -> experiments.putAll(usually(source)));
+        return experiments;
+    }
+
+    private static Stream<MethodSource> methods(TestPlan plan) {
         return plan.getRoots().stream()
                 .flatMap(root -> plan.getDescendants(root).stream())
                 .flatMap(test -> test.getSource().stream())
                 .filter(MethodSource.class::isInstance)
-                .map(source -> ((MethodSource) source).getJavaMethod())
-                .flatMap(PlannedScenarios::usually)
-                .map(DurationText::parse)
-                .toList();
+                .map(MethodSource.class::cast);
     }
 
-    private static Stream<String> usually(Method experiment) {
-        var cases = AnnotationSupport.findAnnotation(experiment, EachOf.class)
-                .map(each -> each.value().length)
-                .orElse(1);
-        return AnnotationSupport.findAnnotation(experiment.getDeclaringClass(), ChaosScenario.class).stream()
-                .filter(scenario -> !scenario.usually().isEmpty())
-                .flatMap(scenario -> Collections.nCopies(cases, scenario.usually()).stream());
+    private static Map<String, Duration> usually(MethodSource source) {
+        var usually = new LinkedHashMap<String, Duration>();
+        AnnotationSupport.findAnnotation(source.getJavaClass(), ChaosScenario.class)
+                .map(ChaosScenario::usually)
+                .filter(time -> !time.isEmpty())
+                .map(DurationText::parse)
+                .ifPresent(time ->
+                        names(source.getJavaClass(), source.getJavaMethod()).forEach(name -> usually.put(name, time)));
+        return usually;
+    }
+
+    /** The names of a method's experiments: one for each case. */
+    static List<String> names(Class<?> scenario, Method experiment) {
+        var name = scenario.getSimpleName() + "." + experiment.getName();
+        return AnnotationSupport.findAnnotation(experiment, EachOf.class)
+                .map(each -> Stream.of(each.value())
+                        .map(one -> name + "[" + one + "]")
+                        .toList())
+                .orElse(List.of(name));
     }
 }

@@ -2,6 +2,7 @@ package aeterna.chaos.junit;
 
 import aeterna.chaos.console.Console;
 import aeterna.chaos.image.ImageMode;
+import aeterna.chaos.model.Shard;
 import aeterna.chaos.process.Environment;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.time.DurationText;
@@ -9,6 +10,7 @@ import aeterna.chaos.wiring.FlavourChoice;
 import aeterna.chaos.wiring.Home;
 import aeterna.chaos.wiring.ReportRequest;
 import aeterna.chaos.wiring.RunRequest;
+import aeterna.chaos.wiring.ShardRequest;
 import aeterna.chaos.wiring.StackRequest;
 import aeterna.chaos.wiring.TestbedDefaults;
 import aeterna.chaos.wiring.TrialRequest;
@@ -16,11 +18,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 
 /** The options of {@code ./chaos run} for runs that Maven or an IDE starts: properties such as {@code -Dchaos.trials=5}. */
 final class RunProperties {
+    /** Maven hands these on to the tests, like every property of its command line. */
+    private static final List<String> SELECTING = List.of("it.test", "groups", "excludedGroups");
+
     private final Properties properties;
 
     private RunProperties(Properties properties) {
@@ -33,7 +39,18 @@ final class RunProperties {
      * @param planned how long each of the scenarios usually takes, unless a property says so
      */
     static RunRequest request(Properties properties, List<Duration> planned) {
-        return new RunProperties(properties).request(planned);
+        return request(properties, planned, Map.of());
+    }
+
+    /** The same, with the experiments that {@code chaos.shard} splits: how long each usually takes, by name. */
+    static RunRequest request(Properties properties, List<Duration> planned, Map<String, Duration> experiments) {
+        var given = new RunProperties(properties);
+        var whole = given.request(planned);
+        var narrowed = SELECTING.stream()
+                .anyMatch(name -> !properties.getProperty(name, "").isBlank());
+        return Shard.parse(given.text("shard", ""))
+                .map(shard -> whole.in(new ShardRequest(shard, narrowed, experiments)))
+                .orElse(whole);
     }
 
     private RunRequest request(List<Duration> planned) {

@@ -82,7 +82,7 @@ public final class ScenarioExtension implements ParameterResolver {
     }
 
     /** {@code Class.method}, with the case in brackets where there are several. */
-    private static String name(ExtensionContext context) {
+    static String name(ExtensionContext context) {
         var method = context.getRequiredTestMethod();
         return context.getRequiredTestClass().getSimpleName() + "." + method.getName()
                 + (method.isAnnotationPresent(EachOf.class) ? "[" + context.getDisplayName() + "]" : "");

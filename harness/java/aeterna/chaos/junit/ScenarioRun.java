@@ -6,6 +6,7 @@ import aeterna.chaos.wiring.RunResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Store;
@@ -48,9 +49,14 @@ public final class ScenarioRun {
             if (!obstacles.found.isEmpty()) {
                 throw obstacles.found.get(0);
             }
-            return Optional.ofNullable(store.get(Namespace.create(STORE), RunResult.class, RunResult.class))
+            return result(junit)
                     .orElseThrow(() -> new Problem("the run left no history", "Run it again with --debug."));
         }
+    }
+
+    /** What came of the run; empty before its end, and if no scenario began. */
+    static Optional<RunResult> result(LauncherSession junit) {
+        return Optional.ofNullable(junit.getStore().get(Namespace.create(STORE), RunResult.class, RunResult.class));
     }
 
     /** Where request and result lie, as an extension sees it. */
@@ -63,16 +69,20 @@ public final class ScenarioRun {
         var store = store(context);
         return store.getOrComputeIfAbsent(
                 RunRequest.class,
-                key -> RunProperties.request(
-                        System.getProperties(),
-                        List.of(store.getOrDefault(PLANNED, Duration[].class, new Duration[0]))),
+                key -> {
+                    var selected =
+                            store.getOrDefault(PLANNED, SelectedTests.class, new SelectedTests(List.of(), Map.of()));
+                    return RunProperties.request(System.getProperties(), selected.planned(), selected.experiments());
+                },
                 RunRequest.class);
     }
 
     /** Says how long each of the scenarios that JUnit is about to run usually takes. */
-    static void plan(LauncherSession junit, List<Duration> planned) {
-        junit.getStore().put(Namespace.create(STORE), PLANNED, planned.toArray(Duration[]::new));
+    static void plan(LauncherSession junit, List<Duration> planned, Map<String, Duration> experiments) {
+        junit.getStore().put(Namespace.create(STORE), PLANNED, new SelectedTests(planned, experiments));
     }
+
+    private record SelectedTests(List<Duration> planned, Map<String, Duration> experiments) {}
 
     /** What kept scenarios from being run at all; verdicts are in the history instead. */
     static final class Obstacles implements TestExecutionListener {

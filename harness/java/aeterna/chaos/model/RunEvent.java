@@ -49,6 +49,9 @@ public sealed interface RunEvent extends Entry {
         }
     }
 
+    /** The run spent that time on an activity before this experiment began, and after the one before it ended. */
+    record Prepared(long at, Activity activity, Duration took) implements RunEvent {}
+
     /** The service levels, recorded with the findings. Missing if no fault was injected. */
     record ServiceMeasured(long at, ServiceLevels levels) implements RunEvent {}
 }

@@ -86,6 +86,23 @@ public record Setting(
         this(run, scenario, trial, seed, provider, topology, profile, flavours, expected, sources, "");
     }
 
+    /** The same as a part of another run. */
+    public Setting in(String otherRun) {
+        return new Setting(
+                otherRun,
+                scenario,
+                trial,
+                seed,
+                provider,
+                topology,
+                profile,
+                flavours,
+                expected,
+                sources,
+                ownersEnd,
+                conditions);
+    }
+
     /** The same for another trial. */
     public Setting with(Trial other, long otherSeed) {
         return new Setting(

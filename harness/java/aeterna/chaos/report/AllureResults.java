@@ -59,8 +59,24 @@ final class AllureResults {
             result.setAttachments(attachments(history, id, folder, writer));
             writer.write(result);
         }
+        for (var line : report.incomplete()) {
+            var id = id(report.folder().name() + "/" + line);
+            clear(folder, id);
+            writer.write(incomplete(line, id));
+        }
         Files.writeString(folder.resolve("executor.json"), executor(), StandardCharsets.UTF_8);
         Files.writeString(folder.resolve("environment.properties"), environment(), StandardCharsets.UTF_8);
+    }
+
+    private static TestResult incomplete(String line, String id) {
+        return new TestResult()
+                .setUuid(id)
+                .setHistoryId(id(line))
+                .setName("every shard is complete")
+                .setLabels(List.of(label("suite", "shards"), label("framework", "aeterna-chaos")))
+                .setStage(Stage.FINISHED)
+                .setStatus(status(Verdict.VOID))
+                .setStatusDetails(new StatusDetails().setMessage(line));
     }
 
     /** Who ran it: by this Allure puts the nights of its trend in order, and names them. */

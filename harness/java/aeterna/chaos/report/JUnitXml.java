@@ -23,10 +23,13 @@ final class JUnitXml {
     private final List<Series> scenarios;
     private final List<Problem> damage;
 
-    JUnitXml(List<History> histories, List<Problem> damage) {
+    private final List<String> incomplete;
+
+    JUnitXml(List<History> histories, List<Problem> damage, List<String> incomplete) {
         this.histories = histories;
         scenarios = Series.of(histories);
         this.damage = damage;
+        this.incomplete = incomplete;
     }
 
     String text() {
@@ -49,9 +52,9 @@ final class JUnitXml {
         xml.writeCharacters("\n");
         xml.writeStartElement("testsuite");
         attribute(xml, "name", "aeterna-chaos " + setting.run());
-        attribute(xml, "tests", String.valueOf(scenarios.size() + damage.size()));
+        attribute(xml, "tests", String.valueOf(scenarios.size() + damage.size() + incomplete.size()));
         attribute(xml, "failures", String.valueOf(count(Verdict.BROKEN)));
-        attribute(xml, "errors", String.valueOf(count(Verdict.VOID) + damage.size()));
+        attribute(xml, "errors", String.valueOf(count(Verdict.VOID) + damage.size() + incomplete.size()));
         attribute(xml, "skipped", "0");
         attribute(xml, "time", total.toPlainString());
         attribute(
@@ -72,7 +75,10 @@ final class JUnitXml {
             testcase(xml, series);
         }
         for (var problem : damage) {
-            damaged(xml, problem);
+            error(xml, "history", "the whole history can be read", problem.getMessage(), problem.remedy());
+        }
+        for (var line : incomplete) {
+            error(xml, "shards", "every shard is complete", line, "Run the shard again, and merge again.");
         }
         xml.writeCharacters("\n");
         xml.writeEndElement();
@@ -128,16 +134,17 @@ final class JUnitXml {
         xml.writeEndElement();
     }
 
-    private static void damaged(XMLStreamWriter xml, Problem problem) throws XMLStreamException {
+    private static void error(XMLStreamWriter xml, String type, String name, String message, String remedy)
+            throws XMLStreamException {
         xml.writeCharacters("\n  ");
         xml.writeStartElement("testcase");
-        attribute(xml, "classname", "history");
-        attribute(xml, "name", "the whole history can be read");
+        attribute(xml, "classname", type);
+        attribute(xml, "name", name);
         attribute(xml, "time", "0.000");
         xml.writeStartElement("error");
         attribute(xml, "type", Verdict.VOID.toString());
-        attribute(xml, "message", problem.getMessage());
-        xml.writeCharacters(legal(problem.remedy()));
+        attribute(xml, "message", message);
+        xml.writeCharacters(legal(remedy));
         xml.writeEndElement();
         xml.writeEndElement();
     }

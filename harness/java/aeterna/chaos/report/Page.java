@@ -65,9 +65,11 @@ final class Page {
         header();
         page.raw("<main id=\"main\">\n");
         damage();
+        incomplete();
         if (histories.size() > 1) {
             new Overview(report, page).write();
         }
+        TimeSpent.of(histories).write(page);
         var experimentSection = new ExperimentSection(report, detail, page);
         for (var series : report.series()) {
             for (var history : series.histories()) {
@@ -107,6 +109,10 @@ final class Page {
         var scenarios = report.series();
         var unexpected =
                 scenarios.stream().filter(series -> !series.asExpected()).toList();
+        if (!report.incomplete().isEmpty()) {
+            return "Incomplete: " + verdicts(scenarios)
+                    + (unexpected.isEmpty() ? "" : "; " + unexpected.size() + " not as expected");
+        }
         return unexpected.isEmpty()
                 ? "As expected: " + verdicts(scenarios)
                 : unexpected.size() + " of " + scenarios.size() + " not as expected: " + verdicts(unexpected);
@@ -126,7 +132,8 @@ final class Page {
         var began = histories.get(0).began();
         var setting = began.setting();
         var good = report.series().stream().allMatch(Series::asExpected)
-                && report.damage().isEmpty();
+                && report.damage().isEmpty()
+                && report.incomplete().isEmpty();
         page.raw("<header>\n");
         Summary.ownersEnds(histories)
                 .forEach(command -> page.raw("<p class=\"owner\">")
@@ -139,6 +146,7 @@ final class Page {
         page.raw("<dl class=\"facts\">");
         fact("Began", WALL_TIME.format(began.wallTime()));
         fact("Seed", String.valueOf(setting.seed()));
+        report.merge().ifPresent(merge -> fact("Shards", String.valueOf(merge.count())));
         fact("Provider", setting.provider());
         fact("Topology", setting.topology());
         fact("Profile", setting.profile());
@@ -178,6 +186,16 @@ final class Page {
                 .filter(component -> component.getValue().equals(flavour))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.joining(", "));
+    }
+
+    private void incomplete() {
+        if (report.incomplete().isEmpty()) {
+            return;
+        }
+        page.raw(
+                "<section class=\"damage\" role=\"alert\"><h2>Shards of this run are missing or unfinished</h2><ul>\n");
+        report.incomplete().forEach(line -> page.element("li", "", line).raw("\n"));
+        page.raw("</ul></section>\n");
     }
 
     private void damage() {

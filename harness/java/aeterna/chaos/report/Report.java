@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A run read back, and everything that is made of it: {@code summary.json}, {@code report.html}, {@code junit.xml},
@@ -18,11 +19,22 @@ import java.util.List;
  * @param folder the run's
  * @param histories at least one, in the order in which they were written
  * @param damage what could not be read
+ * @param merge what it was merged from; empty unless it was merged from shards
  */
-public record Report(RunFolder folder, List<History> histories, List<Problem> damage) {
+public record Report(RunFolder folder, List<History> histories, List<Problem> damage, Optional<MergeFile> merge) {
     public Report {
         histories = List.copyOf(histories);
         damage = List.copyOf(damage);
+    }
+
+    /** That of a run that was not merged from shards. */
+    public Report(RunFolder folder, List<History> histories, List<Problem> damage) {
+        this(folder, histories, damage, Optional.empty());
+    }
+
+    /** The evidence that a merged run lacks, one line each; empty for any other run. */
+    public List<String> incomplete() {
+        return merge.map(MergeFile::incomplete).orElse(List.of());
     }
 
     /**
@@ -37,9 +49,15 @@ public record Report(RunFolder folder, List<History> histories, List<Problem> da
                     .findFirst()
                     .orElseGet(() -> new Problem(
                             folder.history() + " holds no scenario",
-                            "The run ended before its first scenario began: run it again."));
+                            ShardFile.read(folder)
+                                            .filter(shard ->
+                                                    shard.plan().experiments().isEmpty())
+                                            .isPresent()
+                                    ? "It is a shard without experiments. ./chaos report --merge reports it with the other shards."
+                                    : "The run ended before its first scenario began: run it again."));
         }
-        return new Report(folder, salvaged.histories(), salvaged.damage());
+        return new Report(
+                folder, salvaged.histories(), salvaged.damage(), RecordFile.read(folder.merge(), MergeFile.class));
     }
 
     /**
@@ -49,8 +67,8 @@ public record Report(RunFolder folder, List<History> histories, List<Problem> da
      */
     public void write() {
         try {
-            replace(folder.summary(), Summary.of(histories).json());
-            replace(folder.junit(), new JUnitXml(histories, damage).text());
+            replace(folder.summary(), Summary.of(histories, merge).json());
+            replace(folder.junit(), new JUnitXml(histories, damage, incomplete()).text());
             replace(folder.metrics(), Metrics.of(histories));
             replace(folder.page(), Page.of(this));
             new AllureResults(this).write();
@@ -79,7 +97,7 @@ public record Report(RunFolder folder, List<History> histories, List<Problem> da
         }
     }
 
-    private static void replace(Path file, String text) throws IOException {
+    static void replace(Path file, String text) throws IOException {
         var next = file.resolveSibling("." + file.getFileName() + ".next");
         Files.writeString(next, text, StandardCharsets.UTF_8);
         Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);

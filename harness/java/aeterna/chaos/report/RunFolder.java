@@ -29,6 +29,16 @@ public record RunFolder(Path path) {
         return path.resolve("evidence").resolve(name.replaceAll("[^A-Za-z0-9._-]|^\\.+", "_"));
     }
 
+    /** What a shard was to run, and whether it finished; only shards have it. */
+    public Path shard() {
+        return path.resolve("shard.json");
+    }
+
+    /** What a merged run was made of, and what it lacks; only merged runs have it. */
+    public Path merge() {
+        return path.resolve("merge.json");
+    }
+
     /** For other programs. */
     public Path summary() {
         return path.resolve("summary.json");

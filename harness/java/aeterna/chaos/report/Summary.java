@@ -36,6 +36,8 @@ import tools.jackson.databind.json.JsonMapper;
  * @param flavours where the images came from, by component
  * @param scenarios in the order in which they ran
  * @param ownersEnd what the owner of a cluster of others types to end the run and remove all that it made; left out on testbeds
+ * @param timeSpentMs where the run's time went, by activity
+ * @param shards what it was merged from; left out unless it was merged from shards
  */
 public record Summary(
         String run,
@@ -45,11 +47,26 @@ public record Summary(
         String profile,
         SortedMap<String, String> flavours,
         List<ScenarioSummary> scenarios,
-        @JsonInclude(JsonInclude.Include.NON_NULL) String ownersEnd) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) String ownersEnd,
+        Map<String, Long> timeSpentMs,
+        @JsonInclude(JsonInclude.Include.NON_NULL) MergeFile shards) {
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
             .enable(SerializationFeature.INDENT_OUTPUT)
             .build();
+
+    /** One without the time spent and shards. */
+    public Summary(
+            String run,
+            long seed,
+            String provider,
+            String topology,
+            String profile,
+            SortedMap<String, String> flavours,
+            List<ScenarioSummary> scenarios,
+            String ownersEnd) {
+        this(run, seed, provider, topology, profile, flavours, scenarios, ownersEnd, Map.of(), null);
+    }
 
     /**
      * One experiment, as its decisive trial was.
@@ -195,6 +212,10 @@ public record Summary(
      * @param histories at least one
      */
     public static Summary of(List<History> histories) {
+        return of(histories, Optional.empty());
+    }
+
+    static Summary of(List<History> histories, Optional<MergeFile> merge) {
         var setting = histories.get(0).began().setting();
         var flavours = new TreeMap<String, String>();
         histories.forEach(history -> flavours.putAll(history.began().setting().flavours()));
@@ -206,7 +227,9 @@ public record Summary(
                 setting.profile(),
                 flavours,
                 Series.of(histories).stream().map(Summary::scenario).toList(),
-                ownersEnds(histories).reduce((earlier, last) -> last).orElse(null));
+                ownersEnds(histories).reduce((earlier, last) -> last).orElse(null),
+                TimeSpent.of(histories).millis(),
+                merge.orElse(null));
     }
 
     /** Those commands, each once: a run that was gone on with has several. */

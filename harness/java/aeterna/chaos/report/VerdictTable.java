@@ -53,7 +53,7 @@ public final class VerdictTable {
                 .forEach(conditions -> wrap("Conditions: " + conditions, WIDTH)
                         .forEach(line -> text.append(line).append('\n')));
         again(text, histories);
-        return text.append(Overhead.of(histories)).append('\n').toString();
+        return text.append(TimeSpent.of(histories).text()).toString();
     }
 
     /** They come first, so that they start in the verdict's own line and are never cut off. */

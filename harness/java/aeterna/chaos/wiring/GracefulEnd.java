@@ -50,6 +50,11 @@ final class GracefulEnd implements AutoCloseable {
         }
     }
 
+    /** Whether the process was told to end. */
+    synchronized boolean ending() {
+        return ending;
+    }
+
     /** What the signal sets off. */
     void end() {
         Runner last;

@@ -29,7 +29,11 @@ record ResumedRun(RunFolder folder, List<History> histories) {
     static ResumedRun of(RunRequest request, String newRun) {
         var report = request.report();
         if (report.into().isEmpty()) {
-            return new ResumedRun(report.reports().begin(newRun), List.of());
+            // Shards start at the same time, and may share a directory.
+            var suffix = request.shard()
+                    .map(ShardRequest::shard)
+                    .map(shard -> "-shard-" + shard.index() + "-of-" + shard.count());
+            return new ResumedRun(report.reports().begin(newRun + suffix.orElse("")), List.of());
         }
         var folder = report.into().get();
         var parts = new ResumedRun(folder, HistoryFile.salvage(folder.history()).histories());

@@ -7,6 +7,7 @@ import aeterna.chaos.cluster.NodeTimersInForce;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.floor.StockTimerDelay;
 import aeterna.chaos.model.ExperimentConditions;
+import aeterna.chaos.model.Substitutes;
 import aeterna.chaos.stack.RealFlavours;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ final class RunConditions {
         }
         var substitutes = new ArrayList<String>();
         if (testbed.substituteNodes()) {
-            substitutes.add("node image");
+            substitutes.add(Substitutes.NODE_IMAGE);
         }
         SUBSTITUTES.stream()
                 .filter(part -> file.isEmpty() && components.contains(part.getKey()))

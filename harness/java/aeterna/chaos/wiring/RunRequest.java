@@ -6,6 +6,7 @@ import aeterna.chaos.image.ImageMode;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a run of scenarios is asked for: made once by {@code ./chaos run} from its options, by JUnit's front door from
@@ -15,6 +16,7 @@ import java.util.List;
  * @param images where images come from
  * @param faults what is tried when the catalogue of faults is run in place of scenarios
  * @param planned how long each of the scenarios usually takes; empty when that is not known
+ * @param shard the part of the selection to carry out; empty for all of it
  */
 public record RunRequest(
         Path home,
@@ -24,9 +26,29 @@ public record RunRequest(
         TrialRequest trials,
         ReportRequest report,
         List<FaultKind> faults,
-        List<Duration> planned) {
+        List<Duration> planned,
+        Optional<ShardRequest> shard) {
     public RunRequest {
         faults = List.copyOf(faults);
         planned = List.copyOf(planned);
+    }
+
+    /** One for the whole selection. */
+    public RunRequest(
+            Path home,
+            TestbedRequest testbed,
+            ImageMode images,
+            StackRequest stack,
+            TrialRequest trials,
+            ReportRequest report,
+            List<FaultKind> faults,
+            List<Duration> planned) {
+        this(home, testbed, images, stack, trials, report, faults, planned, Optional.empty());
+    }
+
+    /** The same for one shard of the selection. */
+    public RunRequest in(ShardRequest part) {
+        var own = planned.isEmpty() ? planned : part.planned();
+        return new RunRequest(home, testbed, images, stack, trials, report, faults, own, Optional.of(part));
     }
 }

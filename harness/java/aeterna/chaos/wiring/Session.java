@@ -12,6 +12,7 @@ import aeterna.chaos.expect.Expectations;
 import aeterna.chaos.expect.PromisePage;
 import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.journal.Journal;
+import aeterna.chaos.model.Activity;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.Hold;
@@ -38,10 +39,11 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** One run of scenarios: gives each of them the stack, steady, and a runner; all of them share one history and one report. */
 public final class Session {
-    private static final DateTimeFormatter RUN_NAME =
+    static final DateTimeFormatter RUN_NAME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss").withZone(ZoneOffset.UTC);
 
     private final Console console = Console.ofSystem();
@@ -51,6 +53,7 @@ public final class Session {
     private final Expectations expectations;
     private final PromisePage page;
     private final ResumedRun earlier;
+    private final ShardProgress shard;
     private final long seed;
     private final RunProgress runProgress;
     private final TestbedSetup setup;
@@ -76,6 +79,7 @@ public final class Session {
                 .and(request.stack().own().map(own -> own.file().expectations()).orElse(Expectations.none()));
         page = PromisePage.read(request.home().resolve("docs/promises.md"));
         earlier = ResumedRun.of(request, RUN_NAME.format(time.wallTime()));
+        shard = new ShardProgress(request, earlier.folder(), console.out()::println);
         seed = request.trials().seedOr(earlier.seed());
         runProgress = RunProgress.of(progress, time, request);
         var harness = new Harness(request.home(), request.testbed().name(), request.images(), programs, environment);
@@ -132,7 +136,8 @@ public final class Session {
                 stack.flavours().keySet(),
                 stack.settings().images().keySet());
         request.trials().gate().ifPresent(gate -> gate.baseline().demandComparable(setting("")));
-        histories = HistoryFile.open(earlier.folder().history());
+        shard.begin();
+        histories = HistoryFile.open(earlier.folder().history(), setup.times()::take);
         request.report().reports().markLatest(earlier.folder());
         end = GracefulEnd.onSignal(console.err());
     }
@@ -160,6 +165,7 @@ public final class Session {
         end.refuseWhenEnding();
         var first = current.isEmpty();
         current = scenario;
+        setup.times().begin(first ? Activity.DEPLOY : Activity.REPAIR);
         var line = runProgress.next(scenario, usually);
         if (request.trials().dryRun()) {
             return;
@@ -242,6 +248,15 @@ public final class Session {
         }
     }
 
+    /**
+     * Which of those experiments this run carries out: all of them, unless it is a shard.
+     *
+     * @param experiments how long each usually takes, by name
+     */
+    public Predicate<String> share(Map<String, Duration> experiments) {
+        return shard.share(experiments);
+    }
+
     /** The time that the run's entries are stamped with. */
     public Timekeeper time() {
         return time;
@@ -259,6 +274,7 @@ public final class Session {
      * @throws Problem when the process was told to end
      */
     public Runner runner(String scenario, String... sources) {
+        shard.demandOwn(scenario);
         var setting = setting(scenario, sources);
         var trials = request.trials();
         var missing = earlier.missing(scenario, trials);
@@ -315,7 +331,11 @@ public final class Session {
         var interrupted = Thread.interrupted();
         try {
             histories.close();
-            return report();
+            var result = shard.idle() ? new RunResult(folder(), List.of()) : report();
+            if (!interrupted && !end.ending()) {
+                shard.finish(result.histories().size());
+            }
+            return result;
         } finally {
             release();
             end.close();

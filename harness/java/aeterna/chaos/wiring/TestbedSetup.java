@@ -5,6 +5,7 @@ import aeterna.chaos.cluster.Provider;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.TestbedRequest;
 import aeterna.chaos.journal.Watcher;
+import aeterna.chaos.model.Activity;
 import aeterna.chaos.model.Image;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
@@ -28,6 +29,7 @@ public final class TestbedSetup implements AutoCloseable {
     private final Consumer<String> tell;
     private final Provider provider;
     private final Optional<OwnDeployment> own;
+    private final PreparationTimes times;
     private CreatedResources created;
     private Map<String, Image> images;
     private Provider.Reservation reservation;
@@ -61,6 +63,7 @@ public final class TestbedSetup implements AutoCloseable {
         this.progress = progress;
         this.tell = tell;
         own = wanted.own().map(harness::deployment);
+        times = new PreparationTimes(clock);
     }
 
     /**
@@ -74,7 +77,9 @@ public final class TestbedSetup implements AutoCloseable {
             harness.requireRoom(request, withStack ? Optional.of(wanted) : Optional.empty());
         }
         if (withStack && !created.testbedIsOurs()) {
+            times.begin(Activity.IMAGES);
             images();
+            times.begin(Activity.TESTBED);
         }
         reservation = provider.reserve(request.name());
         testbed = withStack && created.testbedIsOurs() ? startBesideImages() : provider.up(request, progress);
@@ -91,10 +96,12 @@ public final class TestbedSetup implements AutoCloseable {
     /** Its nodes start as soon as their own images are there, while those of the stack are still made. */
     private Testbed startBesideImages() {
         try (var start = new TestbedStart(() -> provider.up(request, progress), () -> provider.down(request.name()))) {
+            times.begin(Activity.IMAGES);
             images = own.isPresent()
                     ? own.get().images(() -> beginWithImages(start), progress)
                     : harness.ensureStack(
                             wanted.profile(), wanted.flavours(), request.provider(), start::begin, progress);
+            times.begin(Activity.TESTBED);
             return start.take();
         }
     }
@@ -135,12 +142,14 @@ public final class TestbedSetup implements AutoCloseable {
 
     /** The stack, steady on any testbed. */
     public ComponentStack deployOn(Testbed other) {
+        times.begin(Activity.IMAGES);
         other.provide(images().values(), progress);
         return deploy(stackOn(other, wanted.profile()));
     }
 
     /** The same stack, steady. */
     ComponentStack deploy(ComponentStack stack) {
+        times.begin(Activity.DEPLOY);
         stack.deploy(progress, wanted.steadyWithin());
         return stack;
     }
@@ -182,6 +191,11 @@ public final class TestbedSetup implements AutoCloseable {
                     : harness.ensureStack(wanted.profile(), wanted.flavours(), progress);
         }
         return images;
+    }
+
+    /** Where the time outside experiments went. */
+    PreparationTimes times() {
+        return times;
     }
 
     /** The testbed as it is now. */

@@ -7,8 +7,10 @@ import aeterna.chaos.fakes.JudgedTrials;
 import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.report.Reports;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -92,6 +94,34 @@ class GateCommandTest {
                         .recovered(3_000));
         assertThat(chaos("gate run-2")).isEqualTo(2);
         assertThat(said()).contains("Run with --flavour postgres=offline");
+    }
+
+    @Test
+    void otherSubstitutesAreRefusedWithTheWayToANewBaseline() throws IOException {
+        store(
+                "run-2",
+                new JudgedTrials("run-2", "shop.kill-pod")
+                        .substitutes("node image")
+                        .recovered(3_000));
+        assertThat(chaos("gate run-2")).isEqualTo(2);
+        assertThat(said())
+                .contains("substitutes 'none', this run is of 'node image'", "record it with ./chaos baseline");
+        assertThat(chaos("baseline run-2 --add")).isEqualTo(2);
+        assertThat(chaos("baseline run-2")).isZero();
+        assertThat(Files.readString(folder.resolve("baseline.json"))).contains("\"substitutes\" : [ \"node image\" ]");
+        assertThat(chaos("gate run-1")).isEqualTo(2);
+    }
+
+    @Test
+    void aBaselineThatDoesNotRecordSubstitutesMatchesAny() throws IOException {
+        var file = folder.resolve("baseline.json");
+        Files.writeString(file, Files.readString(file).replaceFirst(",\\s*\"substitutes\" : \\[ ]", ""));
+        store(
+                "run-2",
+                new JudgedTrials("run-2", "shop.kill-pod")
+                        .substitutes("node image")
+                        .recovered(3_000, 3_050, 2_950, 3_000, 3_000));
+        assertThat(chaos("gate run-2 --require kill-pod")).as(this::said).isZero();
     }
 
     @Test

@@ -9,8 +9,10 @@ import aeterna.chaos.gate.Baseline;
 import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Shard;
 import aeterna.chaos.wiring.OwnRequest;
 import aeterna.chaos.wiring.RunRequest;
+import aeterna.chaos.wiring.ShardRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,6 +90,7 @@ class RunCommandTest {
                         "--stack=examples/website/stack.yaml",
                         request -> request.stack().own().map(own -> own.file().name()),
                         Optional.of("website")),
+                fills("--shard=2/4", request -> request.shard().map(ShardRequest::shard), Optional.of(new Shard(2, 4))),
                 fills("--seed=42", request -> request.trials().seed(), OptionalLong.of(42)),
                 fills("--trials=5", request -> request.trials().number(), 5),
                 fills("--no-repeat-void", request -> request.trials().repeatVoid(), false),

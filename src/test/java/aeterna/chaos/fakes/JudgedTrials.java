@@ -27,6 +27,8 @@ public final class JudgedTrials {
     private String flavour = "offline";
     private String timers = "tuned";
     private int limit = 30;
+    private String profile = "recommended";
+    private List<String> substitutes = List.of();
 
     public JudgedTrials(String run, String scenario) {
         this.run = run;
@@ -37,6 +39,18 @@ public final class JudgedTrials {
     public JudgedTrials under(String postgres, String nodeTimers) {
         flavour = postgres;
         timers = nodeTimers;
+        return this;
+    }
+
+    /** The next trials have that profile. */
+    public JudgedTrials profile(String name) {
+        profile = name;
+        return this;
+    }
+
+    /** The next trials run with those substitutes. */
+    public JudgedTrials substitutes(String... names) {
+        substitutes = List.of(names);
         return this;
     }
 
@@ -98,12 +112,12 @@ public final class JudgedTrials {
                 7,
                 "fake",
                 "two-nodes",
-                "recommended",
+                profile,
                 new TreeMap<>(Map.of("postgres", flavour)),
                 Expectation.held(),
                 List.of(),
                 "",
-                new ExperimentConditions(timers, Duration.ZERO, Duration.ZERO, List.of(), "", ""));
+                new ExperimentConditions(timers, Duration.ZERO, Duration.ZERO, substitutes, "", ""));
         var entries = new ArrayList<Entry>();
         entries.add(new Entry.Began(0, Instant.EPOCH, setting, "it survives", "break it", Hold.oneShot(), List.of()));
         entries.add(Histories.injecting(Duration.ofSeconds(10).toNanos() + 1));

@@ -11,6 +11,7 @@ import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Shard;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.report.Reports;
 import aeterna.chaos.wiring.ExistingCluster;
@@ -19,6 +20,7 @@ import aeterna.chaos.wiring.ReportRequest;
 import aeterna.chaos.wiring.RunRequest;
 import aeterna.chaos.wiring.RunResult;
 import aeterna.chaos.wiring.Session;
+import aeterna.chaos.wiring.ShardRequest;
 import aeterna.chaos.wiring.StackRequest;
 import aeterna.chaos.wiring.TestbedDefaults;
 import aeterna.chaos.wiring.TrialRequest;
@@ -26,6 +28,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -89,7 +92,10 @@ class EveryLossTest {
     }
 
     private RunResult look(String... losses) throws Throwable {
-        var request = request(true, new There("staging", ""), losses);
+        return look(request(true, new There("staging", ""), losses));
+    }
+
+    private RunResult look(RunRequest request) throws Throwable {
         var session = open(request);
         try {
             for (var test : new EveryLoss()
@@ -118,6 +124,29 @@ class EveryLossTest {
                         .isNotEmpty()
                         .allMatch(pod -> pod.startsWith("shop/web-")));
         assertThat(server.acts).isEmpty();
+    }
+
+    @Test
+    void lossesAreSplitOnceTheyAreKnown() throws Throwable {
+        var shards = new ArrayList<List<String>>();
+        for (var index = 1; index <= 3; index++) {
+            var request =
+                    request(true, new There("staging", "")).in(new ShardRequest(new Shard(index, 3), false, Map.of()));
+            shards.add(look(request).histories().stream()
+                    .map(history -> history.began().setting().scenario())
+                    .toList());
+        }
+        assertThat(shards)
+                .containsExactly(List.of("shop.evict-node"), List.of("shop.kill-pod-gracefully[web]"), List.of());
+    }
+
+    @Test
+    void aShardRefusesAnExperimentThatWasNotSplit() {
+        var session =
+                open(request(true, new There("staging", "")).in(new ShardRequest(new Shard(1, 2), false, Map.of())));
+        assertThatThrownBy(() -> session.runner("shop.other"))
+                .hasMessage("shop.other is not an experiment of shard 1/2");
+        assertThatThrownBy(session::finish).hasMessageEndingWith("holds no scenario");
     }
 
     @Test

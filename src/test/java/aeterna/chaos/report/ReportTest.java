@@ -245,9 +245,7 @@ class ReportTest {
                 .containsPattern("ZoneLossScenario +BROKEN +HELD +47.3 s \\(30 s\\)")
                 .contains("<- UNEXPECTED")
                 .contains("To run again what was BROKEN:\n  ./chaos run ZoneLossScenario.twoZonesCarryOn --seed 42\n")
-                .containsPattern("\n"
-                        + "3 scenarios in \\S+ s; beyond act, hold, recovery and observation \\S+ s, at most \\S+ s in"
-                        + " one\n")
+                .containsPattern("\nTime spent: \\d+ min.*\n  checks before the fault +\\S+ s +\\d+ %\n")
                 .doesNotContain("\u001b");
     }
 

@@ -154,7 +154,7 @@ class ServiceReportTest {
         assertThat(VerdictTable.of(histories))
                 .containsPattern("shop +BROKEN +HELD +tuned timers: stock adds 40 s")
                 .contains("client db: proves <connections>", "Conditions: " + CONDITIONS);
-        assertThat(new JUnitXml(histories, List.of()).text())
+        assertThat(new JUnitXml(histories, List.of(), List.of()).text())
                 .contains(
                         "message=\"web is not Ready [" + TIMERS,
                         "verdict: BROKEN: web is not Ready [" + TIMERS,

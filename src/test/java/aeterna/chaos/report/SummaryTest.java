@@ -56,7 +56,7 @@ class SummaryTest {
         var mapper = JsonMapper.shared();
         assertThat(mapper.readTree(json)).isEqualTo(mapper.readTree("""
             {"run": "run-1", "seed": 7, "provider": "fake", "topology": "two-nodes", "profile": "recommended", \
-             "flavours": {"postgres": "offline"},
+             "flavours": {"postgres": "offline"}, "time_spent_ms": {},
              "scenarios": [
               {"name": "FakeScenario.breaks", "verdict": "BROKEN", "expected": "HELD", "because": "too late",
                "fault": "break the fake",

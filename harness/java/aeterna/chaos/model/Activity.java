@@ -1,0 +1,42 @@
+package aeterna.chaos.model;
+
+/** What a run spends its time on, in order. Histories and {@code summary.json} store these by name. */
+public enum Activity {
+    TESTBED("testbed"),
+    IMAGES("images"),
+    DEPLOY("deploy, until steady"),
+    REPAIR("waits and repairs between experiments"),
+    CHECKS("checks before the fault"),
+    BASELINE("baseline"),
+    FAULT("inject, confirm and remove the fault"),
+    HOLD("hold the fault, or wait until served"),
+    RECOVERY("recovery, until redundant"),
+    OBSERVATION("observation"),
+    READ_BACK("read-back"),
+    EVIDENCE("evidence and verdict");
+
+    private final String words;
+
+    Activity(String words) {
+        this.words = words;
+    }
+
+    /** The one that a step of an experiment belongs to. */
+    public static Activity of(Phase phase) {
+        return switch (phase) {
+            case HEAL_LEFTOVERS, STEADY, FLOOR -> CHECKS;
+            case WARM_UP -> BASELINE;
+            case INJECT, WITNESS, HEAL -> FAULT;
+            case HOLD -> HOLD;
+            case REDUNDANT -> RECOVERY;
+            case LINGER -> OBSERVATION;
+            case READ_BACK -> READ_BACK;
+            case EVIDENCE, JUDGE -> EVIDENCE;
+        };
+    }
+
+    /** For people. */
+    public String words() {
+        return words;
+    }
+}

@@ -1,0 +1,34 @@
+package aeterna.chaos.model;
+
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The substitutes that a run or a baseline was measured with.
+ *
+ * @param names as {@link ExperimentConditions#substitutes()} has them
+ * @param components those that were deployed
+ */
+public record Substitutes(List<String> names, Set<String> components) {
+    /** The one substitute that belongs to the testbed, and not to a component. */
+    public static final String NODE_IMAGE = "node image";
+
+    public Substitutes {
+        names = List.copyOf(names);
+        components = Set.copyOf(components);
+    }
+
+    /** Those of an experiment. */
+    public static Substitutes of(Setting setting) {
+        return new Substitutes(
+                setting.conditions().substitutes(), setting.flavours().keySet());
+    }
+
+    /** Those of these that the other side lacks, unless that may be because it deployed fewer components. */
+    public List<String> lackedBy(Substitutes other) {
+        return names.stream()
+                .filter(name -> !other.names.contains(name))
+                .filter(name -> name.equals(NODE_IMAGE) || other.components.containsAll(components))
+                .toList();
+    }
+}

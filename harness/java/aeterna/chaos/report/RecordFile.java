@@ -1,0 +1,42 @@
+package aeterna.chaos.report;
+
+import aeterna.chaos.jsonl.JsonText;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Words;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** A small JSON file beside a history that holds one record. */
+final class RecordFile {
+    private RecordFile() {}
+
+    /** Empty if there is no such file. */
+    static <T extends Record> Optional<T> read(Path file, Class<T> type) {
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(Optional.ofNullable(JsonText.read(Files.readString(file), type))
+                    .orElseThrow(() -> new IOException("it holds null")));
+        } catch (IOException | Problem unreadable) {
+            throw new Problem(
+                    "cannot read " + file + ": " + Words.of(unreadable),
+                    "Fetch the run again, and read it with the version that wrote it.",
+                    unreadable);
+        }
+    }
+
+    static void write(Path file, Record value) {
+        try {
+            Files.createDirectories(file.toAbsolutePath().getParent());
+            Report.replace(file, JsonText.write(value) + "\n");
+        } catch (IOException unwritable) {
+            throw new Problem(
+                    "cannot write " + file + ": " + unwritable,
+                    "Make room on the disk, or make the directory writable.",
+                    unwritable);
+        }
+    }
+}

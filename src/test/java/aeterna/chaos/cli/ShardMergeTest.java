@@ -1,0 +1,342 @@
+package aeterna.chaos.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import aeterna.chaos.console.Console;
+import aeterna.chaos.fakes.FakePrograms;
+import aeterna.chaos.fakes.Histories;
+import aeterna.chaos.fakes.JudgedTrials;
+import aeterna.chaos.gate.Baseline;
+import aeterna.chaos.gate.GatePolicy;
+import aeterna.chaos.history.HistoryFile;
+import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.Expectation;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.Shard;
+import aeterna.chaos.model.ShardPlan;
+import aeterna.chaos.model.Trial;
+import aeterna.chaos.model.Verdict;
+import aeterna.chaos.report.Reports;
+import aeterna.chaos.report.RunFolder;
+import aeterna.chaos.report.ShardFile;
+import aeterna.chaos.report.ShardSet;
+import aeterna.chaos.wiring.RunResult;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+import tools.jackson.databind.json.JsonMapper;
+
+/** {@code report --merge} and the gate on stored shards. Of three shards, the first has A.a, the second B.b, and the third nothing. */
+class ShardMergeTest {
+    private static final List<String> SELECTION = List.of("A.a", "B.b");
+
+    private final ByteArrayOutputStream said = new ByteArrayOutputStream();
+    private final PrintStream stream = new PrintStream(said, true, StandardCharsets.UTF_8);
+
+    @TempDir
+    private Path folder;
+
+    private static JudgedTrials steady(JudgedTrials trials) {
+        return trials.recovered(3_000, 3_050, 2_950, 3_000, 3_000);
+    }
+
+    private static ShardPlan plan(Shard shard, List<String> selection) {
+        return shard.split(selection.stream().collect(Collectors.toMap(name -> name, name -> Duration.ofMinutes(1))));
+    }
+
+    private static void store(RunFolder run, List<History> histories) {
+        try (var file = HistoryFile.open(run.history())) {
+            for (var history : histories) {
+                try (var recording = file.begin(history.began())) {
+                    history.entries().stream().skip(1).forEach(recording::record);
+                }
+            }
+        }
+    }
+
+    private RunFolder shard(int index) {
+        return new RunFolder(
+                folder.resolve("shards").resolve("artifact-" + index).resolve("run"));
+    }
+
+    private RunFolder store(ShardPlan plan, UnaryOperator<JudgedTrials> trials) throws IOException {
+        var run = shard(plan.shard().index());
+        var name = "night-shard-" + plan.shard().index() + "-of-" + plan.shard().count();
+        var histories = plan.experiments().stream()
+                .flatMap(one -> trials.apply(new JudgedTrials(name, one)).histories().stream())
+                .toList();
+        Files.deleteIfExists(run.history());
+        store(run, histories);
+        new ShardFile(plan, false, false, true, histories.size()).write(run);
+        return run;
+    }
+
+    private RunFolder store(int index, UnaryOperator<JudgedTrials> trials) throws IOException {
+        return store(plan(new Shard(index, 3), SELECTION), trials);
+    }
+
+    private CliContext context() {
+        var usual = CliContext.ofProcess();
+        return new CliContext(
+                usual.home(),
+                usual.environment(),
+                new Console(stream, stream, false, 100),
+                usual.clock(),
+                new FakePrograms());
+    }
+
+    private int chaos(String... arguments) {
+        said.reset();
+        return new Main(context().console(), Main.commands(context())).run(arguments);
+    }
+
+    private String reports() {
+        return "--reports=" + folder.resolve("reports");
+    }
+
+    private String baseline() {
+        return "--baseline=" + folder.resolve("baseline.json");
+    }
+
+    private int merge(String... options) {
+        return chaos(Stream.concat(
+                        Stream.of(
+                                "report",
+                                reports(),
+                                "--merge",
+                                folder.resolve("shards").toString()),
+                        Stream.of(options))
+                .toArray(String[]::new));
+    }
+
+    private RunFolder merged() {
+        return new Reports(folder.resolve("reports")).latest();
+    }
+
+    private String said() {
+        return said.toString(StandardCharsets.UTF_8);
+    }
+
+    private void recordBaseline(String... experiments) throws IOException {
+        var histories = Stream.of(experiments)
+                .flatMap(name -> steady(new JudgedTrials("before", name)).histories().stream())
+                .toList();
+        Files.writeString(
+                folder.resolve("baseline.json"), Baseline.of(histories).json());
+    }
+
+    private RunCommand run(String... arguments) {
+        var command = new RunCommand(context());
+        new CommandLine(command).parseArgs(arguments);
+        return command;
+    }
+
+    @BeforeEach
+    void storeAllShards() throws IOException {
+        for (var index = 1; index <= 3; index++) {
+            store(index, ShardMergeTest::steady);
+        }
+        recordBaseline("A.a", "B.b");
+    }
+
+    @Test
+    void theShardsBecomeOneRunWithTheirEvidence() throws IOException {
+        var setting = HistoryFile.read(shard(2).history()).get(0).began().setting();
+        Files.writeString(Files.createDirectories(shard(2).evidence(setting)).resolve("pods.txt"), "web");
+        new Reports(shard(2).path().getParent()).markLatest(shard(2));
+
+        assertThat(merge(baseline())).as(this::said).isZero();
+
+        assertThat(said()).contains("gate against the run before: passed; recovery times compared: 2");
+        var summary = JsonMapper.shared().readTree(Files.readString(merged().summary()));
+        assertThat(summary.get("run").asString()).isEqualTo("night-merged").isEqualTo(merged().name());
+        assertThat(summary.get("scenarios")
+                        .valueStream()
+                        .map(one -> one.get("name").asString()))
+                .containsExactly("A.a", "B.b");
+        assertThat(summary.get("shards")).hasToString("{\"count\":3,\"incomplete\":[]}");
+        assertThat(merged().evidence(setting).resolve("pods.txt")).hasContent("web");
+        assertThat(merged().junit()).content().contains("tests=\"2\"", "errors=\"0\"");
+        var page = Files.readString(merged().page());
+        assertThat(chaos("report", reports())).isZero();
+        assertThat(merged().page()).hasContent(page);
+    }
+
+    @Test
+    void aMissingShardIsNamedEverywhereUntilItIsMergedToo() throws IOException {
+        Files.delete(shard(2).shard());
+        var line = "shard 2/3 is missing, with B.b";
+
+        assertThat(merge()).isEqualTo(3);
+
+        assertThat(said()).contains("INCOMPLETE: " + line);
+        assertThat(merged().summary()).content().contains(line);
+        assertThat(merged().junit()).content().contains(line, "errors=\"1\"");
+        assertThat(merged().page()).content().contains(line, "Incomplete: 1 HELD");
+        try (var results = Files.list(merged().allure())) {
+            assertThat(results.filter(file -> file.toString().endsWith("-result.json")))
+                    .anySatisfy(file -> assertThat(file).content().contains(line, "broken"));
+        }
+        assertThat(chaos("report", reports())).isEqualTo(3);
+        assertThat(chaos("gate", reports(), baseline(), "--require=A.a")).isEqualTo(3);
+        assertThat(said()).contains("gate: unproven: " + line);
+        assertThat(chaos("baseline", reports(), baseline())).isEqualTo(2);
+
+        store(2, ShardMergeTest::steady);
+        assertThat(merge()).isZero();
+        assertThat(HistoryFile.read(merged().history())).hasSize(10);
+    }
+
+    @Test
+    void anEmptyShardMustBeThereToo() throws IOException {
+        Files.delete(shard(3).shard());
+        assertThat(merge()).isEqualTo(3);
+        assertThat(said()).contains("INCOMPLETE: shard 3/3 is missing\n");
+    }
+
+    @Test
+    void withoutAnyHistoryNothingIsProven() {
+        assertThat(chaos(
+                        "report", reports(), "--merge", folder.resolve("absent").toString()))
+                .isEqualTo(3);
+        assertThat(said()).contains("there is no shard in " + folder.resolve("absent"));
+        assertThat(chaos("report", reports(), "--merge", shard(3).path().toString()))
+                .isEqualTo(3);
+        assertThat(said()).contains("shard 1/3 is missing", "shard 2/3 is missing");
+    }
+
+    @Test
+    void anAbortedShardIsIncompleteEvenIfAllItsTrialsHeld() {
+        ShardFile.read(shard(1)).orElseThrow().unfinished().write(shard(1));
+        assertThat(merge(baseline())).isEqualTo(3);
+        assertThat(said()).contains("INCOMPLETE: shard 1/3 was aborted");
+    }
+
+    @Test
+    void aShardThatLeftOutAnExperimentOrATrialIsIncomplete() throws IOException {
+        store(2, none -> none);
+        assertThat(merge()).isEqualTo(3);
+        assertThat(said()).contains("INCOMPLETE: shard 2/3 did not finish B.b");
+        var first = Histories.began("B.b", new Trial(1, 2, 1), Expectation.held());
+        store(shard(2), List.of(new History(List.of(first, new Entry.Judged(9, Verdict.HELD, "kept")))));
+        ShardFile.read(shard(2)).orElseThrow().finishedWith(1).write(shard(2));
+        assertThat(chaos("report", reports(), "--merge", shard(2).path().toString()))
+                .isEqualTo(3);
+        assertThat(said()).contains("INCOMPLETE: shard 2/3 did not finish B.b");
+    }
+
+    @Test
+    void aHistoryThatIsCutOffAtAnyLineIsIncomplete() throws IOException {
+        var lines = Files.readAllLines(shard(1).history());
+        for (var kept = 0; kept < lines.size(); kept++) {
+            Files.write(shard(1).history(), lines.subList(0, kept));
+            assertThat(ShardSet.read(List.of(folder.resolve("shards"))).incomplete())
+                    .as("%d lines", kept)
+                    .isNotEmpty();
+        }
+        Files.write(
+                shard(1).history(),
+                Stream.concat(Stream.of("junk"), lines.stream()).toList());
+        assertThat(merge()).isEqualTo(3);
+        assertThat(said()).contains("shard 1/3 has a damaged history");
+    }
+
+    @Test
+    void aBrokenPromiseOutranksAMissingShard() throws IOException {
+        store(1, trials -> trials.recovered(40_000));
+        Files.delete(shard(2).shard());
+        assertThat(merge()).isOne();
+        assertThat(said()).contains("shard 2/3 is missing");
+    }
+
+    @Test
+    void shardsThatDoNotBelongTogetherAreRefusedByName() throws IOException {
+        assertThat(merge(shard(2).path().toString())).isEqualTo(2);
+        assertThat(said()).contains("shard 2/3 is given twice");
+        store(plan(new Shard(2, 4), SELECTION), ShardMergeTest::steady);
+        assertRefused("the number of shards");
+        store(plan(new Shard(2, 3), List.of("A.a", "C.c")), ShardMergeTest::steady);
+        assertRefused("the selection: only one of them selects B.b, C.c");
+        store(
+                new ShardPlan(new Shard(2, 3), List.of(List.of("B.b"), List.of("A.a"), List.of())),
+                ShardMergeTest::steady);
+        assertRefused("how they split the selection");
+        store(2, trials -> steady(trials.profile("as-documented")));
+        assertRefused("the profile: 'recommended' and 'as-documented'");
+        store(2, trials -> steady(trials.under("real", "tuned")));
+        assertRefused("the flavour of postgres: 'offline' and 'real'");
+        store(2, trials -> steady(trials.under("offline", "stock")));
+        assertRefused("the node timers: 'tuned' and 'stock'");
+        store(2, trials -> steady(trials.substitutes("node image")));
+        assertRefused("the substitutes: only one of them has 'node image'");
+    }
+
+    private void assertRefused(String difference) {
+        assertThat(merge()).isEqualTo(2);
+        assertThat(said()).contains("shard 1/3 in " + shard(1).path(), shard(2).path() + " differ in " + difference);
+        assertThat(folder.resolve("reports")).doesNotExist();
+    }
+
+    @Test
+    void whatIsNotAShardIsRefused() throws IOException {
+        assertThat(merge(folder.resolve("typo").toString())).isEqualTo(2);
+        assertThat(said()).contains("there is no shard in " + folder.resolve("typo"));
+        for (var text : List.of("", "null", "{}", "{\"plan\":")) {
+            Files.writeString(shard(1).shard(), text);
+            assertThat(merge()).isEqualTo(2);
+            assertThat(said()).contains("cannot read " + shard(1).shard());
+        }
+        Files.delete(shard(1).shard());
+        assertThat(chaos("report", reports(), "--merge", shard(1).path().toString()))
+                .isEqualTo(2);
+        assertThat(said()).contains("is a run, but not a shard");
+        assertThat(chaos("report", "--gate")).isEqualTo(2);
+        assertThat(said()).contains("need --merge");
+    }
+
+    @Test
+    void aShardsGateIgnoresOtherShardsAndTheMergedGateNoticesWhatNoShardRan() throws IOException {
+        recordBaseline("A.a", "B.b", "Gone.gone");
+        var policy =
+                new GatePolicy(Baseline.read(folder.resolve("baseline.json")).orElseThrow());
+        for (var index = 1; index <= 3; index++) {
+            var result =
+                    new RunResult(shard(index), HistoryFile.read(shard(index).history()));
+            assertThat(run("--gate").gate(policy, List.of(), result))
+                    .as(this::said)
+                    .isZero();
+        }
+        assertThat(merge(baseline())).isEqualTo(3);
+        assertThat(said()).contains("1 of 3 required experiments were not run: Gone.gone");
+
+        store(1, trials -> trials.recovered(29_000, 29_000, 29_000, 29_000, 29_000));
+        assertThat(run("--gate").gate(policy, List.of(), new RunResult(shard(1), HistoryFile.read(shard(1).history()))))
+                .isOne();
+        assertThat(merge(baseline())).isOne();
+    }
+
+    @Test
+    void aNarrowedSelectionRequiresItselfAndGatedShardsAreGatedWhenMerged() throws IOException {
+        recordBaseline("A.a", "B.b", "Gone.gone");
+        for (var index = 1; index <= 3; index++) {
+            var file = ShardFile.read(shard(index)).orElseThrow();
+            new ShardFile(file.plan(), true, true, true, file.attempts()).write(shard(index));
+        }
+        assertThat(merge(baseline())).as(this::said).isZero();
+        // The project's own baseline is of another provider.
+        assertThat(merge()).isEqualTo(2);
+        assertThat(said()).contains("they cannot be compared");
+    }
+}
