@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.fakes.FakeService;
 import aeterna.chaos.fakes.Histories;
+import aeterna.chaos.model.Activity;
 import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
@@ -94,6 +95,7 @@ class HistoryFileTest {
                 .add(new RunEvent.CpuWaited(10, 11, Map.of("uid-1", seconds), Map.of("node-1", seconds)))
                 .add(new RunEvent.FaultStuck(11, "no new pod is Ready"))
                 .add(new RunEvent.RecoveryOverdue(11))
+                .add(new RunEvent.Prepared(1, Activity.DEPLOY, Duration.ofSeconds(90)))
                 .add(new RunEvent.WatchLost(11, RunEvent.WatchLost.PODS, "connection reset"))
                 .add(new RunEvent.WatchResumed(11, RunEvent.WatchLost.PODS))
                 .add(new RunEvent.ServiceMeasured(
