@@ -3,10 +3,13 @@ package aeterna.chaos.junit;
 import aeterna.chaos.time.DurationText;
 import java.lang.reflect.Method;
 import java.time.Duration;
-import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.LauncherSession;
@@ -23,8 +26,8 @@ public final class PlannedScenarios implements LauncherSessionListener, TestExec
 
     @Override
     public void launcherSessionOpened(LauncherSession junit) {
-        tell = plan -> ScenarioRun.plan(junit, planned(plan), UsedComponents.of(plan));
-        junit.getLauncher().registerTestExecutionListeners(this);
+        tell = plan -> ScenarioRun.plan(junit, planned(plan), experiments(plan), UsedComponents.of(plan));
+        junit.getLauncher().registerTestExecutionListeners(this, new ShardAbort(junit));
     }
 
     @Override
@@ -35,10 +38,17 @@ public final class PlannedScenarios implements LauncherSessionListener, TestExec
     /** How long each of the plan's scenarios usually takes; empty when there are none. */
     static List<Duration> planned(TestPlan plan) {
         return methods(plan)
-                .map(MethodSource::getJavaMethod)
-                .flatMap(PlannedScenarios::usually)
-                .map(DurationText::parse)
+                .flatMap(source -> usually(source).values().stream())
                 .toList();
+    }
+
+    /** The same by name, without the test factories: they split their experiments themselves. */
+    static Map<String, Duration> experiments(TestPlan plan) {
+        var experiments = new TreeMap<String, Duration>();
+        methods(plan)
+                .filter(source -> !AnnotationSupport.isAnnotated(source.getJavaMethod(), TestFactory.class))
+                .forEach(source -> experiments.putAll(usually(source)));
+        return experiments;
     }
 
     static Stream<MethodSource> methods(TestPlan plan) {
@@ -49,12 +59,24 @@ public final class PlannedScenarios implements LauncherSessionListener, TestExec
                 .map(MethodSource.class::cast);
     }
 
-    private static Stream<String> usually(Method experiment) {
-        var cases = AnnotationSupport.findAnnotation(experiment, EachOf.class)
-                .map(each -> each.value().length)
-                .orElse(1);
-        return AnnotationSupport.findAnnotation(experiment.getDeclaringClass(), ChaosScenario.class).stream()
-                .filter(scenario -> !scenario.usually().isEmpty())
-                .flatMap(scenario -> Collections.nCopies(cases, scenario.usually()).stream());
+    private static Map<String, Duration> usually(MethodSource source) {
+        var usually = new LinkedHashMap<String, Duration>();
+        AnnotationSupport.findAnnotation(source.getJavaClass(), ChaosScenario.class)
+                .map(ChaosScenario::usually)
+                .filter(time -> !time.isEmpty())
+                .map(DurationText::parse)
+                .ifPresent(time ->
+                        names(source.getJavaClass(), source.getJavaMethod()).forEach(name -> usually.put(name, time)));
+        return usually;
+    }
+
+    /** The names of a method's experiments: one for each case. */
+    static List<String> names(Class<?> scenario, Method experiment) {
+        var name = scenario.getSimpleName() + "." + experiment.getName();
+        return AnnotationSupport.findAnnotation(experiment, EachOf.class)
+                .map(each -> Stream.of(each.value())
+                        .map(one -> name + "[" + one + "]")
+                        .toList())
+                .orElse(List.of(name));
     }
 }
