@@ -83,7 +83,8 @@ public final class ScenarioRun {
     }
 
     /** Says how long each of the scenarios that JUnit is about to run usually takes, and which components they use. */
-    static void plan(LauncherSession junit, List<Duration> planned, Map<String, Duration> experiments, UsedComponents used) {
+    static void plan(
+            LauncherSession junit, List<Duration> planned, Map<String, Duration> experiments, UsedComponents used) {
         junit.getStore().put(Namespace.create(STORE), UsedComponents.class, used);
         junit.getStore().put(Namespace.create(STORE), PLANNED, new SelectedTests(planned, experiments));
     }
