@@ -6,6 +6,7 @@ import aeterna.chaos.observe.ZoneClients;
 import aeterna.chaos.stack.ComponentAccess;
 import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.stack.ReachedFromZones;
+import aeterna.chaos.stack.RealFlavours;
 import aeterna.chaos.stack.StackDefinition;
 import aeterna.chaos.stack.StackSettings;
 import aeterna.chaos.time.Timekeeper;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /** Aeterna's HA stack on a testbed. */
 public class AeternaStack extends ComponentStack {
@@ -57,6 +59,14 @@ public class AeternaStack extends ComponentStack {
     public final AeternaStack limitedTo(Collection<String> used) {
         return new AeternaStack(
                 DEFINITION, settings(), new ComponentAccess(PartialStack.leftOut(used, profile(), false)));
+    }
+
+    /** Upstream's API needs a database that was prepared for its migrations at its creation (stack/flavours/real/api.yaml). */
+    @Override
+    protected Optional<String> outdated() {
+        boolean added = settings().images().containsKey(RealFlavours.PREFIX + Api.ID)
+                && DEFINITION.leftOut(settings().testbed().cluster()).contains(Api.ID);
+        return added ? Optional.of("the one whose database was not created for upstream's API") : Optional.empty();
     }
 
     /** The API. */

@@ -155,6 +155,18 @@ class PartialStackTest {
     }
 
     @Test
+    void upstreamsApiIsNotAddedToADatabaseThatWasCreatedWithoutIt() {
+        deployed("recommended", "api");
+        assertThatThrownBy(() -> stack(RECOMMENDED).deploy(Progress.none(), Duration.ofMillis(1)))
+                .hasMessageContaining("was not steady");
+        assertThat(cluster.acts).doesNotContain("delete namespace aeterna");
+
+        assertThatThrownBy(() -> stack(RECOMMENDED, "api").deploy(Progress.none(), Duration.ofMillis(1)))
+                .hasMessageContaining("was not steady");
+        assertThat(cluster.acts).contains("delete namespace aeterna");
+    }
+
+    @Test
     void anUndeclaredComponentIsRefusedWhetherOrNotItIsDeployed() {
         for (var stack : List.of(
                 stack(RECOMMENDED).limitedTo(List.of("api")), stack(RECOMMENDED.without(BESIDE_THE_DATABASE)))) {
