@@ -41,6 +41,7 @@ class ManifestTemplatesTest {
                 .imageNames()
                 .forEach(name -> values.put("image." + RealFlavours.PREFIX + name, "registry/" + name + ":1"));
         values.put("stack.upstream", "");
+        values.put("stack.leftOut", "");
         // What a backup or a restore fills in, when there is one.
         values.put("backup.name", "now");
         values.put("restore.name", "aeterna-postgres-restored");
