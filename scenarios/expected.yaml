@@ -76,7 +76,7 @@ PostgresPrimaryNodeLossScenario.aStandbyTakesOverWhenTheNodeFreezes:
   as-documented:
     any: "BROKEN (recoveryTime, redundancyTime, promotion): the new primary waits for two standbys, and has one until the lost node is back (3.2)"
   any:
-    any: "HELD or BROKEN (recoveryTime under 60s): the floor is 22 s of the 30, and a standby that was refused waits for up to 5 s more (docs/measured.md)"
+    any: "HELD or BROKEN (recoveryTime under 60s): timers take 20 s of the 30, of which 16 s are wal_receiver_timeout (docs/measured.md)"
 PostgresPrimaryNodeLossScenario:
   as-documented:
     any: "BROKEN (recoveryTime, redundancyTime, promotion): the new primary waits for two standbys, and has one until the lost node is back (3.2)"
