@@ -108,7 +108,7 @@ public class Qdrant
     /**
      * @param known the flaws that are known: peers may be expected to find no place
      * @param anyPeer the way in to whichever peer is ready
-     * @param peers one way in for each peer, in the order of their ordinals
+     * @param peers one endpoint for each peer, in the order of their ordinals
      */
     Qdrant(
             Cluster cluster,

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 /**
  * Peers that lost their volumes. Such a peer starts with a new id, is refused while its old id still has shards, and crashes.
  *
- * @param peers one way in for each peer, in the order of their ordinals
+ * @param peers one endpoint for each peer, in the order of their ordinals
  */
 record QdrantLostVolumes(Selection pods, List<QdrantPeer> peers) {
     /** Only this proves that an id is gone for good. A peer that is merely down could never return after its removal. */

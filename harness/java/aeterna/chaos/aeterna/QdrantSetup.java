@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /**
  * What Qdrant leaves to its operators.
  *
- * @param peers one way in for each peer, in the order of their ordinals
+ * @param peers one endpoint for each peer, in the order of their ordinals
  * @param collection where memories are
  */
 record QdrantSetup(List<QdrantPeer> peers, String collection, Profile profile) {

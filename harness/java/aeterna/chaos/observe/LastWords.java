@@ -23,8 +23,8 @@ import java.util.Optional;
 
 /**
  * Keeps the logs that cannot be fetched afterwards: of pods that were deleted, restarted, or are on a lost node.
- * Follows, in memory, the logs of the fault's targets and of any pod that stops being Ready or restarts. Following every pod would double
- * the CPU use of the kubelets, which poll each followed container once a second. Thread-safe.
+ * Follows, in memory, the logs of the fault's targets and of any pod that stops being Ready or restarts. Following every pod would load
+ * the kubelets, which poll each followed container once a second. Thread-safe.
  */
 public final class LastWords implements Observer, Evidence {
     /** How many lines from before the run are kept: they tell in what state the pod was. */

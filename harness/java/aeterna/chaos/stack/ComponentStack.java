@@ -177,7 +177,7 @@ public class ComponentStack {
         return settings.testbed().capabilities().contains(Capability.TRAFFIC);
     }
 
-    /** Every deployed component is rolled out, no pod is coming or going, and every way in answers one question. */
+    /** Every deployed component is rolled out, no pod is starting or terminating, and every endpoint answers a request. */
     public final SteadyCheck everythingReady() {
         var checks = Stream.concat(
                         Stream.of(SteadyCheck.named(

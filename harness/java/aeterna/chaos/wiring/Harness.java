@@ -207,7 +207,7 @@ public final class Harness {
         return new ImageOutlook(images, mode, wanted.get(NODES.get(provider)), wanted.values(), ofStack.values());
     }
 
-    /** How much of a new testbed would run upstream's images. Nothing is known of the size of those of a stack of one's own. */
+    /** How much of a new testbed would run upstream's images. The size of a custom stack's images is unknown. */
     Headroom.UpstreamShare upstreamShare(String provider, Optional<StackRequest> stack) {
         return imageOutlook(provider, stack.filter(one -> one.own().isEmpty())).upstreamShare();
     }
