@@ -171,6 +171,9 @@ spec:
               value: "${qdrant.replicationFactor}"
             - name: QDRANT__STORAGE__COLLECTION__WRITE_CONSISTENCY_FACTOR
               value: "${qdrant.writeConsistencyFactor}"
+            # Well above the number of shards. With the default, one per CPU, a frozen peer stalls writes once per shard.
+            - name: QDRANT__STORAGE__PERFORMANCE__UPDATE_RATE_LIMIT
+              value: "16"
             - name: QDRANT__SERVICE__METRICS_PREFIX
               value: "${qdrant.metricsPrefix}"
           resources:
