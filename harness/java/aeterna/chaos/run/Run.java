@@ -19,7 +19,6 @@ import aeterna.chaos.time.Timekeeper;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /** One experiment being carried out: the steps of {@link Runner#run}, one method each, in their order. */
@@ -236,7 +235,7 @@ final class Run {
         };
         // A service that came back just before the timeout gets the time to show that it stays.
         var over = guard.until(experiment.longestHold(), heldLongEnough)
-                || (clients.served(landedAt) && guard.until(atLeastObserved(Duration.ZERO), heldLongEnough));
+                || (clients.served(landedAt) && guard.until(clients.atLeastObserved(Duration.ZERO), heldLongEnough));
         if (!stayed[0]) {
             throw new InconclusiveException(
                     Reason.FAULT_MISSED, "the witness could not see whether the fault stayed in place");
@@ -290,36 +289,13 @@ final class Run {
 
     // 10
     void observe() throws Exception {
-        var redundant = time.nanos();
-        guard.until(experiment.linger(), () -> false);
-        var left = atLeastObserved(experiment.patienceOnceHealed(notes.servedAgain()))
-                .minus(time.since(lastEvent));
-        var toConfirm = clients.served(lastEvent) ? clients.quiet() : Duration.ZERO;
-        guard.until(
-                Collections.max(List.of(left, toConfirm)),
-                () -> clients.recovered(lastEvent) && steadyAgain(redundant));
-        guard.demandTestbedSeen();
-    }
-
-    /** After a relapse the health checks must pass for a quiet period. */
-    private boolean steadyAgain(long redundant) {
-        var unsteady = steadiness.unsteadyAt();
-        return unsteady < redundant
-                || time.since(unsteady).compareTo(experiment.judging().quiet()) > 0;
-    }
-
-    /** No timeout cuts short the time that the promises need. */
-    private Duration atLeastObserved(Duration timeout) {
-        return Collections.max(List.of(timeout, clients.observation().plus(clients.quiet())));
+        steps.endedAt(new FinalObservation(experiment, time, notes, guard, clients, steadiness).untilQuiet(lastEvent));
     }
 
     // 11
     void readBack() throws Exception {
         inquiry.end();
         overdue.close();
-        if (steps.whyVoid().isEmpty()) {
-            seeToItsEnd();
-        }
         var answered = clients.answered();
         steadiness.end();
         clients.stop();
@@ -333,20 +309,6 @@ final class Run {
         var done = notes.attempt("help", RunNotes.TIDYING, runContext.help()).orElse(List.of());
         done.forEach(what -> notes.trouble("help before reading back", what));
         return !done.isEmpty();
-    }
-
-    /** Sees to its end what began in the last moment of the observation: requests that were still in flight, or a failing check. */
-    private void seeToItsEnd() throws Exception {
-        var over = time.nanos();
-        var served = notes.servedAgain();
-        // A look of its own, for the watch's next one may be a second away.
-        var steady = notes.history().first(Entry.Redundant.class).isEmpty()
-                || steadiness.look().steady();
-        // An outage that lasts longer than this is BROKEN anyway.
-        notes.insist(
-                "workload",
-                Collections.min(List.of(experiment.patience(), atLeastObserved(RunNotes.TIDYING))),
-                () -> (!served || clients.decided(over)) && (steady || steadiness.steadySince(over)));
     }
 
     // 12

@@ -9,6 +9,7 @@ import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Takes the steps of a run, and knows why it proves nothing once it does not: the first reason counts. */
 final class RunSteps {
@@ -22,6 +23,7 @@ final class RunSteps {
     private String because;
     private Throwable cause;
     private boolean interrupted;
+    private OptionalLong previousEnded = OptionalLong.empty();
 
     /** A step of a run; what it throws ends the run. */
     interface RunStep {
@@ -56,7 +58,8 @@ final class RunSteps {
     }
 
     private void take(Phase phase, RunStep runStep) {
-        notes.record(new Entry.PhaseBegan(time.nanos(), phase));
+        notes.record(new Entry.PhaseBegan(previousEnded.orElseGet(time::nanos), phase));
+        previousEnded = OptionalLong.empty();
         var within = phase == Phase.HEAL_LEFTOVERS ? " (all steps within " + Words.of(budget) + ")" : "";
         var shown = progress.begin(phase.number() + " " + phase + within, Duration.ZERO);
         try {
@@ -85,6 +88,11 @@ final class RunSteps {
             case INJECT -> notes.history().injectedAt().isPresent() ? Reason.FAULT_MISSED : Reason.NOT_APPLICABLE;
             default -> Reason.HARNESS_ERROR;
         };
+    }
+
+    /** Dates the end of the current step, and so the beginning of the next, to an earlier moment. */
+    void endedAt(long moment) {
+        previousEnded = OptionalLong.of(moment);
     }
 
     /** Allows that much more time for all steps. */

@@ -101,6 +101,12 @@ final class RunningClients {
                 .orElse(Duration.ZERO);
     }
 
+    /** That timeout, or the time that the promises need if it is longer. */
+    Duration atLeastObserved(Duration timeout) {
+        var needed = observation().plus(quiet());
+        return timeout.compareTo(needed) > 0 ? timeout : needed;
+    }
+
     /** Whether the promised time has passed since an event, and all clients have been within budget for their quiet period. */
     boolean recovered(long event) {
         return time.since(event).compareTo(observation()) >= 0

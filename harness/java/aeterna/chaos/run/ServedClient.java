@@ -31,6 +31,9 @@ final class ServedClient {
     /** When the latest bad requests were due: one more than a window allows. */
     private final NavigableSet<Long> bad = new TreeSet<>();
 
+    /** When the requests that have ended were due, as far back as others may still be in flight. */
+    private final NavigableSet<Long> ended = new TreeSet<>();
+
     private String error = "";
 
     ServedClient(Client client, JudgeSettings settings) {
@@ -40,6 +43,9 @@ final class ServedClient {
 
     void add(Op op) {
         recent.addLast(op);
+        ended.add(op.scheduled());
+        ended.headSet(op.ended() - client.deadline().plus(client.settled()).toNanos())
+                .clear();
         if (op.ok()) {
             oks++;
         } else {
@@ -77,11 +83,21 @@ final class ServedClient {
                 && recent.stream().anyMatch(op -> op.ended() >= middle);
     }
 
-    /** All OK in the latest settled window, and some of it due after that moment. */
+    /** Every request that was due before that moment has ended, some that were due later too, and the latest settled window is all OK. */
     boolean servedBeyond(long moment, long now) {
         trim(now);
         return recent.stream().allMatch(Op::ok)
-                && recent.stream().filter(op -> op.scheduled() >= moment).count() >= BEYOND;
+                && recent.stream().filter(op -> op.scheduled() >= moment).count() >= BEYOND
+                && !inFlight(moment);
+    }
+
+    /** Requests are due on a fixed schedule, so a gap among those that have ended is one that has not. */
+    private boolean inFlight(long dueBefore) {
+        var spacing = client.spacing().toNanos();
+        return ended.headSet(dueBefore - spacing).stream().anyMatch(due -> {
+            var next = ended.higher(due);
+            return next == null || next - due > spacing * 3 / 2;
+        });
     }
 
     /** Whether any request of the latest settled window was OK. */

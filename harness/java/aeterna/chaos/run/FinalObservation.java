@@ -1,0 +1,62 @@
+package aeterna.chaos.run;
+
+import aeterna.chaos.model.Entry;
+import aeterna.chaos.time.Timekeeper;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+
+/** Watches the stack after the fault until clients and health checks have been quiet, or until the timeout. */
+record FinalObservation(
+        Experiment experiment,
+        Timekeeper time,
+        RunNotes notes,
+        RunGuard guard,
+        RunningClients clients,
+        CheckWatch steadiness) {
+
+    /**
+     * Returns the moment at which the observation ended. A failure that shows only in the requests in flight at that moment resumes the
+     * observation, so that it gets the same verdict as one that began a second earlier.
+     *
+     * @param lastEvent when the fault was complete or, later, removed
+     */
+    long untilQuiet(long lastEvent) throws Exception {
+        var redundant = time.nanos();
+        guard.until(experiment.linger(), () -> false);
+        var left = clients.atLeastObserved(experiment.patienceOnceHealed(notes.servedAgain()))
+                .minus(time.since(lastEvent));
+        var toConfirm = clients.served(lastEvent) ? clients.quiet() : Duration.ZERO;
+        var timeout = time.nanos() + Collections.max(List.of(left, toConfirm)).toNanos();
+        while (true) {
+            guard.until(Duration.ofNanos(timeout - time.nanos()), () -> quiet(lastEvent, redundant));
+            guard.demandTestbedSeen();
+            var ended = time.nanos();
+            awaitOutcome(ended);
+            if (quiet(lastEvent, redundant) || time.nanos() >= timeout) {
+                return ended;
+            }
+        }
+    }
+
+    /** After a relapse the health checks must pass for a quiet period too. */
+    private boolean quiet(long lastEvent, long redundant) {
+        var unsteady = steadiness.unsteadyAt();
+        return clients.recovered(lastEvent)
+                && (unsteady < redundant
+                        || time.since(unsteady).compareTo(experiment.judging().quiet()) > 0);
+    }
+
+    /** Waits for the outcome of what was under way at that moment: requests in flight, or a failing health check. */
+    private void awaitOutcome(long moment) throws InterruptedException {
+        var served = notes.servedAgain();
+        // The watch's next check may be a second away.
+        var steady = notes.history().first(Entry.Redundant.class).isEmpty()
+                || steadiness.look().steady();
+        // An outage that lasts longer than this is BROKEN anyway.
+        notes.insist(
+                "workload",
+                Collections.min(List.of(experiment.patience(), clients.atLeastObserved(RunNotes.TIDYING))),
+                () -> (!served || clients.decided(moment)) && (steady || steadiness.steadySince(moment)));
+    }
+}
