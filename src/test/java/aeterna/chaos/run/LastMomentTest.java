@@ -38,12 +38,17 @@ class LastMomentTest {
 
     @Test
     void anOutage() {
-        // Without an answer yet, these requests do not keep the observation going.
+        // Without an answer yet, these requests resume the observation only when they time out.
         atLast(() -> rig.service.whenDown(FakeService.Dark.SWALLOWING).fail(Duration.ofMillis(600)));
         var result = rig.runner().run(rig.experiment().inject(rig.fault));
         var readBack = result.history().began(Phase.READ_BACK).orElseThrow();
-        assertThat(result.history().all(Op.class).filter(op -> !op.ok() && op.scheduled() > readBack))
-                .isNotEmpty();
+        var lastFailure = result.history()
+                .all(Op.class)
+                .filter(op -> !op.ok())
+                .mapToLong(Op::scheduled)
+                .max()
+                .orElseThrow();
+        assertThat(Duration.ofNanos(readBack - lastFailure)).isBetween(Duration.ofSeconds(15), Duration.ofSeconds(16));
         assertThat(result.verdict()).as(result.because()).isEqualTo(Verdict.HELD);
         assertThat(result.findings().get(0).because()).contains("served again after 2.95 s");
     }
