@@ -1,23 +1,23 @@
-# What runs are expected to end with when that is not HELD: scenario (a class, or Class.method), then profile, then provider,
-# each of the last two may be "any"; k3s-offline and kind-offline are these on the harness's own nodes. Write BROKEN, NOT APPLICABLE or,
-# where chance decides, HELD or BROKEN, with the reason after a colon. In parentheses stand the ids of the promises that may break,
+# Expected results other than HELD, by scenario (a class or Class.method), profile and provider. The profile and the provider may be "any".
+# k3s-offline and kind-offline are those providers on locally built node images.
+#
+# Write BROKEN, NOT APPLICABLE, or HELD or BROKEN for a race, then a colon and the reason. The parentheses list the promises that may break,
 # each with an optional ceiling, or the reason code of a NOT APPLICABLE (docs/verdicts.md):
 #
 #   PostgresStandbyLossScenario:
 #     as-documented:
 #       any: "BROKEN (recoveryTime): every commit waits for both standbys (3.2)"
 #
-# Of the profile as-documented (./chaos run --profile as-documented --topology three-zones), by what ./chaos up says of it; the numbers are
-# those of docs/promises.md.
+# The entries for as-documented assume --topology three-zones. Numbers such as (3.2) refer to docs/promises.md.
 
 EveryFault.fill-volume:
   any:
-    any: "NOT APPLICABLE (not-applicable): volumes are folders on the node's own disk, and filling one would fill the machine"
+    any: "NOT APPLICABLE (not-applicable): volumes are directories on the node's disk, so filling one would fill the host's disk"
     k3s-offline: HELD
     kind-offline: HELD
 DiskFullScenario:
   any:
-    any: "NOT APPLICABLE (not-applicable): volumes are folders on the node's own disk, and filling one would fill the machine"
+    any: "NOT APPLICABLE (not-applicable): volumes are directories on the node's disk, so filling one would fill the host's disk"
     k3s-offline: HELD
     kind-offline: HELD
 EveryFault.control-plane-outage:
@@ -30,12 +30,12 @@ ControlPlaneLossScenario:
     k3s-offline: HELD
 DegradedNetworkScenario.slowZonesPromoteNobody[200]:
   any:
-    any: "BROKEN (recoveryTime under 90s): with 200 ms each way between zones a request holds one of the API's five connections per replica for seconds; the page promises less than 10 ms (1.2)"
+    any: "BROKEN (recoveryTime under 90s): with 200 ms each way between zones a request holds one of the API's five connections per replica for seconds; the HA requirements assume less than 10 ms (1.2)"
 ZoneDrainScenario.everyPodReschedules:
   as-documented:
-    any: "BROKEN (faultCompletes): pods of the API, of PostgreSQL and of Qdrant are under two budgets each: no drain can ever end (2.3, 4.3, 7.1)"
+    any: "BROKEN (faultCompletes): pods of the API, of PostgreSQL and of Qdrant each have two PodDisruptionBudgets, so no drain can complete (2.3, 4.3, 7.1)"
   any:
-    any: "BROKEN (rescheduled): a pod whose volume is on a drained node runs nowhere else; what replicates by itself is served by its other instances"
+    any: "BROKEN (rescheduled): a pod whose volume is on a drained node cannot be rescheduled; the other instances of its store keep serving"
 
 RollingUpdateScenario.aNodeIsLostInTheMiddle:
   as-documented:
@@ -48,7 +48,7 @@ PostgresStandbyLossScenario.theOtherStandbyConfirmsWhenAStandbysNodeFreezes:
     any: "BROKEN (recoveryTime): every commit waits for both standbys, and one of them is gone (3.2)"
 PostgresStandbyLossScenario.theOtherStandbyConfirmsWhenOneDies:
   as-documented:
-    any: "BROKEN (recoveryTime): every commit waits for both standbys, and so until the dead one has started again (3.2)"
+    any: "BROKEN (recoveryTime): every commit waits for both standbys, and so for the restart of the killed one (3.2)"
 PostgresPrimaryLossScenario.aStandbyTakesOverFromADeletedPrimary:
   as-documented:
     any: "BROKEN (recoveryTime, redundancyTime, promotion): the primary waits 180 s for its clients to leave (smartShutdownTimeout, 9.2); then its successor waits for two standbys (3.2)"
@@ -62,7 +62,7 @@ NoFalseFailoverScenario.aLongerSilencePromotesOneAtMost[15]:
   as-documented:
     any: "BROKEN (totalDowntime, recoveryAfterHealing, redundancyTime, maxPromotions): the new primary waits for two standbys, and its waiting commits take the connection that the old one needs to rejoin (3.2)"
   any:
-    any: "HELD or BROKEN (totalDowntime, recoveryAfterHealing, redundancyTime): a primary that returns amid the promotion can put a standby ahead of its successor for good (cloudnative-pg #4990; docs/findings.md)"
+    any: "HELD or BROKEN (totalDowntime, recoveryAfterHealing, redundancyTime): a primary that returns during the promotion can leave a standby permanently ahead of the new primary (cloudnative-pg #4990; docs/findings.md)"
 NoFalseFailoverScenario.aLongerSilencePromotesOneAtMost[20]:
   as-documented:
     any: "BROKEN (totalDowntime, recoveryAfterHealing, redundancyTime, maxPromotions): the new primary waits for two standbys, and its waiting commits take the connection that the old one needs to rejoin (3.2)"
@@ -71,7 +71,12 @@ NoFalseFailoverScenario.aLongerSilencePromotesOneAtMost[25]:
     any: "BROKEN (totalDowntime, recoveryAfterHealing, redundancyTime, maxPromotions): the new primary waits for two standbys, and its waiting commits take the connection that the old one needs to rejoin (3.2)"
 PostgresPrimaryNodeLossScenario.aStandbyTakesOverFromAFrozenNodeWhileTheOperatorIsBusy:
   any:
-    any: "BROKEN (recoveryTime under 90s): the operator waits up to 30 s for an answer from a primary that it had just asked (cloudnative-pg #10423; docs/findings.md)"
+    any: "BROKEN (recoveryTime under 90s): the operator waits up to 30 s for a status response on an open connection (cloudnative-pg #10423; docs/findings.md)"
+PostgresPrimaryNodeLossScenario.aStandbyTakesOverWhileTheOperatorIsBusy:
+  as-documented:
+    any: "BROKEN (recoveryTime, redundancyTime, promotion): the new primary waits for two standbys, and has one until the lost node is back (3.2)"
+  any:
+    any: "HELD or BROKEN (recoveryTime under 60s): the operator waits 30 s if the node acknowledged a status request just before it paused (cloudnative-pg #10423; docs/findings.md)"
 PostgresPrimaryNodeLossScenario.aStandbyTakesOverWhenTheNodeFreezes:
   as-documented:
     any: "BROKEN (recoveryTime, redundancyTime, promotion): the new primary waits for two standbys, and has one until the lost node is back (3.2)"
@@ -82,7 +87,7 @@ PostgresPrimaryNodeLossScenario:
     any: "BROKEN (recoveryTime, redundancyTime, promotion): the new primary waits for two standbys, and has one until the lost node is back (3.2)"
 PostgresPrimaryHungScenario.aStandbyTakesOverWhenPostgresAloneHangs:
   as-documented:
-    any: "BROKEN (recoveryTime, redundancyTime, promotion, maxPromotions): the instance manager goes on renewing the lease of a PostgreSQL that hangs (3.5; cloudnative-pg #11265)"
+    any: "BROKEN (recoveryTime, redundancyTime, promotion, maxPromotions): the instance manager keeps renewing the lease of a hung PostgreSQL (3.5; cloudnative-pg #11265)"
 PostgresPrimaryHungScenario:
   as-documented:
     any: "BROKEN (recoveryTime, redundancyTime, promotion, maxPromotions): the new primary waits for two standbys, and has one while the old one hangs (3.2)"
@@ -90,37 +95,37 @@ PostgresPrimaryHungScenario:
     any: "BROKEN (promotion): the kubelet restarts the hung primary in place, which is faster than a failover (docs/findings.md)"
 PoolerLossScenario:
   as-documented:
-    any: "NOT APPLICABLE (not-applicable, unsteady): the page configures no pooler (3.4)"
+    any: "NOT APPLICABLE (not-applicable, unsteady): the HA requirements configure no pooler (3.4)"
 PostgresPartitionedScenario.nobodyIsPromotedForClientsThatAreCutOff:
   as-documented:
-    any: "NOT APPLICABLE (not-applicable, unsteady): the page configures no pooler (3.4)"
+    any: "NOT APPLICABLE (not-applicable, unsteady): the HA requirements configure no pooler (3.4)"
 QdrantPeerLossScenario.anotherPeerLeadsWhenTheLeadersNodeFreezes:
   as-documented:
-    any: "BROKEN (recoveryTime, redundancyTime): a shard has one copy, and whoever is away for long takes it along (4.2); the node may have a PostgreSQL instance too (3.2)"
+    any: "BROKEN (recoveryTime, redundancyTime): a shard has one copy, which is unavailable while its peer is down (4.2); the node may have a PostgreSQL instance too (3.2)"
 NetworkPolicyHoldsScenario:
   as-documented:
-    any: "BROKEN (recoveryTime, redundancyTime): the zone takes a standby or the primary along, and commits wait for all (3.2)"
+    any: "BROKEN (recoveryTime, redundancyTime): the zone has a standby or the primary, and commits wait for all (3.2)"
 CachePrimaryLossScenario:
   as-documented:
-    any: "BROKEN (lossWindow): two caches that do not know each other: what the lost one had, nobody has (6.1)"
+    any: "BROKEN (lossWindow): the two caches do not replicate, so the killed one's data is lost (6.1)"
 OpalServerLossScenario:
   as-documented:
-    any: "NOT APPLICABLE (unsteady): without a backbone, what one server is told never reaches the other's clients, whatever is lost (5.1)"
+    any: "NOT APPLICABLE (unsteady): without a broadcast channel, an update on one server never reaches the other's clients (5.1)"
 NodeDrainScenario:
   as-documented:
-    any: "BROKEN (faultCompletes): pods of the API, of PostgreSQL and of Qdrant are under two budgets each: no drain can ever end (2.3, 4.3, 7.1)"
+    any: "BROKEN (faultCompletes): pods of the API, of PostgreSQL and of Qdrant each have two PodDisruptionBudgets, so no drain can complete (2.3, 4.3, 7.1)"
 ZoneDrainScenario:
   as-documented:
-    any: "BROKEN (faultCompletes): pods of the API, of PostgreSQL and of Qdrant are under two budgets each: no drain can ever end (2.3, 4.3, 7.1)"
+    any: "BROKEN (faultCompletes): pods of the API, of PostgreSQL and of Qdrant each have two PodDisruptionBudgets, so no drain can complete (2.3, 4.3, 7.1)"
 ZoneOutageScenario:
   as-documented:
-    any: "BROKEN (recoveryTime, redundancyTime): the zone takes a standby or the primary along, and commits wait for all; Qdrant's shards have one copy (1.4, 3.2, 4.2)"
+    any: "BROKEN (recoveryTime, redundancyTime): the zone has a standby or the primary, and commits wait for all; Qdrant's shards have one copy (1.4, 3.2, 4.2)"
 LoadUnderFailureScenario:
   as-documented:
-    any: "NOT APPLICABLE (not-applicable, unsteady): one of the losses is a pooler's, and the page configures none (3.4)"
+    any: "NOT APPLICABLE (not-applicable, unsteady): one of the faults targets a pooler, and the HA requirements configure none (3.4)"
 AlertsFireScenario:
   as-documented:
-    any: "BROKEN (alertFires, onlyExpectedAlerts, alertsResolve): the page's alerts do not see what breaks: two can never fire (8.1 to 8.5)"
+    any: "BROKEN (alertFires, onlyExpectedAlerts, alertsResolve): the documented alerts miss these faults, and two can never fire (8.1 to 8.5)"
 TwoZoneOutage.losesItsPower[zone-a]:
   any:
     any: "BROKEN (recoveryTime): zone-a has two of the three nodes, and so the majority of PostgreSQL's instances and Qdrant's peers (1.4)"
