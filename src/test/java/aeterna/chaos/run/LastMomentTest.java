@@ -49,8 +49,9 @@ class LastMomentTest {
                 .max()
                 .orElseThrow();
         assertThat(Duration.ofNanos(readBack - lastFailure)).isBetween(Duration.ofSeconds(15), Duration.ofSeconds(16));
-        assertThat(result.verdict()).as(result.because()).isEqualTo(Verdict.HELD);
-        assertThat(result.findings().get(0).because()).contains("served again after 2.95 s");
+        // The relapse ends after the promised 30 s.
+        assertThat(result.verdict()).as(result.because()).isEqualTo(Verdict.BROKEN);
+        assertThat(result.findings().get(0).because()).contains("30.5 s");
     }
 
     @Test
