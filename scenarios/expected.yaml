@@ -66,9 +66,13 @@ NoFalseFailoverScenario.aLongerSilencePromotesOneAtMost[15]:
 NoFalseFailoverScenario.aLongerSilencePromotesOneAtMost[20]:
   as-documented:
     any: "BROKEN (totalDowntime, recoveryAfterHealing, redundancyTime, maxPromotions): the new primary waits for two standbys, and its waiting commits take the connection that the old one needs to rejoin (3.2)"
+  any:
+    any: "HELD or BROKEN (totalDowntime, recoveryAfterHealing, redundancyTime): a primary that returns during the promotion can leave a standby permanently ahead of the new primary (cloudnative-pg #4990; docs/findings.md)"
 NoFalseFailoverScenario.aLongerSilencePromotesOneAtMost[25]:
   as-documented:
     any: "BROKEN (totalDowntime, recoveryAfterHealing, redundancyTime, maxPromotions): the new primary waits for two standbys, and its waiting commits take the connection that the old one needs to rejoin (3.2)"
+  any:
+    any: "HELD or BROKEN (totalDowntime, recoveryAfterHealing, redundancyTime): a primary that returns during the promotion can leave a standby permanently ahead of the new primary (cloudnative-pg #4990; docs/findings.md)"
 PostgresPrimaryNodeLossScenario.aStandbyTakesOverFromAFrozenNodeWhileTheOperatorIsBusy:
   any:
     any: "BROKEN (recoveryTime under 90s): the operator waits up to 30 s for a status response on an open connection (cloudnative-pg #10423; docs/findings.md)"

@@ -21,7 +21,10 @@ record LostInstances(Cluster cluster, Selection pods, Supplier<Set<String>> well
     /** What PostgreSQL says, again and again, when it has replayed more of the old timeline than the new primary. */
     private static final Pattern AHEAD =
             Pattern.compile("requested timeline \\d+ does not contain minimum recovery point"
-                    + "|new timeline \\d+ forked off current database system timeline");
+                    + "|new timeline \\d+ forked off current database system timeline"
+                    // It skipped the rest of a segment that the old primary closed: the next one's first record
+                    // does not follow.
+                    + "|record with incorrect prev-link \\S+ at \\w+/\\w*00028\\b");
 
     /** What it says when it follows: whatever it said before is over. */
     private static final String FOLLOWS = "started streaming WAL";

@@ -31,6 +31,7 @@ class LostInstancesTest {
     @ValueSource(
             strings = {
                 "requested timeline 15 does not contain minimum recovery point 0/30000000 on timeline 14",
+                "record with incorrect prev-link 0/8C9CE70 at 0/8E00028",
                 "new timeline 7 forked off current database system timeline 6 before current recovery point 0/2F000028"
             })
     void oneThatIsAheadOfThePrimaryIsClonedAnew(String said) {
@@ -58,6 +59,13 @@ class LostInstancesTest {
         cluster.logs.put("aeterna-postgres-3", "started streaming WAL from primary\n" + AHEAD);
 
         assertThat(lostInstances.help()).isPresent();
+    }
+
+    @Test
+    void staleDataInARecycledSegmentIsNoDivergence() {
+        cluster.logs.put("aeterna-postgres-3", "record with incorrect prev-link 680D873/280F14FF at 0/708BF38");
+
+        assertThat(lostInstances.help()).isEmpty();
     }
 
     @Test
