@@ -83,7 +83,8 @@ class PostgresPrimaryNodeLossScenario {
                         writes(stack),
                         new Meanwhile(
                                 "the operator asks PostgreSQL's instances how they are",
-                                ofSeconds(5),
+                                // Not a divisor of the 10 s baseline, or a poll would always coincide with the fault.
+                                ofSeconds(4),
                                 stack.postgres()::haveOperatorAsk));
     }
 
