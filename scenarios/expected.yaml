@@ -18,8 +18,8 @@ EveryFault.fill-volume:
 DiskFullScenario:
   any:
     any: "NOT APPLICABLE (not-applicable): volumes are directories on the node's disk, so filling one would fill the host's disk"
-    k3s-offline: HELD
-    kind-offline: HELD
+    k3s-offline: "HELD or BROKEN (recoveryAfterHealing under 2m): a checkpoint on the full volume crashes the primary, which then waits in CrashLoopBackOff (docs/findings.md)"
+    kind-offline: "HELD or BROKEN (recoveryAfterHealing under 2m): a checkpoint on the full volume crashes the primary, which then waits in CrashLoopBackOff (docs/findings.md)"
 EveryFault.control-plane-outage:
   any:
     k3s: "NOT APPLICABLE (not-applicable): the controllers of upstream's k3s bypass the API's port, and would declare every worker dead"
