@@ -40,11 +40,9 @@ class ExpectationsTest {
         assertThat(expectations.of("ZoneDrainScenario.everyPodReschedules", "recommended", "k3s-offline", "k3s"))
                 .hasToString("BROKEN: a pod whose volume is on a drained node runs nowhere else;"
                         + " what replicates by itself is served by its other instances");
-        assertThat(expectations.of("EveryFault.fill-volume", "recommended", "k3s-offline", "k3s"))
+        assertThat(expectations.of("DiskFullScenario.any", "recommended", "k3s-offline", "k3s"))
                 .isEqualTo(Expectation.held());
-        assertThat(expectations
-                        .of("EveryFault.fill-volume", "recommended", "k3s")
-                        .word())
+        assertThat(expectations.of("DiskFullScenario.any", "recommended", "k3s").word())
                 .isEqualTo(Word.NOT_APPLICABLE);
     }
 
