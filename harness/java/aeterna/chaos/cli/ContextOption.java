@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 
 /** A cluster that is not the harness's own, in place of a testbed; used as a picocli mixin. */
 final class ContextOption {
-    private static final String MANUAL = " (docs/foreign-clusters.md).";
+    private static final String MANUAL = " (docs/existing-clusters.md).";
 
     /** Always typed: no property and no usual value stands for it. */
     @Option(

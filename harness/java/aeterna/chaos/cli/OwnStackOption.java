@@ -12,7 +12,8 @@ final class OwnStackOption {
             names = "--stack",
             paramLabel = "FILE",
             defaultValue = "${sys:chaos.stack:-}",
-            description = "A stack of your own in place of Aeterna's, as that file describes it (docs/own-stack.md).")
+            description =
+                    "A stack of your own in place of Aeterna's, as that file describes it (docs/custom-stack.md).")
     private String file;
 
     /** Whether there is one. */

@@ -310,7 +310,7 @@ final class RunCommand implements Callable<Integer> {
         if (yes && probeImage.isBlank()) {
             throw new Problem(
                     "no image is named for the pods in which the stack's clients work",
-                    "Say --probe-image REFERENCE, which the cluster can pull (docs/foreign-clusters.md).");
+                    "Say --probe-image REFERENCE, which the cluster can pull (docs/existing-clusters.md).");
         }
         var part = Shard.parse(shard);
         if (part.isPresent() && context.isGiven()) {

@@ -22,7 +22,7 @@ final class ProbeClients implements ClientSide {
         var image = Optional.ofNullable(context.settings().images().get(Probes.IMAGE))
                 .orElseThrow(() -> new Problem(
                         "there is no image for the clients' pods",
-                        "Name one that the cluster can pull: docs/own-stack.md says how it is built."));
+                        "Name one that the cluster can pull: docs/custom-stack.md says how it is built."));
         probes = new Probes(
                 context.cluster(),
                 context.settings().testbed().topology(),

@@ -53,7 +53,7 @@ public record StackFile(
     /** As many ways in as a testbed has ports for. */
     static final int MOST_CLIENTS = OwnPorts.COUNT;
 
-    private static final String EXAMPLE = "docs/own-stack.md has a whole file.";
+    private static final String EXAMPLE = "docs/custom-stack.md has a whole file.";
 
     private static final String SILENCE = "clients end after";
 

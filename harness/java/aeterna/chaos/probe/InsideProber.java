@@ -50,7 +50,7 @@ record InsideProber(Probes probes) implements Prober {
             throw new Problem(
                     "the probe in " + pod + " tries no connections: "
                             + answer.reply().error(),
-                    "Build its image anew with this version: docs/own-stack.md says how.");
+                    "Build its image anew with this version: docs/custom-stack.md says how.");
         }
         return answer.tries();
     }

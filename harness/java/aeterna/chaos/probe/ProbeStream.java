@@ -57,7 +57,7 @@ final class ProbeStream implements Workload.Running {
         if (!version.reply().error().isEmpty()) {
             throw new Problem(
                     "the image of the probe in " + pod + " is from another version of the harness",
-                    "Build it again with this version: docs/own-stack.md says how.");
+                    "Build it again with this version: docs/custom-stack.md says how.");
         }
         process = version.process();
         clock = ProbeClock.read(time, this::shown);

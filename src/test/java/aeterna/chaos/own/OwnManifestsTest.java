@@ -79,7 +79,7 @@ class OwnManifestsTest {
                 {kind: Job, metadata: {name: farewell, annotations: {helm.sh/hook: post-delete}}}
                 """);
 
-        var manifests = OwnManifests.of(StackFile.read(Path.of("src/test/own-stacks/charted.yaml")), programs);
+        var manifests = OwnManifests.of(StackFile.read(Path.of("src/test/custom-stacks/charted.yaml")), programs);
 
         assertThat(manifests.objects())
                 .extracting(OwnManifests::name)
@@ -91,7 +91,7 @@ class OwnManifestsTest {
 
     @Test
     void aSecretThatKustomizeMadeIsKnownByItsNameInFront() {
-        var client = StackFile.read(Path.of("src/test/own-stacks/overlaid.yaml"))
+        var client = StackFile.read(Path.of("src/test/custom-stacks/overlaid.yaml"))
                 .clients()
                 .get(0);
         var made = OwnManifests.parse("made", """

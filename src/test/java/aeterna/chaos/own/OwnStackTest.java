@@ -109,7 +109,7 @@ class OwnStackTest {
     /** A chart that draws its password at each rendering: what the database knows is the first one. */
     @Test
     void aChartWithOtherSecretsReplacesWhatIsThere() {
-        var file = StackFile.read(Path.of("src/test/own-stacks/charted.yaml"));
+        var file = StackFile.read(Path.of("src/test/custom-stacks/charted.yaml"));
         var manifests =
                 OwnManifests.parse("made", "{kind: Secret, metadata: {name: login}, stringData: {password: secret}}");
         var stack = new OwnStack(

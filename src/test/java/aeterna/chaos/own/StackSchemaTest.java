@@ -20,8 +20,8 @@ class StackSchemaTest {
                 "examples/website/stack.yaml",
                 "examples/feeds/stack.yaml",
                 "images/misbehaving/stack.yaml",
-                "src/test/own-stacks/charted.yaml",
-                "src/test/own-stacks/overlaid.yaml"
+                "src/test/custom-stacks/charted.yaml",
+                "src/test/custom-stacks/overlaid.yaml"
             })
     void examplesAreWhole(String file) {
         var example = StackFile.read(Path.of(file));

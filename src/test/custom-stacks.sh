@@ -11,7 +11,7 @@ trap 'rm -rf "$scratch"' EXIT
 void=0
 
 fail() {
-  echo "own-stacks: $1" >&2
+  echo "custom-stacks: $1" >&2
   exit 1
 }
 
@@ -43,11 +43,11 @@ tidy() { ./chaos kubectl delete namespace holder charted overlaid refused --igno
 command -v helm >/dev/null || fail "there is no helm on the PATH"
 tidy
 
-run src/test/own-stacks/charted.yaml 'kill-leader[keeper]' 'roll-out[charted-web]'
+run src/test/custom-stacks/charted.yaml 'kill-leader[keeper]' 'roll-out[charted-web]'
 must_hit 'charted.kill-leader[keeper]' '"charted/charted-keeper-1"'
 must_hit 'charted.roll-out[charted-web]' '"charted/charted-web-[a-z0-9-]+", "charted/charted-web-[a-z0-9-]+"'
 
-run src/test/own-stacks/overlaid.yaml 'kill-leader[marked]' 'kill-leader[answering]'
+run src/test/custom-stacks/overlaid.yaml 'kill-leader[marked]' 'kill-leader[answering]'
 must_hit 'overlaid.kill-leader[marked]' '"overlaid/database-0"'
 must_hit 'overlaid.kill-leader[answering]' '"overlaid/database-0"'
 
@@ -86,5 +86,5 @@ for text in "the nodePort 30899 of the Service 'web' is taken by the Service 'ho
   grep -qF -- "$text" "$scratch/out" || fail "a refusal does not say \"$text\": $(cat "$scratch/out")"
 done
 
-echo "own-stacks: each leader was hit, and refusals are said at once$([ "$void" = 0 ] || echo "; something was VOID")"
+echo "custom-stacks: each leader was hit, and refusals are said at once$([ "$void" = 0 ] || echo "; something was VOID")"
 exit "$void"

@@ -24,7 +24,7 @@ while [ $# -gt 0 ]; do
   case "$1 ${2:-}" in
     "--kills "[0-9]*) kills=$2 ;;
     "--seed "[0-9]*) seed=$2 ;;
-    *) fail "usage: src/test/foreign.sh [--kills N] [--seed S]" ;;
+    *) fail "usage: src/test/existing-cluster.sh [--kills N] [--seed S]" ;;
   esac
   shift 2
 done
