@@ -6,7 +6,7 @@
     <artifactId>aeterna-chaos</artifactId>
     <version>0.1.0-SNAPSHOT</version>
     <name>aeterna-chaos</name>
-    <description>Proves or refutes the high-availability promises of Aeterna on a real zoned Kubernetes cluster</description>
+    <description>Chaos and failover testing for Kubernetes: injects faults under load, and checks recovery time and data loss</description>
 
     <properties>
         <maven.compiler.release>17</maven.compiler.release>
@@ -209,6 +209,9 @@
             <resource>
                 <directory>harness/resources</directory>
             </resource>
+            <resource>
+                <directory>bench/resources</directory>
+            </resource>
             <!-- The files that a run reads, for runs outside a checkout. -->
             <resource>
                 <directory>kind-config</directory>
@@ -234,6 +237,7 @@
                 <targetPath>aeterna/chaos/home/docs</targetPath>
                 <includes>
                     <include>promises.md</include>
+                    <include>stack.schema.json</include>
                 </includes>
             </resource>
             <resource>
@@ -279,6 +283,7 @@
                         <configuration>
                             <sources>
                                 <source>scenarios/java</source>
+                                <source>bench/java</source>
                                 <!-- Names that released programs use. -->
                                 <source>harness/deprecated/java</source>
                             </sources>
@@ -321,6 +326,7 @@
                             <include>harness/java/**/*.java</include>
                             <include>harness/deprecated/java/**/*.java</include>
                             <include>scenarios/java/**/*.java</include>
+                            <include>bench/java/**/*.java</include>
                             <include>src/test/java/**/*.java</include>
                         </includes>
                         <palantirJavaFormat>
@@ -347,6 +353,35 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-jar-plugin</artifactId>
                 <version>3.4.2</version>
+                <executions>
+                    <!-- The benchmarks have their own jar, which only the package includes. -->
+                    <execution>
+                        <id>default-jar</id>
+                        <configuration>
+                            <excludes>
+                                <exclude>aeterna/chaos/bench/**</exclude>
+                                <exclude>aeterna/chaos/cli/Bench*</exclude>
+                                <exclude>aeterna/chaos/cli/CrashSubject*</exclude>
+                                <exclude>META-INF/services/aeterna.chaos.cli.CommandProvider</exclude>
+                            </excludes>
+                        </configuration>
+                    </execution>
+                    <execution>
+                        <id>bench</id>
+                        <goals>
+                            <goal>jar</goal>
+                        </goals>
+                        <configuration>
+                            <classifier>bench</classifier>
+                            <includes>
+                                <include>aeterna/chaos/bench/**</include>
+                                <include>aeterna/chaos/cli/Bench*</include>
+                                <include>aeterna/chaos/cli/CrashSubject*</include>
+                                <include>META-INF/services/aeterna.chaos.cli.CommandProvider</include>
+                            </includes>
+                        </configuration>
+                    </execution>
+                </executions>
             </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>

@@ -22,6 +22,11 @@
             <source>${project.build.outputDirectory}/aeterna/chaos/home/version</source>
             <fileMode>0644</fileMode>
         </file>
+        <file>
+            <source>${project.build.directory}/${project.build.finalName}-bench.jar</source>
+            <outputDirectory>bench</outputDirectory>
+            <fileMode>0644</fileMode>
+        </file>
         <!-- Built in the package's folder, it is the image of the probes. -->
         <file>
             <source>images/offline/probe/Dockerfile</source>

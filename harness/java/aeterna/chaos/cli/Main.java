@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.concurrent.CancellationException;
 import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
@@ -48,7 +49,7 @@ public final class Main {
 
     /** Every command, in the order of the help; each gets the parts it needs and makes nothing before it runs. */
     static List<Object> commands(CliContext cliContext) {
-        return List.of(
+        var commands = new ArrayList<Object>(List.of(
                 new DoctorCommand(cliContext),
                 new ImagesCommand(cliContext),
                 new UpCommand(cliContext),
@@ -65,18 +66,9 @@ public final class Main {
                 new KubectlCommand(),
                 new DownCommand(cliContext),
                 new TestCommand(),
-                new PackageCommand(),
-                new CommandLine(new BenchCommand())
-                        .addSubcommand(new BenchUpCommand(cliContext))
-                        .addSubcommand(new BenchProbeCommand(cliContext))
-                        .addSubcommand(new BenchCrashCommand(cliContext))
-                        .addSubcommand(new BenchZoneCommand(cliContext))
-                        .addSubcommand(new BenchFaultsCommand(cliContext))
-                        .addSubcommand(new BenchForeignCommand(cliContext))
-                        .addSubcommand(new BenchAuditCommand(cliContext))
-                        .addSubcommand(new BenchJudgeCommand(cliContext))
-                        .addSubcommand(new BenchFirstRunCommand(cliContext)),
-                new CrashSubjectCommand(cliContext));
+                new PackageCommand()));
+        ServiceLoader.load(CommandProvider.class).forEach(provider -> commands.addAll(provider.commands(cliContext)));
+        return commands;
     }
 
     /** Runs one command; the exit code. */

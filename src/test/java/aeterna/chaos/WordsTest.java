@@ -73,7 +73,7 @@ class WordsTest {
     @Test
     void oneNameIsOneType() {
         Map<String, List<String>> places = new TreeMap<>();
-        sources("harness/java", "scenarios/java")
+        sources("harness/java", "bench/java", "scenarios/java")
                 .forEach((file, lines) -> lines.forEach(line -> {
                     var type = TYPE.matcher(line);
                     if (type.find() && !QUALIFIED.contains(type.group(1))) {
@@ -88,7 +88,7 @@ class WordsTest {
 
     @Test
     void noTypeIsCalledLikeAKubernetesObject() {
-        var called = sources("harness/java", "scenarios/java").values().stream()
+        var called = sources("harness/java", "bench/java", "scenarios/java").values().stream()
                 .flatMap(List::stream)
                 .map(TYPE::matcher)
                 .filter(type -> type.find() && KUBERNETES.contains(type.group(1)))
@@ -100,15 +100,16 @@ class WordsTest {
     void replacedWordsDoNotComeBack() {
         var old = Pattern.compile("\\b(" + String.join("|", REPLACED.keySet()) + ")\\b");
         var complaints = new ArrayList<String>();
-        sources("harness/java", "scenarios/java", "src/test/java", "docs").forEach((file, lines) -> {
-            for (var i = 0; i < lines.size(); i++) {
-                var word = old.matcher(lines.get(i));
-                if (!file.equals(SELF) && word.find()) {
-                    complaints.add(file + ":" + (i + 1) + ": " + word.group() + " is called "
-                            + REPLACED.get(word.group()) + " now");
-                }
-            }
-        });
+        sources("harness/java", "bench/java", "scenarios/java", "src/test/java", "docs")
+                .forEach((file, lines) -> {
+                    for (var i = 0; i < lines.size(); i++) {
+                        var word = old.matcher(lines.get(i));
+                        if (!file.equals(SELF) && word.find()) {
+                            complaints.add(file + ":" + (i + 1) + ": " + word.group() + " is called "
+                                    + REPLACED.get(word.group()) + " now");
+                        }
+                    }
+                });
         assertThat(complaints).isEmpty();
     }
 

@@ -8,20 +8,15 @@ import aeterna.chaos.floor.Configuration;
 import aeterna.chaos.floor.Formula;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.stack.Profile;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Floors against every measured recovery of the same software ({@code reports/bench}): none was faster, and the fastest is near. */
+/** Compares floors with measured recovery times: no recovery is faster than its floor, and the fastest is close to it. */
 class MeasuredRecoveriesTest {
     private static final Path STACK = Path.of("stack");
     private static final Duration NEAR = Duration.ofSeconds(3);
@@ -39,26 +34,15 @@ class MeasuredRecoveriesTest {
                         .orElseThrow();
     }
 
-    /** How long the slowest client was not served, each time that such a fault was survived. */
+    /** Recovery times of the slowest client on the profile {@code recommended}, shortest first. */
     private static List<Duration> measured(String fault) {
-        try (var files = Files.newDirectoryStream(Path.of("reports/bench"), "catalogue-*.json")) {
-            var runs = Stream.<JsonNode>builder();
-            files.forEach(file -> runs.add(JsonMapper.shared().readTree(file.toFile())));
-            return runs.build()
-                    .filter(run -> run.path("profile").asString("").equals("recommended"))
-                    .flatMap(run -> run.path("scenarios").valueStream())
-                    .filter(scenario -> scenario.path("fault").asString("").startsWith(fault))
-                    .flatMap(scenario -> scenario.path("promises").valueStream())
-                    .filter(promise -> promise.path("promise").asString("").matches("served again within \\d+ s"))
-                    .filter(promise -> promise.path("measured_ms").isNumber()
-                            && !promise.path("because").asString("").contains("still not served"))
-                    .map(promise ->
-                            Duration.ofMillis(promise.path("measured_ms").asLong()))
-                    .sorted()
-                    .toList();
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
+        return JsonMapper.shared()
+                .readTree(Path.of("src/test/resources/measured-recovery-ms.json"))
+                .path(fault)
+                .valueStream()
+                .map(millis -> Duration.ofMillis(millis.asLong()))
+                .sorted()
+                .toList();
     }
 
     /** Measured once with Qdrant 1.18.3. The benchmarks of this fault are of a stand-in that had shorter timers. */
@@ -72,11 +56,11 @@ class MeasuredRecoveriesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "kill the pod of the Qdrant leader abruptly, StatefulSet/aeterna-qdrant, ABRUPT",
-        "kill the pod of the cache's primary abruptly, StatefulSet/aeterna-dragonfly, ABRUPT",
-        "kill the pod of the cache's primary gracefully, StatefulSet/aeterna-dragonfly, ANNOUNCED",
-        "kill the pod of an API replica gracefully, Deployment/aeterna, ANNOUNCED",
-        "'kill the pod of an API replica abruptly, and 60 s later power off', Deployment/aeterna, SILENT"
+        "qdrant-leader-killed, StatefulSet/aeterna-qdrant, ABRUPT",
+        "cache-primary-killed, StatefulSet/aeterna-dragonfly, ABRUPT",
+        "cache-primary-deleted, StatefulSet/aeterna-dragonfly, ANNOUNCED",
+        "api-replica-deleted, Deployment/aeterna, ANNOUNCED",
+        "api-node-powered-off, Deployment/aeterna, SILENT"
     })
     void noFloorIsAboveTheFastestRecoveryNorFarBelowIt(String fault, String object, FailureMode failureMode) {
         var measured = measured(fault);

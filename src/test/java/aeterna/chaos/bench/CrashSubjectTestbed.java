@@ -1,7 +1,7 @@
 package aeterna.chaos.bench;
 
+import aeterna.chaos.cli.CrashSubject;
 import aeterna.chaos.process.SystemPrograms;
-import aeterna.chaos.wiring.CrashSubject;
 import aeterna.chaos.wiring.TestbedDefaults;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

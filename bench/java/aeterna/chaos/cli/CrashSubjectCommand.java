@@ -1,6 +1,5 @@
 package aeterna.chaos.cli;
 
-import aeterna.chaos.wiring.CrashSubject;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -1,4 +1,4 @@
-package aeterna.chaos.wiring;
+package aeterna.chaos.cli;
 
 import aeterna.chaos.bench.CrashBench;
 import aeterna.chaos.cluster.Testbed;
@@ -28,6 +28,9 @@ import aeterna.chaos.run.RunContext;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.wiring.Harness;
+import aeterna.chaos.wiring.StackAims;
+import aeterna.chaos.wiring.StackRequest;
 import aeterna.chaos.workload.Connector;
 import aeterna.chaos.workload.OpenLoop;
 import aeterna.chaos.workload.Reader;

@@ -1,0 +1,9 @@
+package aeterna.chaos.cli;
+
+import java.util.List;
+
+/** Adds commands from another jar. {@link Main} finds providers with {@link java.util.ServiceLoader}. */
+public interface CommandProvider {
+    /** The picocli commands, in the order of the help. */
+    List<Object> commands(CliContext cliContext);
+}
