@@ -51,7 +51,7 @@ public final class JudgingCost {
     private static History noisy(SimulatedRuns runs, int seconds) {
         return runs.trials(1, simulation -> {
                     simulation
-                            .with(usual -> usual.patience(ofSeconds(seconds - 10L)))
+                            .with(usual -> usual.timeout(ofSeconds(seconds - 10L)))
                             .busy(0, seconds, 0.1)
                             .store()
                             .refuses(When.cycling(3, 7).or(When.after(0).and(When.oneIn(25))));

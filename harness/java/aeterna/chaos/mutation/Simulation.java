@@ -39,7 +39,7 @@ public final class Simulation {
     private Hold hold = Hold.oneShot();
     private Experiment experiment = Experiment.that("the simulated stack keeps its promises")
             .promise(servedAgainWithin(ofSeconds(30)), redundantAgainWithin(ofSeconds(60)), noAcknowledgedWriteLost())
-            .patience(ofSeconds(120));
+            .timeout(ofSeconds(120));
     private final List<LongFunction<Entry>> atStart = new ArrayList<>();
 
     Simulation(SimulatedTime time, int attempt) {

@@ -30,7 +30,7 @@ public final class Experiment {
     private List<Promise> promises = List.of();
     private List<SteadyCheck> abortUnless = List.of();
     private List<Observer> observers = List.of();
-    private Duration patience = Duration.ofMinutes(5);
+    private Duration timeout = Duration.ofMinutes(5);
     private Duration healAfter = Duration.ZERO;
     private Duration linger = Duration.ofSeconds(5);
     private Duration budget = Duration.ZERO;
@@ -56,7 +56,7 @@ public final class Experiment {
         promises = other.promises;
         abortUnless = other.abortUnless;
         observers = other.observers;
-        patience = other.patience;
+        timeout = other.timeout;
         healAfter = other.healAfter;
         linger = other.linger;
         budget = other.budget;
@@ -137,18 +137,24 @@ public final class Experiment {
         return next;
     }
 
-    /** When to stop looking, for every single wait; more than zero, five minutes unless said otherwise. Not a promise. */
-    public Experiment patience(Duration longest) {
+    /** The timeout of each wait in the run, such as the wait for recovery. Must be positive; default 5 minutes. Not a promise. */
+    public Experiment timeout(Duration longest) {
         var next = new Experiment(this);
-        next.patience = longest;
+        next.timeout = longest;
         return next;
+    }
+
+    /** @deprecated use {@link #timeout(Duration)} */
+    @Deprecated
+    public Experiment patience(Duration longest) {
+        return timeout(longest);
     }
 
     /**
      * When to heal a fault that stays although clients are still not served. Where they never are, the run goes on like this:
      *
      * <pre>
-     * without    act |-- shortest hold --|---- patience ----| healed |---- patience ----| given up
+     * without    act |-- shortest hold --|---- timeout ----| healed |---- timeout ----| given up
      * healAfter  act |------- healAfter -------| healed |---- as long again ----| given up
      * </pre>
      *
@@ -185,7 +191,7 @@ public final class Experiment {
 
     /**
      * What all of it may take before it counts as hanging, is healed and VOID; more than zero. Unless said otherwise the hold, the
-     * linger and five times the patience: a run in which nothing ever comes back uses it up twice, and proves something.
+     * linger and five times the timeout: a run in which nothing ever comes back uses it up twice, and proves something.
      */
     public Experiment budget(Duration most) {
         var next = new Experiment(this);
@@ -219,7 +225,7 @@ public final class Experiment {
         demand(!workloads.isEmpty(), "has no clients: add .under(…)");
         demand(fault != null, "breaks nothing: add .inject(…)");
         demand(!promises.isEmpty(), "asserts nothing: add .promise(…)");
-        demand(patience.compareTo(Duration.ZERO) > 0, "has no patience: say .patience(…) above zero");
+        demand(timeout.compareTo(Duration.ZERO) > 0, "has no timeout: say .timeout(…) above zero");
         demand(!healAfter.isNegative(), "heals before it breaks: say .healAfter(…) above zero");
         demand(!linger.isNegative(), "lingers for a negative time: say .linger(…) of zero or more");
         demand(!budget.isNegative(), "has a budget below zero: say .budget(…) above zero");
@@ -283,13 +289,13 @@ public final class Experiment {
         return observers;
     }
 
-    Duration patience() {
-        return patience;
+    Duration timeout() {
+        return timeout;
     }
 
     /** How long the fault stays when its clients are never served: from "act" to "healed" in the drawing of {@link #healAfter}. */
     Duration longestHold() {
-        var patient = hold.minimum().plus(patience);
+        var patient = hold.minimum().plus(timeout);
         return healAfter.isZero() || !surge.isEmpty()
                 ? patient
                 : Collections.min(List.of(patient, Collections.max(List.of(hold.minimum(), healAfter))));
@@ -300,11 +306,11 @@ public final class Experiment {
      *
      * @param served whether clients were served before it was healed; then only the stack has to come back
      */
-    Duration patienceOnceHealed(boolean served) {
+    Duration timeoutAfterHealing(boolean served) {
         var needed = Stream.concat(
                         Stream.of(longestHold()), promises.stream().flatMap(promise -> promise.limit().stream()))
                 .toList();
-        return served ? patience : Collections.min(List.of(patience, Collections.max(needed)));
+        return served ? timeout : Collections.min(List.of(timeout, Collections.max(needed)));
     }
 
     Duration linger() {
@@ -317,7 +323,7 @@ public final class Experiment {
     }
 
     Duration budget() {
-        return budget.isZero() ? patience.multipliedBy(5).plus(hold.minimum()).plus(linger) : budget;
+        return budget.isZero() ? timeout.multipliedBy(5).plus(hold.minimum()).plus(linger) : budget;
     }
 
     BlastRadiusLimit bound() {

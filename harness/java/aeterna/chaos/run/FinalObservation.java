@@ -24,7 +24,7 @@ record FinalObservation(
     long untilQuiet(long lastEvent) throws Exception {
         var redundant = time.nanos();
         guard.until(experiment.linger(), () -> false);
-        var left = clients.atLeastObserved(experiment.patienceOnceHealed(notes.servedAgain()))
+        var left = clients.atLeastObserved(experiment.timeoutAfterHealing(notes.servedAgain()))
                 .minus(time.since(lastEvent));
         var toConfirm = clients.served(lastEvent) ? clients.quiet() : Duration.ZERO;
         var timeout = time.nanos() + Collections.max(List.of(left, toConfirm)).toNanos();
@@ -56,7 +56,7 @@ record FinalObservation(
         // An outage that lasts longer than this is BROKEN anyway.
         notes.insist(
                 "workload",
-                Collections.min(List.of(experiment.patience(), clients.atLeastObserved(RunNotes.TIDYING))),
+                Collections.min(List.of(experiment.timeout(), clients.atLeastObserved(RunNotes.TIDYING))),
                 () -> (!served || clients.decided(moment)) && (steady || steadiness.steadySince(moment)));
     }
 }

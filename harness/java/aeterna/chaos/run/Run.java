@@ -23,6 +23,9 @@ import java.util.List;
 
 /** One experiment being carried out: the steps of {@link Runner#run}, one method each, in their order. */
 final class Run {
+    /** The prefix of the VOID reason of a dry run. Released programs recognise it through {@link Runner#previewed}. */
+    static final String DRY_RUN = "dry run, nothing was touched: ";
+
     /** Between two looks at all of the stack, or of the damage: each costs the machine that is being measured a tenth of a second. */
     private static final Duration WATCH = Duration.ofSeconds(1);
 
@@ -115,8 +118,8 @@ final class Run {
         notes.record(new Entry.Previewed(time.nanos(), hit));
         throw new InconclusiveException(
                 Reason.DRY_RUN,
-                "dry run, nothing was touched: would " + experiment.fault() + ": pods " + hit.pods() + ", nodes "
-                        + hit.nodes() + ", zones " + hit.zones() + "; steps back: " + planned.undo());
+                DRY_RUN + "would " + experiment.fault() + ": pods " + hit.pods() + ", nodes " + hit.nodes() + ", zones "
+                        + hit.zones() + "; steps back: " + planned.undo());
     }
 
     // 1
@@ -129,8 +132,8 @@ final class Run {
         aborting.begin();
         fault.demandCapable();
         var beginning = new CheckWatch(experiment.demandedOnce(), time, WATCH, notes::record);
-        if (!guard.until(experiment.patience(), () -> steadiness.look().steady())
-                || !guard.until(experiment.patience(), () -> beginning.look().steady())) {
+        if (!guard.until(experiment.timeout(), () -> steadiness.look().steady())
+                || !guard.until(experiment.timeout(), () -> beginning.look().steady())) {
             throw new InconclusiveException(Reason.UNSTEADY, "not steady before the fault: " + unsteady());
         }
     }
@@ -273,15 +276,15 @@ final class Run {
         if (experiment.hold().kind() != Hold.Kind.ONE_SHOT) {
             lastEvent = healed;
         }
-        if (experiment.hold().kind() != Hold.Kind.ONE_SHOT && !guard.until(experiment.patience(), fault::gone)) {
+        if (experiment.hold().kind() != Hold.Kind.ONE_SHOT && !guard.until(experiment.timeout(), fault::gone)) {
             throw new InconclusiveException(Reason.FAULT_MISSED, "the damage was still there after healing");
         }
-        if (guard.until(experiment.patienceOnceHealed(notes.servedAgain()), () -> steadiness.steadySince(healed))) {
+        if (guard.until(experiment.timeoutAfterHealing(notes.servedAgain()), () -> steadiness.steadySince(healed))) {
             notes.record(new Entry.Redundant(time.nanos()));
         } else {
             inquiry.ask();
         }
-        var left = experiment.patienceOnceHealed(notes.servedAgain()).minus(time.since(healed));
+        var left = experiment.timeoutAfterHealing(notes.servedAgain()).minus(time.since(healed));
         if (!notes.servedAgain() && guard.until(left, () -> clients.served(healed))) {
             notes.record(new Entry.Served(time.nanos()));
         }
@@ -301,7 +304,7 @@ final class Run {
         clients.stop();
         // Clients that get no answers will not have their writes read back either, without help.
         var patient = steps.whyVoid().isEmpty() && (answered || helped());
-        clients.readBack(patient ? experiment.patience() : RunNotes.TIDYING);
+        clients.readBack(patient ? experiment.timeout() : RunNotes.TIDYING);
     }
 
     /** Only when clients and steady checks have ended: no recovery that is measured owes anything to it. */

@@ -121,6 +121,11 @@ public final class Runner {
         return new Runner(testbed, time, journal, histories, runContext, progress, repetition, dry, change, conditions);
     }
 
+    /** True if {@code because}, the reason of a {@link Result}, comes from a {@link #dry} run that resolved its targets. */
+    public static boolean previewed(String because) {
+        return because.startsWith(Run.DRY_RUN);
+    }
+
     /**
      * Carries out one experiment, as often as it shall be. What goes wrong in it ends it and makes it VOID, and is in the
      * result; whatever happens, the fault is undone, the clients are stopped and the history is saved.

@@ -44,10 +44,10 @@ final class RunningClients {
     void start() throws Exception {
         var started = time.nanos();
         time.within(
-                experiment.patience(),
+                experiment.timeout(),
                 () -> workload = Workload.together(experiment.workload(), surge).start(time, notes));
         if (!guard.until(
-                shorter(WARM_UP, experiment.patience()),
+                shorter(WARM_UP, experiment.timeout()),
                 () -> health.firstNotWarmedUp(experiment.warmUp()).isEmpty())) {
             throw new InconclusiveException(
                     Reason.UNSTEADY,
@@ -62,7 +62,7 @@ final class RunningClients {
     private void demandJudgeable() throws InconclusiveException {
         for (var promise : experiment.promises()) {
             for (var client : health.clients()) {
-                var why = promise.unjudgeable(client, experiment.judging(), experiment.patience());
+                var why = promise.unjudgeable(client, experiment.judging(), experiment.timeout());
                 if (why.isPresent()) {
                     throw new InconclusiveException(Reason.REFUSED, "'" + promise + "' cannot be judged: " + why.get());
                 }
@@ -75,7 +75,7 @@ final class RunningClients {
         var baseline = experiment.judging().baseline();
         Supplier<Optional<String>> failing = () -> health.firstOverBudget(client -> baseline, started, time.nanos());
         if (!guard.until(
-                baseline.plus(shorter(CALM, experiment.patience())),
+                baseline.plus(shorter(CALM, experiment.timeout())),
                 () -> failing.get().isEmpty())) {
             throw new InconclusiveException(
                     Reason.UNSTEADY,
@@ -132,7 +132,7 @@ final class RunningClients {
 
     /** Waits until they are calm, but not for ever: what an unsettled machine does to a measurement is in its error. */
     private void settle(long started) throws Exception {
-        var limit = shorter(CALM, experiment.patience());
+        var limit = shorter(CALM, experiment.timeout());
         if (!guard.until(
                 limit, () -> health.firstUnsettled(started, time.nanos()).isEmpty())) {
             health.firstUnsettled(started, time.nanos())

@@ -61,7 +61,7 @@ final class RunningFault {
 
     /** Nothing is broken on a cluster that the harness did not make. */
     void demandOurs() throws Exception {
-        time.within(experiment.patience(), () -> {
+        time.within(experiment.timeout(), () -> {
             testbed.demandOurs();
             return true;
         });
@@ -72,7 +72,7 @@ final class RunningFault {
         var setting = notes.history().began().setting();
         var chance = new Random(31 * setting.seed() + setting.scenario().hashCode());
         preparedFault =
-                time.within(experiment.patience(), () -> experiment.fault().prepare(testbed, chance));
+                time.within(experiment.timeout(), () -> experiment.fault().prepare(testbed, chance));
         demandWithinBound(preparedFault.planned().hit());
         return preparedFault.planned();
     }
@@ -95,7 +95,7 @@ final class RunningFault {
         announce();
         notes.record(new Entry.Injecting(time.nanos(), preparedFault.planned()));
         try {
-            time.within(experiment.patience(), () -> {
+            time.within(experiment.timeout(), () -> {
                 preparedFault.inject(time, () -> notes.record(new RunEvent.ActedAgain(time.nanos())));
                 return null;
             });
@@ -105,7 +105,7 @@ final class RunningFault {
             actHangs = true;
             throw new InconclusiveException(
                     Reason.FAULT_MISSED,
-                    "the fault was still not injected after " + Words.of(experiment.patience()),
+                    "the fault was still not injected after " + Words.of(experiment.timeout()),
                     hung);
         } catch (InterruptedException leftBehind) {
             actHangs = true;
@@ -129,7 +129,7 @@ final class RunningFault {
         var last = new AtomicReference<>(new Observation(Extent.NOTHING, "the witness never had an answer"));
         var began = time.nanos();
         var landed = stuck
-                || guard.until(experiment.patience(), () -> {
+                || guard.until(experiment.timeout(), () -> {
                     // Ever less often: a pod may take half a minute to end, on a machine that the looks would keep
                     // busy.
                     if (sinceSighted().compareTo(time.since(began).dividedBy(LOOKS_IN_TURN)) < 0) {
@@ -144,7 +144,7 @@ final class RunningFault {
                     return last.get().seen() == Extent.LANDED;
                 });
         if (!landed && last.get().seen() == Extent.REQUESTED) {
-            stuck("not complete after " + Words.of(experiment.patience()) + ": "
+            stuck("not complete after " + Words.of(experiment.timeout()) + ": "
                     + last.get().what());
         } else if (!landed) {
             throw new InconclusiveException(Reason.FAULT_MISSED, "the fault did not land: " + last.get());
@@ -212,6 +212,6 @@ final class RunningFault {
 
     /** Undoes whatever the journal says may still be broken on the testbed. */
     void healLeftovers() throws Exception {
-        time.within(experiment.patience(), () -> journal.heal(testbed.name(), Healer.through(testbed)));
+        time.within(experiment.timeout(), () -> journal.heal(testbed.name(), Healer.through(testbed)));
     }
 }

@@ -107,7 +107,7 @@ public final class Rig {
                         Promises.redundantAgainWithin(Duration.ofMinutes(1)),
                         Promises.noAcknowledgedWriteLost(),
                         Promises.neverTwoPrimaries())
-                .patience(Duration.ofMinutes(2));
+                .timeout(Duration.ofMinutes(2));
     }
 
     public SteadyCheck check(String name) {

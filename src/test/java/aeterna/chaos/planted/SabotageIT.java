@@ -163,7 +163,7 @@ class SabotageIT {
                 .steadyWhen(SteadyCheck.named("nothing is asked", () -> new SteadyCheck.Look(true, "")))
                 .under(idly())
                 .promise(Promises.servedAgainWithin(Duration.ofSeconds(30)))
-                .patience(PATIENCE)
+                .timeout(PATIENCE)
                 .linger(Duration.ZERO)
                 .judgedBy(JudgeSettings.DEFAULT.withBaseline(Duration.ZERO))
                 .warmUp(1);

@@ -65,6 +65,12 @@ class BlastRadiusTest {
                 .contains("freeze zone-b")
                 .contains("[node-3, node-4]")
                 .contains("Thaw");
+        assertThat(Runner.previewed(result.because())).isTrue();
+        assertThat(Runner.previewed(rig.runner(world.testbed())
+                        .dry()
+                        .run(freezesAZone().bound(new BlastRadiusLimit(0, 0, 0)))
+                        .because()))
+                .isFalse();
         assertThat(world.state()).isEqualTo(before);
         assertThat(rig.journal.open("fake")).isEmpty();
         assertThat(rig.runner(world.testbed())

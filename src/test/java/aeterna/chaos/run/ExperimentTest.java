@@ -35,7 +35,7 @@ class ExperimentTest {
         assertThatThrownBy(() -> runner.run(rig.experiment())).hasMessageContaining("add .inject(…)");
         assertThatOneWith(Experiment::promise, "add .promise(…)");
         assertThatOneWith(Experiment::under, "add .under(…)");
-        assertThatOneWith(one -> one.patience(Duration.ZERO), "no patience");
+        assertThatOneWith(one -> one.timeout(Duration.ZERO), ".timeout(");
         assertThatOneWith(one -> one.warmUp(0), "warms up with nothing");
     }
 }

@@ -349,7 +349,7 @@ class NothingProvenTest extends RunnerRig {
                 })
                 .inject(rig.fault)
                 .linger(Duration.ofSeconds(10))
-                .patience(Duration.ofSeconds(10)));
+                .timeout(Duration.ofSeconds(10)));
         assertThat(result.verdict()).isEqualTo(Verdict.VOID);
         assertThat(result.because()).contains("quitter stopped working before the end");
     }

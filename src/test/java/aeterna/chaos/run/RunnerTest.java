@@ -158,7 +158,7 @@ class RunnerTest extends RunnerRig {
             var result = run(rig.experiment()
                     .inject(rig.fault.untilServed())
                     .promise(Promises.redundantAgainWithin(Duration.ofMinutes(4)), Promises.noAcknowledgedWriteLost())
-                    .patience(Duration.ofMinutes(5))
+                    .timeout(Duration.ofMinutes(5))
                     .healAfter(Duration.ofSeconds(60)));
 
             assertThat(result.history().first(Entry.Served.class)).isPresent();
@@ -269,7 +269,7 @@ class RunnerTest extends RunnerRig {
             });
             var patience = Duration.ofMinutes(1);
             var given = rig.experiment().inject(rig.fault);
-            var seen = run(told ? given.healAfter(patience) : given.patience(patience))
+            var seen = run(told ? given.healAfter(patience) : given.timeout(patience))
                     .history();
             var waited = seen.began(Phase.LINGER).orElseThrow()
                     - seen.began(Phase.REDUNDANT).orElseThrow();

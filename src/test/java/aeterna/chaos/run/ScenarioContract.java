@@ -60,7 +60,7 @@ abstract class ScenarioContract {
                             .under(rig.service.writes(FakeService.client("write new", Rig.SPACING)))
                             .surge()
                             .watchedBy()
-                            .patience(Duration.ofSeconds(20)));
+                            .timeout(Duration.ofSeconds(20)));
             assertThatThrownBy(() -> carryOut(experiment, stack, rig, runner)).isInstanceOf(NothingProven.class);
         }
         rig.histories.close();

@@ -214,7 +214,7 @@ class ScenarioMutantsTest {
                         1,
                         simulation -> script.accept(simulation
                                 .hold(real.hold())
-                                .with(usual -> usual.patience(ofSeconds(60)))
+                                .with(usual -> usual.timeout(ofSeconds(60)))
                                 .promise(real.promises().toArray(Promise[]::new))))
                 .get(0)
                 .all(Finding.class)
