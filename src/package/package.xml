@@ -40,6 +40,7 @@
             <outputDirectory/>
             <includes>
                 <include>README.md</include>
+                <include>CONTRIBUTING.md</include>
                 <include>docs/**</include>
                 <include>examples/**</include>
             </includes>

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -67,6 +68,25 @@ class WordsTest {
             Map.entry("Equipment", "Prerequisites"),
             Map.entry("EarlierParts", "ResumedRun")));
 
+    /** Patterns that user-facing text must not contain, each with the standard term. */
+    private static final Map<String, String> PHRASES = new TreeMap<>(Map.ofEntries(
+            Map.entry("control groups?", "cgroup"),
+            Map.entry("processors?", "CPU"),
+            Map.entry("for want of", "because of a lack of"),
+            Map.entry("clusters? of others|foreign clusters?|not the harness's own", "existing cluster"),
+            Map.entry("of (one's|your) own", "custom"),
+            Map.entry("ways? in(to)?(?! which)", "endpoint"),
+            Map.entry("ways? back", "rollback"),
+            Map.entry("mend(s|ed|ing)?", "fix"),
+            Map.entry("anew", "again"),
+            Map.entry("folders?", "directory"),
+            Map.entry("99 of 100", "p99"),
+            Map.entry("pod of a pod", "pod"),
+            Map.entry("the HA page", "Aeterna's HA requirements"),
+            Map.entry("whoever|whom", "the subject's name")));
+
+    private static final Pattern STRING = Pattern.compile("\"(?:\\\\.|[^\"\\\\])*+\"");
+
     private static final Path SELF = Path.of("src/test/java/aeterna/chaos/WordsTest.java");
 
     /** Left out is {@code harness/deprecated}: earlier names of types, for programs that still use them. */
@@ -113,6 +133,36 @@ class WordsTest {
         assertThat(complaints).isEmpty();
     }
 
+    /** Checks docs, manifests, profiles, examples, package descriptions and the strings of the sources. */
+    @Test
+    void usersReadStandardTerms() {
+        var texts = sources("README.md", "CONTRIBUTING.md", "docs", "stack", "kind-config", "examples", "scenarios");
+        sources("harness/java", "bench/java")
+                .forEach((file, lines) -> texts.put(
+                        file,
+                        file.endsWith("package-info.java")
+                                ? lines
+                                : lines.stream().map(WordsTest::strings).toList()));
+        var complaints = new ArrayList<String>();
+        PHRASES.forEach((phrase, term) -> {
+            var pattern = Pattern.compile("(?i)(?<![\\w/.-])(" + phrase + ")(?![\\w-])");
+            texts.forEach((file, lines) -> {
+                for (var i = 0; i < lines.size(); i++) {
+                    var found = pattern.matcher(lines.get(i));
+                    if (found.find()) {
+                        complaints.add(file + ":" + (i + 1) + ": '" + found.group() + "': write " + term);
+                    }
+                }
+            });
+        });
+        assertThat(texts).hasSizeGreaterThan(500);
+        assertThat(complaints).isEmpty();
+    }
+
+    private static String strings(String line) {
+        return STRING.matcher(line).results().map(MatchResult::group).collect(Collectors.joining(" "));
+    }
+
     private static Map<Path, List<String>> sources(String... folders) {
         return Stream.of(folders)
                 .flatMap(folder -> files(Path.of(folder)).stream())
@@ -121,7 +171,7 @@ class WordsTest {
 
     private static List<Path> files(Path folder) {
         try (var files = Files.walk(folder)) {
-            return files.filter(file -> file.toString().matches(".*\\.(java|md)"))
+            return files.filter(file -> file.toString().matches(".*\\.(java|md|yaml)"))
                     .toList();
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
