@@ -8,8 +8,6 @@ import static java.time.Duration.ofSeconds;
 import aeterna.chaos.fault.FaultKind;
 import aeterna.chaos.fault.HeldFault;
 import aeterna.chaos.fault.OneShotFault;
-import aeterna.chaos.model.Nearest;
-import aeterna.chaos.model.Problem;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.time.DurationText;
 import aeterna.chaos.wiring.RunRequest;
@@ -17,9 +15,7 @@ import aeterna.chaos.wiring.Session;
 import aeterna.chaos.wiring.StackAims;
 import aeterna.chaos.workload.AckedWrites;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,8 +28,6 @@ import org.junit.jupiter.api.TestFactory;
  */
 @ChaosScenario(topology = "three-zones")
 public final class EveryFault {
-    /** A name that earlier lists of faults may have; it proved nothing then, and is passed over. */
-    private static final String NEVER_ACTED = "skew-clock";
 
     @TestFactory
     Stream<DynamicTest> isSeenAndUndone(Session session, RunRequest request) {
@@ -51,34 +45,12 @@ public final class EveryFault {
     }
 
     private static String name(FaultKind kind) {
-        return "EveryFault." + kind;
+        return "EveryFault." + FaultKind.storedName(kind.toString());
     }
 
     /** The kinds of fault of those names, with commas between them; all kinds for an empty text. */
     public static List<FaultKind> chosen(String names) {
-        if (names.isBlank()) {
-            return List.of(FaultKind.values());
-        }
-        var kinds = Arrays.stream(names.split(","))
-                .map(String::strip)
-                .filter(name -> !name.equalsIgnoreCase(NEVER_ACTED))
-                .map(EveryFault::kind)
-                .toList();
-        if (kinds.isEmpty()) {
-            throw new Problem(
-                    "the clocks of nodes that are containers cannot be set wrong: they share the machine's",
-                    "Name another kind of fault (./chaos list faults).");
-        }
-        return kinds;
-    }
-
-    private static FaultKind kind(String name) {
-        var known = Arrays.stream(FaultKind.values()).map(FaultKind::toString).toList();
-        return Arrays.stream(FaultKind.values())
-                .filter(kind -> kind.toString().equals(name.toLowerCase(Locale.ROOT)))
-                .findFirst()
-                .orElseThrow(
-                        () -> new Problem("there is no kind of fault '" + name + "'", Nearest.remedy(name, known)));
+        return FaultKind.named(names);
     }
 
     private static void run(Session session, FaultKind kind) {

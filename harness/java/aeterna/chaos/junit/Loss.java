@@ -89,7 +89,7 @@ public record Loss(String name, Function<Target, Fault> fault, BiFunction<OwnSta
             BiFunction<OwnStack, Targets, Target> pod = (stack, targets) -> stack.podOf(name);
             losses.add(new Loss("isolate-pod[" + name + "]", FaultKind::isolatePod, pod));
             losses.add(new Loss(FaultKind.LATENCY + "[" + name + "]", FaultKind::latePod, pod));
-            losses.add(new Loss(FaultKind.LOSS + "[" + name + "]", FaultKind::lossyPod, pod));
+            losses.add(new Loss("loss[" + name + "]", FaultKind::lossyPod, pod));
         }
         return losses;
     }

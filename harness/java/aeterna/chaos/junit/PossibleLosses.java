@@ -61,7 +61,7 @@ public record PossibleLosses(Set<Capability> capabilities) {
         var named = losses.stream().map(Loss::group).collect(Collectors.toSet());
         var beyond = new TreeMap<>(Map.of("skew-clock", "needs machines with clocks of their own"));
         EnumSet.complementOf(EnumSet.copyOf(COMPOSED)).stream()
-                .filter(kind -> !named.contains(kind.toString()))
+                .filter(kind -> !named.contains(FaultKind.storedName(kind.toString())))
                 .forEach(kind ->
                         obstacle(kind.toString(), Loss.on(kind)).ifPresent(why -> beyond.put(kind.toString(), why)));
         return beyond;
