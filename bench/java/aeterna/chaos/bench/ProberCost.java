@@ -1,6 +1,6 @@
 package aeterna.chaos.bench;
 
-import aeterna.chaos.client.HttpEndpoint;
+import aeterna.chaos.aeterna.client.HttpEndpoint;
 import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.time.Timekeeper;

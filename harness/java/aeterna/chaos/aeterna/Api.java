@@ -1,8 +1,8 @@
 package aeterna.chaos.aeterna;
 
+import aeterna.chaos.aeterna.client.HttpEndpoint;
+import aeterna.chaos.aeterna.client.MemoryEndpoint;
 import aeterna.chaos.client.Endpoint;
-import aeterna.chaos.client.HttpEndpoint;
-import aeterna.chaos.client.MemoryEndpoint;
 import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.PodStatus;
 import aeterna.chaos.cluster.Rollout;

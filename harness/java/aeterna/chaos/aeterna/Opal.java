@@ -1,7 +1,7 @@
 package aeterna.chaos.aeterna;
 
+import aeterna.chaos.aeterna.client.OpalEndpoint;
 import aeterna.chaos.client.Endpoint;
-import aeterna.chaos.client.OpalEndpoint;
 import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.model.Flaw;
 import aeterna.chaos.model.SteadyCheck;

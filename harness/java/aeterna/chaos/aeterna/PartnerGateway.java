@@ -1,6 +1,6 @@
 package aeterna.chaos.aeterna;
 
-import aeterna.chaos.client.HttpEndpoint;
+import aeterna.chaos.aeterna.client.HttpEndpoint;
 import aeterna.chaos.stack.ComponentSpec;
 import aeterna.chaos.stack.ReplicatedComponent;
 import aeterna.chaos.stack.Selection;

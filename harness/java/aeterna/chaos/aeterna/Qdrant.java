@@ -1,9 +1,9 @@
 package aeterna.chaos.aeterna;
 
+import aeterna.chaos.aeterna.client.QdrantEndpoint;
+import aeterna.chaos.aeterna.client.QdrantPeer;
+import aeterna.chaos.aeterna.client.QdrantPeer.ShardReplica;
 import aeterna.chaos.client.Endpoint;
-import aeterna.chaos.client.QdrantEndpoint;
-import aeterna.chaos.client.QdrantPeer;
-import aeterna.chaos.client.QdrantPeer.ShardReplica;
 import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.PodStatus;
 import aeterna.chaos.model.Evidence;

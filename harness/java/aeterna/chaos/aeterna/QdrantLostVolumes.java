@@ -1,6 +1,6 @@
 package aeterna.chaos.aeterna;
 
-import aeterna.chaos.client.QdrantPeer;
+import aeterna.chaos.aeterna.client.QdrantPeer;
 import aeterna.chaos.cluster.PodStatus;
 import aeterna.chaos.stack.Selection;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package aeterna.chaos.aeterna;
 
-import aeterna.chaos.client.QdrantPeer;
-import aeterna.chaos.client.QdrantPeer.PeerView;
-import aeterna.chaos.client.QdrantPeer.ShardReplica;
+import aeterna.chaos.aeterna.client.QdrantPeer;
+import aeterna.chaos.aeterna.client.QdrantPeer.PeerView;
+import aeterna.chaos.aeterna.client.QdrantPeer.ShardReplica;
 import aeterna.chaos.stack.Profile;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package aeterna.chaos.aeterna;
 
-import aeterna.chaos.client.QdrantPeer;
-import aeterna.chaos.client.QdrantPeer.PeerView;
+import aeterna.chaos.aeterna.client.QdrantPeer;
+import aeterna.chaos.aeterna.client.QdrantPeer.PeerView;
 import aeterna.chaos.model.SteadyCheck.Look;
 import java.io.IOException;
 import java.util.HashMap;

@@ -29,8 +29,8 @@ import tools.jackson.databind.json.JsonMapper;
  * One client's plain HTTP requests, each sent once: no retries, no redirects, no second address tried at the same time.
  * Thread-safe.
  */
-final class HttpOnce implements AutoCloseable {
-    static final JsonMapper JSON = JsonMapper.shared();
+public final class HttpOnce implements AutoCloseable {
+    public static final JsonMapper JSON = JsonMapper.shared();
 
     private static final MediaType JSON_TEXT = MediaType.get("application/json");
 
@@ -43,7 +43,7 @@ final class HttpOnce implements AutoCloseable {
     /** A client's deadline is always the same: making the patient client anew for every request would cost more than asking. */
     private final Map<List<Duration>, OkHttpClient> patient = new ConcurrentHashMap<>();
 
-    HttpOnce(Op.Connection connection) {
+    public HttpOnce(Op.Connection connection) {
         // A pool that keeps nothing makes every request connect anew. Its time says how often it looks.
         var kept = connection == Op.Connection.NEW ? 0 : EndpointTraits.DEFAULT.maxInFlight();
         http = new OkHttpClient.Builder()
@@ -64,16 +64,16 @@ final class HttpOnce implements AutoCloseable {
 
     /** What an answer means. */
     @FunctionalInterface
-    interface Meaning {
+    public interface Meaning {
         Reply of(Response response, String body);
     }
 
-    static RequestBody json(Object value) {
+    public static RequestBody json(Object value) {
         return RequestBody.create(JSON.writeValueAsBytes(value), JSON_TEXT);
     }
 
     /** What came of it; without a complete answer it is UNKNOWN, or FAIL when it was never sent. */
-    Reply send(Request bare, Duration within, Meaning meaning) {
+    public Reply send(Request bare, Duration within, Meaning meaning) {
         var departure = new Departure();
         var request = bare.newBuilder().tag(Departure.class, departure).build();
         try (var response =
@@ -90,7 +90,7 @@ final class HttpOnce implements AutoCloseable {
      *
      * @throws IOException when there is no answer, or another
      */
-    String fetch(Request request, Duration within) throws IOException {
+    public String fetch(Request request, Duration within) throws IOException {
         try (var response = within(within).newCall(request).execute()) {
             var text = response.body().string();
             if (response.code() != 200) {
@@ -127,12 +127,12 @@ final class HttpOnce implements AutoCloseable {
      *
      * @param ping how often the other side is asked whether it is there, and how long it may take to say so
      */
-    WebSocket converse(Request request, Duration ping, WebSocketListener listener) {
+    public WebSocket converse(Request request, Duration ping, WebSocketListener listener) {
         return http.newBuilder().pingInterval(ping).build().newWebSocket(request, listener);
     }
 
     /** An answer in one line. */
-    static String said(int code, String body) {
+    public static String said(int code, String body) {
         return "HTTP " + code + (body.isBlank() ? "" : " " + (body.length() > 160 ? body.substring(0, 160) : body));
     }
 
@@ -140,7 +140,7 @@ final class HttpOnce implements AutoCloseable {
      * Whether an answer says that a write had no effect. That is what 4xx means, except where the request may have been cut short or
      * repeated on its way: the key was new, so only this very request can have taken it.
      */
-    static boolean refuses(int code, String body) {
+    public static boolean refuses(int code, String body) {
         return code / 100 == 4
                 && !INCONCLUSIVE.contains(code)
                 && !TAKEN.matcher(body).find();

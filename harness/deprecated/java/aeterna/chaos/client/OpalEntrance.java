@@ -12,4 +12,13 @@ public final class OpalEntrance extends OpalEndpoint {
                 "http://127.0.0.1:" + anyPort,
                 serverPorts.stream().map(port -> "http://127.0.0.1:" + port).toList());
     }
+
+    private OpalEntrance(OpalEntrance connected) {
+        super(connected);
+    }
+
+    @Override
+    public OpalEntrance withoutBackbone() {
+        return new OpalEntrance(this);
+    }
 }

@@ -3,8 +3,8 @@ package aeterna.chaos.aeterna;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import aeterna.chaos.client.QdrantEndpoint;
-import aeterna.chaos.client.QdrantPeer;
+import aeterna.chaos.aeterna.client.QdrantEndpoint;
+import aeterna.chaos.aeterna.client.QdrantPeer;
 import aeterna.chaos.fakes.FakeCluster;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.Problem;

@@ -2,8 +2,8 @@ package aeterna.chaos.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import aeterna.chaos.aeterna.client.HttpEndpoint;
 import aeterna.chaos.client.ClientSession;
-import aeterna.chaos.client.HttpEndpoint;
 import aeterna.chaos.model.Op.Connection;
 import aeterna.chaos.model.Op.Outcome;
 import aeterna.chaos.time.Timekeeper;

@@ -1,5 +1,6 @@
-package aeterna.chaos.client;
+package aeterna.chaos.aeterna.client;
 
+import aeterna.chaos.client.HttpOnce;
 import aeterna.chaos.model.Op;
 import java.io.IOException;
 import java.time.Duration;
@@ -13,7 +14,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /** One Qdrant peer's own word about the cluster, and what an operator asks of it. Thread-safe; keeps no connections. */
-public final class QdrantPeer {
+public class QdrantPeer {
     /** A peer answers from memory in milliseconds; the rest is for a busy machine of ours. */
     private static final Duration LOOK = Duration.ofSeconds(2);
 

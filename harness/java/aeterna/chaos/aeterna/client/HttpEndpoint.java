@@ -1,5 +1,9 @@
-package aeterna.chaos.client;
+package aeterna.chaos.aeterna.client;
 
+import aeterna.chaos.client.ClientSession;
+import aeterna.chaos.client.Endpoint;
+import aeterna.chaos.client.HttpOnce;
+import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.Op;
 import java.io.IOException;
 import java.time.Duration;
@@ -21,6 +25,9 @@ public class HttpEndpoint implements Endpoint {
     /** Seeded by the API itself. */
     private static final String ALWAYS_THERE = "default";
 
+    /** Served from the database alone. */
+    protected static final String DEFAULT_TENANT_PATH = "api/v1/admin/tenants/" + ALWAYS_THERE;
+
     private final String name;
     private final HttpUrl tenants;
     private final HttpUrl ready;
@@ -33,7 +40,8 @@ public class HttpEndpoint implements Endpoint {
         this(name, address, "ready");
     }
 
-    private HttpEndpoint(String name, String address, String readyPath) {
+    /** @param readyPath the path that {@link #ping} requests */
+    protected HttpEndpoint(String name, String address, String readyPath) {
         this.name = name;
         var root = HttpUrl.get(address);
         tenants = root.newBuilder().addPathSegments("api/v1/admin/tenants").build();
@@ -42,7 +50,7 @@ public class HttpEndpoint implements Endpoint {
 
     /** One for an API without its vector store, which {@code /ready} would report: it is open when it reads a tenant from the database. */
     public static HttpEndpoint ofTenantsAlone(String name, String address) {
-        return new HttpEndpoint(name, address, "api/v1/admin/tenants/" + ALWAYS_THERE);
+        return new HttpEndpoint(name, address, DEFAULT_TENANT_PATH);
     }
 
     @Override

@@ -1,5 +1,6 @@
-package aeterna.chaos.client;
+package aeterna.chaos.aeterna.client;
 
+import aeterna.chaos.client.HttpOnce;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -1,8 +1,9 @@
-package aeterna.chaos.client;
+package aeterna.chaos.aeterna.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.Op.Connection;
 import aeterna.chaos.model.Op.Outcome;
 import com.sun.net.httpserver.HttpExchange;

@@ -1,7 +1,8 @@
-package aeterna.chaos.client;
+package aeterna.chaos.aeterna.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.Op.Connection;
 import aeterna.chaos.model.Op.Outcome;
 import java.io.IOException;

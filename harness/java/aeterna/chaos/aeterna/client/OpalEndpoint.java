@@ -1,5 +1,9 @@
-package aeterna.chaos.client;
+package aeterna.chaos.aeterna.client;
 
+import aeterna.chaos.client.ClientSession;
+import aeterna.chaos.client.Endpoint;
+import aeterna.chaos.client.HttpOnce;
+import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Op.Outcome;
 import java.io.IOException;
@@ -54,6 +58,11 @@ public class OpalEndpoint implements Endpoint {
         this(name, HttpUrl.get(any), servers.stream().map(HttpUrl::get).toList(), new Updates(false));
     }
 
+    /** A copy of another endpoint for servers without a broadcast backbone. See {@link #withoutBackbone}. */
+    protected OpalEndpoint(OpalEndpoint connected) {
+        this(connected.name, connected.any, connected.servers, new Updates(true));
+    }
+
     private OpalEndpoint(String name, HttpUrl any, List<HttpUrl> servers, Updates updates) {
         this.name = name;
         this.any = any;
@@ -63,7 +72,7 @@ public class OpalEndpoint implements Endpoint {
 
     /** The same way in to servers that tell one another nothing: an update is known when one client knows it. */
     public OpalEndpoint withoutBackbone() {
-        return new OpalEndpoint(name, any, servers, new Updates(true));
+        return new OpalEndpoint(this);
     }
 
     @Override

@@ -1,5 +1,9 @@
-package aeterna.chaos.client;
+package aeterna.chaos.aeterna.client;
 
+import aeterna.chaos.client.ClientSession;
+import aeterna.chaos.client.Endpoint;
+import aeterna.chaos.client.HttpOnce;
+import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.Op;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
