@@ -47,6 +47,11 @@ public record Finding(
         this(promise, verdict, limit, measured, error, because, outages, null, Reason.usualFor(verdict));
     }
 
+    /** The promise's {@linkplain Promise#label() display name}. */
+    public String label() {
+        return PromiseLabels.of(promise);
+    }
+
     /** The same finding with another verdict, and more to say for it. */
     public Finding but(Verdict another, String more) {
         var why = another == verdict ? reason : Reason.usualFor(another);

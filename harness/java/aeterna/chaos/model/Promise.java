@@ -10,6 +10,11 @@ public interface Promise {
         return PromiseIds.ofText(toString());
     }
 
+    /** Its name in progress lines and reports, such as {@code recovery time at most 30 s}. It may change between releases. */
+    default String label() {
+        return PromiseLabels.of(toString());
+    }
+
     /** Whether a violation is a fact, such as a lost write: it is BROKEN even if the rest of the experiment proves nothing. */
     default boolean safety() {
         return false;
