@@ -10,11 +10,13 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "residue",
         description = {
-            "List every trace that faults left on the testbed: machines that are off, frozen or cut off; queues,"
-                    + " packet",
-            "filters and routes; stopped, frozen and stress processes; full disks; cordons, taints, policies."
+            "List the changes that faults left on the testbed.",
+            "Checks for stopped, frozen or isolated nodes; traffic queues, packet filters and routes; stopped,"
+                    + " frozen and stress processes; full disks; and cordons, taints and policies."
         },
-        footer = {"", "Exit code: 0 there is none, 1 there are some (./chaos heal undoes them), 2 usage or environment."
+        footer = {
+            "",
+            "Exit codes: 0 nothing found, 1 leftovers found (./chaos heal removes them), 2 usage or environment error."
         })
 final class AuditResidueCommand implements Callable<Integer> {
     private final CliContext cliContext;
@@ -35,12 +37,12 @@ final class AuditResidueCommand implements Callable<Integer> {
         try (var kept = finder.reserve(options.name());
                 var testbed = options.testbed(finder)) {
             var open = harness.journal(cliContext.clock(), Watcher.none()).open(testbed.name());
-            open.forEach(announced -> out.println(
-                    "announced and never undone: " + announced.fault() + " (" + announced.wallTime() + ")"));
+            open.forEach(announced -> out.println("fault in the journal was not rolled back: " + announced.fault()
+                    + " (" + announced.wallTime() + ")"));
             var residues = new ResidueAudit(testbed).look();
             residues.forEach(out::println);
             if (open.isEmpty() && residues.isEmpty()) {
-                out.println("no fault has left anything on testbed " + testbed.name());
+                out.println("no fault leftovers on testbed " + testbed.name());
                 return ExitCode.OK;
             }
             return ExitCode.FOUND;

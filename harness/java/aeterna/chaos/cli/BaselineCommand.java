@@ -11,14 +11,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Makes a run the baseline that later ones are compared with. */
+/** Records a run as the baseline of the gate. */
 @Command(
         name = "baseline",
-        description = "Make a run the baseline that later runs are compared with (./chaos gate, ./chaos run --gate).",
+        description = "Record a run as the baseline for ./chaos gate and ./chaos run --gate.",
         footer = {
             "",
-            "Times are compared when both sides have at least five trials. Noisy times need about 30 in the baseline:",
-            "one run with --trials auto, or nights that add up (--add). Commit reports/baseline.json."
+            "Times are compared only if the run and the baseline each have at least five trials. Noisy times need"
+                    + " about 30 trials in the baseline: use --trials auto, or combine several runs with --add. Commit"
+                    + " reports/baseline.json."
         })
 final class BaselineCommand implements Callable<Integer> {
     private final CliContext cliContext;
@@ -30,7 +31,7 @@ final class BaselineCommand implements Callable<Integer> {
     @Mixin
     private BaselineOption baselineFile;
 
-    @Option(names = "--add", description = "Add the run's trials to the baseline, instead of replacing it.")
+    @Option(names = "--add", description = "Add the run's trials to the baseline instead of replacing it.")
     private boolean add;
 
     BaselineCommand(CliContext cliContext, Reports reports) {
@@ -43,8 +44,8 @@ final class BaselineCommand implements Callable<Integer> {
         var report = run.report(reports);
         if (!report.incomplete().isEmpty()) {
             throw new Problem(
-                    "the run " + report.folder().name() + " is incomplete: " + String.join("; ", report.incomplete()),
-                    "Run those shards again, and merge again.");
+                    "run " + report.folder().name() + " is incomplete: " + String.join("; ", report.incomplete()),
+                    "Rerun those shards, then repeat the merge.");
         }
         var histories = report.histories();
         var file = baselineFile.file(cliContext.home()).toAbsolutePath();
@@ -56,13 +57,15 @@ final class BaselineCommand implements Callable<Integer> {
             Files.writeString(file, baseline.json());
         } catch (IOException unwritable) {
             throw new Problem(
-                    "cannot write " + file + ": " + unwritable, "Make room, or make it writable.", unwritable);
+                    "cannot write " + file + ": " + unwritable,
+                    "Free disk space, or make the file writable.",
+                    unwritable);
         }
         var out = cliContext.console().out();
-        before.ifPresent(
-                earlier -> earlier.disagreements(made).forEach(line -> out.println("added as a kept-rate: " + line)));
+        before.ifPresent(earlier -> earlier.disagreements(made)
+                .forEach(line -> out.println("verdicts differ, recorded as a pass rate: " + line)));
         Baseline.unproven(histories).forEach(line -> out.println("not added: " + line));
-        out.println(file + ": " + baseline.scenarios().size() + " scenarios of the " + baseline.names());
+        out.println(file + ": " + baseline.scenarios().size() + " scenarios from " + baseline.names());
         return ExitCode.OK;
     }
 }

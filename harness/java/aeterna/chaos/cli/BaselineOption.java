@@ -6,7 +6,10 @@ import picocli.CommandLine.Option;
 
 /** Where the baseline is; used as a picocli mixin. */
 final class BaselineOption {
-    @Option(names = "--baseline", paramLabel = "FILE", description = "The baseline (default: reports/baseline.json).")
+    @Option(
+            names = "--baseline",
+            paramLabel = "FILE",
+            description = "The baseline file (default: reports/baseline.json).")
     private Path file;
 
     boolean isGiven() {

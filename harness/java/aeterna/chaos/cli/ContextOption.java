@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** A cluster that is not the harness's own, in place of a testbed; used as a picocli mixin. */
+/** Selects an existing cluster instead of a testbed; used as a picocli mixin. */
 final class ContextOption {
     private static final String MANUAL = " (docs/existing-clusters.md).";
 
@@ -22,7 +22,7 @@ final class ContextOption {
     @Option(
             names = "--context",
             paramLabel = "NAME",
-            description = "In place of a testbed, the cluster to which this context of your kubeconfig leads" + MANUAL)
+            description = "Use the existing cluster of this kubeconfig context instead of a testbed" + MANUAL)
     private String context;
 
     /** Whether there is one. */
@@ -33,7 +33,9 @@ final class ContextOption {
     /** It, which must be given. */
     ExistingCluster cluster(CliContext cliContext) {
         if (!isGiven()) {
-            throw new Problem("no cluster is named", "Say --context NAME: `kubectl config get-contexts` lists them.");
+            throw new Problem(
+                    "no cluster was specified",
+                    "Specify --context NAME. `kubectl config get-contexts` lists the contexts.");
         }
         return new ExistingCluster(context, cliContext.environment(), cliContext.clock());
     }
@@ -75,7 +77,7 @@ final class ContextOption {
 
     static Problem noStack() {
         return new Problem(
-                "which stack it is about is not said",
-                "Say --stack FILE: it names the one namespace that may be hit, and its clients" + MANUAL);
+                "no stack file was specified",
+                "Specify --stack FILE. The file defines the target namespace and the clients" + MANUAL);
     }
 }

@@ -16,26 +16,27 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Says what this machine lacks, and installs it where that is allowed. */
+/** Checks the prerequisites, and installs missing ones where that is allowed. */
 @Command(
         name = "doctor",
-        description =
-                "Say what this machine has and lacks, and whose software each component of the stack would run; on"
-                        + " Debian, as root or with CI=true, install what is missing. With --context: what a cluster that"
-                        + " is not the harness's own lacks for a run.")
+        description = {
+            "Check the prerequisites of this machine or of an existing cluster.",
+            "Also shows which image flavour each component would use. On Debian, as root or with CI=true, installs"
+                    + " missing packages. With --context, checks the existing cluster instead of this machine."
+        })
 final class DoctorCommand implements Callable<Integer> {
     private final CliContext cliContext;
 
     @Parameters(
             arity = "0..*",
-            paramLabel = "LOSS",
-            description = "With --context: what is to be tried there; everything if none is named.")
+            paramLabel = "FAULT",
+            description = "With --context: the faults to check for (default: all).")
     private List<String> losses = List.of();
 
     @Option(
             names = "--speed",
             description =
-                    "Only check whether this machine is fast and idle enough for verdicts; exit code 1 if it is not.")
+                    "Only check whether this machine is fast and idle enough for reliable verdicts. Exits with 1 if it is not.")
     private boolean speed;
 
     @Mixin
@@ -54,7 +55,9 @@ final class DoctorCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (!losses.isEmpty() && !context.isGiven()) {
-            throw new Problem(losses + " can be tried on any testbed", "Say --context NAME for a cluster of others.");
+            throw new Problem(
+                    "fault arguments require --context: " + String.join(", ", losses),
+                    "Specify --context NAME to check an existing cluster, or omit the faults.");
         }
         if (speed) {
             return checkSpeed();
@@ -71,8 +74,8 @@ final class DoctorCommand implements Callable<Integer> {
     private int checkSpeed() throws InterruptedException {
         if (context.isGiven()) {
             throw new Problem(
-                    "--speed checks this machine, which runs neither the stack nor the clients with --context",
-                    "Leave out one of the two options.");
+                    "--speed cannot be combined with --context, because the stack and its clients run in that cluster",
+                    "Omit one of the two options.");
         }
         var objection = new MachinePace(
                         Host.ofProcess(cliContext.programs(), cliContext.environment()), cliContext.clock())

@@ -4,9 +4,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Removes the testbed. */
-@Command(
-        name = "down",
-        description = "Remove the testbed: exactly what carries its label in Docker. Built images stay.")
+@Command(name = "down", description = "Delete the testbed's Docker resources. Built images are kept.")
 final class DownCommand implements Runnable {
     private final CliContext cliContext;
 

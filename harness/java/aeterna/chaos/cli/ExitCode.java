@@ -1,13 +1,13 @@
 package aeterna.chaos.cli;
 
-/** What the commands end with. */
+/** The exit codes of the commands, which {@code docs/exit-codes.md} describes. */
 final class ExitCode {
     static final int OK = 0;
     /** A measurement missed its target. */
     static final int MISSED = 1;
     /** An audit found something. */
     static final int FOUND = 1;
-    /** Bad usage, or something that the user or the environment must put right. */
+    /** A usage or environment error. */
     static final int PROBLEM = 2;
     /** Evidence is lacking, and nothing failed. */
     static final int UNPROVEN = 3;

@@ -11,27 +11,30 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** How fast things can recover by their timers; used as a picocli mixin. */
+/** The options that print minimum recovery times; used as a picocli mixin. */
 final class FloorOptions {
     private static final String STOCK = "stock";
 
     @Option(
             names = "--floors",
-            description = "Say how fast everything can recover from each kind of failure, and which timer is to blame.")
+            description =
+                    "Print the floor (minimum recovery time) of each workload for each kind of failure, and the timer that"
+                            + " contributes most.")
     private boolean table;
 
     @Option(
             names = "--suggest",
-            paramLabel = "PROMISE",
-            description = "Say which settings to change, and how little, so that everything can be served again within"
-                    + " that time, such as 30s.")
+            paramLabel = "TIME",
+            description =
+                    "Suggest the smallest timer changes that let every workload recover within TIME, such as 30s.")
     private String promise = "";
 
     @Option(
             names = "--timers",
             paramLabel = "NAME",
-            description = "How fast lost nodes are noticed, for these two: a block of kind-config/node-timers.yaml"
-                    + " (default: the profile's, or else " + STOCK + ", Kubernetes' own).")
+            description =
+                    "Node failure detection timers for --floors and --suggest: an entry in kind-config/node-timers.yaml"
+                            + " (default: from the profile, otherwise " + STOCK + ", the Kubernetes defaults).")
     private String timers = "";
 
     /** Whether floors are wanted, in place of an audit. */
@@ -51,7 +54,7 @@ final class FloorOptions {
         var configuration = new Configuration(objects, file.read(name));
         var console = cliContext.console();
         if (configuration.formulas().isEmpty()) {
-            console.out().println("nothing here has a floor that is known");
+            console.out().println("no floor can be computed for these objects");
         } else {
             if (table) {
                 FloorTable.of(configuration).forEach(console.out()::println);
@@ -65,7 +68,7 @@ final class FloorOptions {
         var suggestions = FloorTable.suggestions(configuration, within);
         suggestions.forEach(out::println);
         if (suggestions.isEmpty()) {
-            out.println("everything can be served again within " + promise);
+            out.println("the timers allow every workload to recover within " + promise);
         }
     }
 }

@@ -14,13 +14,13 @@ import picocli.CommandLine.Option;
 /** Compares a run with the baseline. */
 @Command(
         name = "gate",
-        description = "Compare a run with the baseline: a verdict, a kept-rate or a time that got worse fails.",
+        description = "Compare a run with the baseline, and fail on a regression.",
         footer = {
             "",
-            "Promises are compared by id. The gate passes only on evidence, and prints the smallest slowdown that its"
-                    + " trials could have detected.",
-            "Exit code: 0 passed, 1 something got worse, 2 usage or environment, or they cannot be compared, 3 a required"
-                    + " experiment is missing or unproven."
+            "A regression is a worse verdict, a lower pass rate or a longer time. Promises are matched by id. The"
+                    + " gate passes only with enough trials, and prints the smallest slowdown that they could detect.",
+            "Exit codes: 0 passed, 1 regression, 2 usage or environment error, or the runs are not comparable, 3 a"
+                    + " required experiment is missing or lacks evidence."
         })
 final class GateCommand implements Callable<Integer> {
     private final CliContext cliContext;
@@ -36,8 +36,8 @@ final class GateCommand implements Callable<Integer> {
             names = "--require",
             paramLabel = "SCENARIO",
             description =
-                    "What needs evidence, named as for ./chaos run or as in the report. Can be given several times"
-                            + " (default: every experiment of the baseline).")
+                    "A scenario that the run must cover, named as in ./chaos run or in the report. Repeatable (default:"
+                            + " every experiment in the baseline).")
     private List<String> selection = List.of();
 
     GateCommand(CliContext cliContext, Reports reports) {

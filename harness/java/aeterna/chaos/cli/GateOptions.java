@@ -19,8 +19,9 @@ final class GateOptions {
     @Option(
             names = "--max-slowdown",
             paramLabel = "PERCENT",
-            description = "The gate passes only if the trials rule out a slowdown of this size in every time"
-                    + " (default: 30, and more for a time whose baseline is too noisy for that).")
+            description =
+                    "Pass the gate only if the trials rule out a slowdown of this size in every measured time (default:"
+                            + " 30, or more where the baseline is too noisy).")
     private String maxSlowdown;
 
     /** Whether any of these options is given. */
@@ -36,7 +37,7 @@ final class GateOptions {
                 Baseline.read(file)
                         .orElseThrow(() -> new Problem(
                                 "there is no baseline " + file,
-                                "./chaos baseline makes one of a run, best of one with --trials auto.")),
+                                "Record one with ./chaos baseline, preferably from a run with --trials auto.")),
                 tolerance);
     }
 
@@ -47,7 +48,7 @@ final class GateOptions {
         if (!maxSlowdown.matches("[1-9][0-9]{1,3}%?")) {
             throw new Problem(
                     "--max-slowdown '" + maxSlowdown + "' is not a percentage from 10 to 9999",
-                    "Give a whole number, such as 30. The gate ignores slowdowns below 10 %.");
+                    "Specify a whole number, such as 30. The gate ignores slowdowns below 10 %.");
         }
         return OptionalDouble.of(Integer.parseInt(maxSlowdown.replace("%", "")) / 100.0);
     }
@@ -60,7 +61,7 @@ final class GateOptions {
         gate.withinTolerance().forEach(line -> out.println("gate: within tolerance: " + line));
         gate.notCompared().forEach(line -> out.println("gate: not compared: " + line));
         gate.unproven().forEach(line -> out.println("gate: unproven: " + line));
-        gate.worse().forEach(line -> out.println("gate: WORSE: " + line));
+        gate.worse().forEach(line -> out.println("gate: REGRESSION: " + line));
         if (policy.baseline().flavours().isEmpty()
                 && !histories.get(0).began().setting().flavours().isEmpty()) {
             out.println(
@@ -70,11 +71,11 @@ final class GateOptions {
         if (gate.worse().isEmpty() && !gate.passed()) {
             var again = run.merge().isPresent()
                     ? "run the shards again with --trials auto --gate, and merge them"
-                    : "run again with --trials auto --gate --into "
+                    : "run again with --trials auto --gate --resume "
                             + histories.get(0).began().setting().run();
             out.println("gate: to add trials, " + again + "; ./chaos baseline --add adds a run to the baseline");
         }
-        out.println("gate against the " + policy.baseline().names() + ": " + gate);
+        out.println("gate against " + policy.baseline().names() + ": " + gate);
         return gate.exitCode();
     }
 }

@@ -13,8 +13,8 @@ import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Undoes the damage that earlier runs left on the testbed. */
-@Command(name = "heal", description = "Undo what earlier runs left broken; does nothing when all is whole.")
+/** Removes the faults that earlier runs left behind. */
+@Command(name = "heal", description = "Remove any faults that earlier runs left behind.")
 final class HealCommand implements Runnable {
     /** A node that was off starts its kubelet and its pods first; 12 s were measured. */
     private static final Duration READY = Duration.ofSeconds(90);
@@ -37,7 +37,7 @@ final class HealCommand implements Runnable {
         if (context.isGiven()) {
             var cluster = context.cluster(cliContext);
             cluster.heal(cliContext.home(), cliContext.programs(), out::println);
-            out.println("nothing that a run made is left in the cluster of the context " + cluster.context());
+            out.println("no resources from earlier runs remain in context " + cluster.context());
             return;
         }
         var finder = options.finder(cliContext);
@@ -51,7 +51,7 @@ final class HealCommand implements Runnable {
             }
             awaitReady(testbed);
             demandNoResidue(testbed);
-            out.println("testbed " + testbed.name() + " is whole");
+            out.println("testbed " + testbed.name() + " is healthy");
         }
     }
 
@@ -78,10 +78,9 @@ final class HealCommand implements Runnable {
         var residueAudit = new ResidueAudit(testbed);
         if (!cliContext.clock().eventually(READY, () -> residueAudit.look().isEmpty())) {
             throw new Problem(
-                    "healed, and yet faults have left something on testbed " + testbed.name() + ": "
+                    "fault leftovers remain after the rollback on testbed " + testbed.name() + ": "
                             + residueAudit.look(),
-                    "The journal has no entry for it, so it cannot be undone: `./chaos down` and `./chaos up` make the"
-                            + " testbed anew.");
+                    "The journal has no rollback steps for them. Recreate the testbed with `./chaos down` and `./chaos up`.");
         }
     }
 
@@ -96,10 +95,10 @@ final class HealCommand implements Runnable {
                 return now == all;
             });
             if (!ready) {
-                step.failed("not all are Ready");
+                step.failed("some nodes are not Ready");
                 throw new Problem(
-                        "not all nodes are Ready " + READY.toSeconds() + " s after healing",
-                        "`./chaos status` shows which; `./chaos down` and `./chaos up` make the testbed anew.");
+                        "some nodes are not Ready " + READY.toSeconds() + " s after the rollback",
+                        "Run `./chaos status` to list them, or recreate the testbed with `./chaos down` and `./chaos up`.");
             }
         }
     }

@@ -13,8 +13,8 @@ final class ImageOptions {
             converter = ModeConverter.class,
             defaultValue = "${sys:chaos.images:-auto}",
             description =
-                    "Which images are used: auto (upstream ones where they can be had, else ours), real or offline."
-                            + " Default: ${DEFAULT-VALUE}.")
+                    "Image source: real (upstream images), offline (locally built images) or auto (upstream if available,"
+                            + " otherwise local). Default: ${DEFAULT-VALUE}.")
     private ImageMode mode;
 
     ImageMode mode() {

@@ -15,15 +15,18 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Gets the container images, or says which are there. */
+/** Pulls, builds or lists the container images. */
 @Command(
         name = "images",
-        description = "Get the container images: upstream ones are pulled, ours are built once and kept.",
-        footer = {"", "Interrupted builds go on where they stopped. The first build of everything takes a while."})
+        description = "Pull or build the container images.",
+        footer = {
+            "",
+            "Built images are cached, so only the first build is slow. An interrupted build resumes where it stopped."
+        })
 final class ImagesCommand implements Runnable {
     private final CliContext cliContext;
 
-    @Parameters(paramLabel = "NAME", arity = "0..*", description = "Images to get; all of them if none is named.")
+    @Parameters(paramLabel = "NAME", arity = "0..*", description = "The images to pull or build (default: all).")
     private List<String> names = List.of();
 
     @Mixin
@@ -32,7 +35,7 @@ final class ImagesCommand implements Runnable {
     @Mixin
     private Prerequisites prerequisites;
 
-    @Option(names = "--list", description = "Only say which are there.")
+    @Option(names = "--list", description = "Only list the images and whether they are present.")
     private boolean list;
 
     ImagesCommand(CliContext cliContext) {
@@ -56,7 +59,7 @@ final class ImagesCommand implements Runnable {
         Map<String, Image> ready = images.ensure(wanted, cliContext.progress());
         show(images, wanted, ready);
         Duration took = cliContext.clock().since(began);
-        cliContext.console().out().println(ready.size() + " images are ready, after " + DurationText.of(took) + ".");
+        cliContext.console().out().println(ready.size() + " images are ready after " + DurationText.of(took) + ".");
     }
 
     private void show(Images images, List<String> wanted, Map<String, Image> there) {
@@ -77,7 +80,7 @@ final class ImagesCommand implements Runnable {
     /** What ./chaos up would run in place of ours. */
     private void showUpstream(Images images) {
         var out = cliContext.console().out();
-        out.println("upstream's software (./chaos list flavours):");
+        out.println("upstream images (see ./chaos list flavors):");
         RealFlavours.read(cliContext.home().resolve("stack"))
                 .components()
                 .values()
@@ -88,7 +91,7 @@ final class ImagesCommand implements Runnable {
                     out.printf(
                             "%-9s %s%n",
                             upstreamComponent.id(),
-                            missing.isEmpty() ? "in the engine" : "not in the engine: " + String.join(", ", missing));
+                            missing.isEmpty() ? "pulled" : "not pulled: " + String.join(", ", missing));
                 });
     }
 

@@ -11,13 +11,13 @@ abstract class LauncherCommand implements Runnable {
     @Spec
     private CommandSpec spec;
 
-    @Parameters(paramLabel = "MAVEN ARGUMENT", arity = "0..*", description = "Passed on to Maven.")
+    @Parameters(paramLabel = "MAVEN ARGUMENT", arity = "0..*", description = "Arguments for Maven.")
     private List<String> arguments = List.of();
 
     @Override
     public void run() {
         throw new Problem(
-                "'" + spec.name() + "' is carried out by the launcher",
+                "'" + spec.name() + "' is only available through the launcher script",
                 "Run ./chaos " + spec.name() + " " + String.join(" ", arguments));
     }
 }

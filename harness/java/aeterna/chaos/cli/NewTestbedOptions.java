@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** What a testbed shall be, if it has to be made; used as a picocli mixin. */
+/** The options for creating a testbed; used as a picocli mixin. */
 final class NewTestbedOptions {
     @Mixin
     private TestbedOptions testbed;
@@ -29,42 +29,44 @@ final class NewTestbedOptions {
             paramLabel = "NAME|FILE",
             defaultValue = "${sys:chaos.topology:-}",
             description =
-                    "Its zones and nodes: a name in kind-config/, or any file that kind takes as --config (default: the"
-                            + " profile's, or else " + TestbedDefaults.TOPOLOGY + ").")
+                    "The testbed's zones and nodes: a name in kind-config/, or a kind configuration file (default: from"
+                            + " the profile, otherwise " + TestbedDefaults.TOPOLOGY + ").")
     private String topology;
 
     @Option(
             names = "--timers",
             paramLabel = "NAME",
             defaultValue = "${sys:chaos.timers:-}",
-            description = "A block of kind-config/node-timers.yaml: stock or tuned (default: the profile's, or else "
-                    + TestbedDefaults.TIMERS + ").")
+            description =
+                    "Node failure detection timers from kind-config/node-timers.yaml: stock (Kubernetes defaults) or tuned"
+                            + " (default: from the profile, otherwise " + TestbedDefaults.TIMERS + ").")
     private String timers;
 
     @Option(
             names = "--provider",
             paramLabel = "NAME",
             defaultValue = "${sys:chaos.provider:-" + TestbedDefaults.AUTO + "}",
-            description = "What makes its nodes: k3s, kind or auto, which is k3s (default: ${DEFAULT-VALUE}).")
+            description = "The Kubernetes distribution: k3s, kind, or auto for k3s (default: ${DEFAULT-VALUE}).")
     private String provider;
 
     @Option(
-            names = "--flavour",
-            paramLabel = "COMPONENT=FLAVOUR",
-            description = "Whose software a component runs: real (upstream's), offline (ours) or auto (./chaos list"
-                    + " flavours).")
+            names = "--flavor",
+            paramLabel = "COMPONENT=FLAVOR",
+            description =
+                    "The image flavour of a component: real (upstream image), offline (locally built image or substitute)"
+                            + " or auto. See ./chaos list flavors.")
     private Map<String, String> flavours = Map.of();
 
-    @Option(
-            names = "--image",
-            paramLabel = "NAME=REFERENCE",
-            description = "Another upstream image than the one that is pinned.")
+    @Option(names = "--flavour", paramLabel = "COMPONENT=FLAVOUR", hidden = true)
+    private Map<String, String> releasedSpelling = Map.of();
+
+    @Option(names = "--image", paramLabel = "NAME=REFERENCE", description = "Override a pinned upstream image.")
     private Map<String, String> upstreamImages = Map.of();
 
     @Option(
             names = "--operator",
             paramLabel = "COMPONENT=SOURCE",
-            description = "Where the manifest of an upstream operator is had from: a URL or a file.")
+            description = "The URL or file of an upstream operator's manifest.")
     private Map<String, String> operators = Map.of();
 
     /** Where images come from. */
@@ -72,10 +74,11 @@ final class NewTestbedOptions {
         return images.mode();
     }
 
-    /** Whose software components run: what the options say, and before them the properties. */
+    /** The flavours of the components. Options override system properties, and {@code --flavor} overrides {@code --flavour}. */
     FlavourChoice flavours(Path home) {
-        var choice =
-                FlavourChoice.of(System.getProperties()).with(new FlavourChoice(flavours, upstreamImages, operators));
+        var choice = FlavourChoice.of(System.getProperties())
+                .with(new FlavourChoice(releasedSpelling, Map.of(), Map.of()))
+                .with(new FlavourChoice(flavours, upstreamImages, operators));
         choice.check(RealFlavours.read(home.resolve("stack")));
         return choice;
     }

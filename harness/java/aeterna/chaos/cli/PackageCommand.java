@@ -3,5 +3,5 @@ package aeterna.chaos.cli;
 import picocli.CommandLine.Command;
 
 /** Makes the package. */
-@Command(name = "package", description = "Make an archive that runs without this checkout, a compiler or Maven.")
+@Command(name = "package", description = "Build an archive that runs without this checkout, a compiler or Maven.")
 final class PackageCommand extends LauncherCommand {}

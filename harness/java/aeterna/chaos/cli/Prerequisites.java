@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 
 /** What this machine needs for testbeds, installed where that may be done; used as a picocli mixin. */
 final class Prerequisites {
-    @Option(names = "--no-install", description = "Install nothing on this machine.")
+    @Option(names = "--no-install", description = "Do not install missing prerequisites.")
     private boolean noInstall;
 
     /** Installs missing tools, where that is allowed; elsewhere the command that needs one says so. */
@@ -40,7 +40,7 @@ final class Prerequisites {
         }
         show(cliContext, diagnoses, fixes);
         var out = cliContext.console().out();
-        out.println("Doing this now (--no-install: only look):");
+        out.println("Applying these fixes (use --no-install to only check):");
         fixes.forEach(fix -> out.println("  " + fix));
         fixes.forEach(fix -> installer.apply(fix, cliContext.progress()));
         return doctor.examine();

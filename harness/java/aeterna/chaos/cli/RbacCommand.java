@@ -11,17 +11,20 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Prints what the owner of a cluster applies, so that a run may do there what it needs. */
+/** Prints the RBAC manifest that a run in an existing cluster needs. */
 @Command(
         name = "rbac",
-        description = "Print what the owner of a cluster must grant for a run there, and no more; nothing is applied.")
+        description = {
+            "Print the minimal RBAC manifest for a run in an existing cluster.",
+            "The command applies nothing. The cluster owner applies the manifest."
+        })
 final class RbacCommand implements Runnable {
     private final CliContext cliContext;
 
     @Parameters(
             arity = "0..*",
-            paramLabel = "LOSS",
-            description = "What is to be tried there (./chaos list --context); everything if none is named.")
+            paramLabel = "FAULT",
+            description = "The faults to allow (default: all). ./chaos list --context lists them.")
     private List<String> losses = List.of();
 
     @Mixin
@@ -34,8 +37,8 @@ final class RbacCommand implements Runnable {
             names = "--for",
             paramLabel = "USER",
             description =
-                    "Who gets the rights, such as jane or system:serviceaccount:ci:chaos (default: whom the context"
-                            + " logs in).")
+                    "The user who gets the permissions, such as jane or system:serviceaccount:ci:chaos (default: the"
+                            + " context's user).")
     private String user;
 
     RbacCommand(CliContext cliContext) {
@@ -48,8 +51,8 @@ final class RbacCommand implements Runnable {
         var scope = ExistingCluster.scope(new OwnRequest(file, losses));
         if (scope.removals().isEmpty()) {
             throw new Problem(
-                    "nothing of " + losses + " can be tried in a cluster that is not the harness's own",
-                    "Name losses such as kill-pod-gracefully, kill-leader or evict-node, or none for all of them.");
+                    "none of these faults can run in an existing cluster: " + String.join(", ", losses),
+                    "Specify faults such as kill-pod-gracefully, kill-leader or evict-node, or omit them to select all.");
         }
         cliContext.console().out().print(new Grant(user == null ? whoWeAre() : user, scope).manifest());
     }
@@ -58,7 +61,7 @@ final class RbacCommand implements Runnable {
         try (var api = context.cluster(cliContext).connect()) {
             return api.ask(api.access()::user)
                     .orElseThrow(() -> new Problem(
-                            "the cluster does not say whom the context logs in", "Name the user with --for."));
+                            "the API server did not report the context's user", "Specify the user with --for."));
         }
     }
 }

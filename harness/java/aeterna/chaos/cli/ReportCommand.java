@@ -14,18 +14,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Makes the reports of a run again from its history alone, or one report from the shards of a run. */
+/** Regenerates the reports of a run from its history, or merges the shards of a run. */
 @Command(
         name = "report",
-        description = "Make a run's report again from its history alone, or one report from the shards of a run.",
+        description = "Regenerate a run's report from its history, or merge the shards of a run.",
         footer = {
             "",
-            "Writes report.html, summary.json, junit.xml and allure-results/ into the run's folder. Ends with 2 when a part"
-                    + " of the history is damaged; the rest is reported all the same. Ends with 3 for a merged run that is"
-                    + " incomplete.",
+            "Writes report.html, summary.json, junit.xml, metrics.prom and allure-results/ to the run's directory.",
             "",
-            "Exit code with --merge: 0 all as expected, 1 a promise was unexpectedly BROKEN or something got worse, 2 usage, or"
-                    + " the shards do not belong together, 3 a shard is missing or unfinished, or something was VOID or unproven."
+            "Exit codes: 0 written, 2 usage error or a damaged history (the readable part is still reported), 3 a"
+                    + " merged run is incomplete.",
+            "Exit codes with --merge: 0 all as expected, 1 an unexpected verdict or a regression, 2 usage error or"
+                    + " mismatched shards, 3 a shard is missing or unfinished, or a result is VOID or lacks evidence."
         })
 final class ReportCommand implements Callable<Integer> {
     private final CliContext cliContext;
@@ -39,15 +39,16 @@ final class ReportCommand implements Callable<Integer> {
             names = "--merge",
             arity = "1..*",
             paramLabel = "DIR",
-            description = "Merge the runs of ./chaos run --shard I/N into a new run, and report that. Each DIR is the"
-                    + " directory of a shard, or has such directories below it.")
+            description =
+                    "Merge the runs of ./chaos run --shard I/N into a new run, and report it. Each DIR is a shard's"
+                            + " directory or contains such directories.")
     private List<Path> shards = List.of();
 
     @Option(
             names = "--gate",
             description =
-                    "With --merge: compare the merged run with the baseline. Implied if a shard ran with --gate, and"
-                            + " by --baseline and --max-slowdown.")
+                    "With --merge: compare the merged run with the baseline. Implied by --baseline, by --max-slowdown, or"
+                            + " if a shard ran with --gate.")
     private boolean gated;
 
     @Mixin
@@ -66,8 +67,8 @@ final class ReportCommand implements Callable<Integer> {
         }
         if (gated || gate.isGiven()) {
             throw new Problem(
-                    "--gate, --baseline and --max-slowdown need --merge",
-                    "./chaos gate compares a stored run with the baseline.");
+                    "--gate, --baseline and --max-slowdown require --merge",
+                    "To compare a stored run with the baseline, use ./chaos gate.");
         }
         var report = run.report(reports);
         write(report);
@@ -81,8 +82,7 @@ final class ReportCommand implements Callable<Integer> {
 
     private int merge() {
         if (run.isGiven()) {
-            throw new Problem(
-                    "--merge takes directories in place of a run's name", "Put every directory after --merge.");
+            throw new Problem("--merge cannot be combined with a run name", "Put every directory after --merge.");
         }
         var found = ShardSet.read(shards);
         var merged = found.merge(run.folder(reports));

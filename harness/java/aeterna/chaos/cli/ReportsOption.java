@@ -8,10 +8,10 @@ import picocli.CommandLine.Option;
 final class ReportsOption {
     @Option(
             names = "--reports",
-            paramLabel = "FOLDER",
+            paramLabel = "DIR",
             description =
-                    "The folder in which each run has one (default: reports/ of the checkout; outside of one, of the"
-                            + " current folder).")
+                    "The directory that contains the runs (default: reports/ in the checkout, or in the current directory"
+                            + " outside a checkout).")
     private Path folder;
 
     Reports or(Reports usual) {

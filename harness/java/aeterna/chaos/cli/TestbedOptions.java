@@ -33,6 +33,6 @@ final class TestbedOptions {
     /** The testbed, which must exist. */
     Testbed testbed(Provider finder) {
         return finder.find(name)
-                .orElseThrow(() -> new Problem("there is no testbed " + name, "Make it with `./chaos up`."));
+                .orElseThrow(() -> new Problem("there is no testbed " + name, "Create it with `./chaos up`."));
     }
 }

@@ -1,2 +1,2 @@
-/** The command line: one class per command, and the wiring of the rest behind it. */
+/** The command line, with one class per command. */
 package aeterna.chaos.cli;

@@ -161,7 +161,7 @@ public final class ConsoleProgress implements Progress {
             if (total > 0) {
                 line.append(done).append('/').append(total).append(", ");
             }
-            line.append(DurationText.of(elapsed)).append(" so far");
+            line.append(DurationText.of(elapsed)).append(" elapsed");
             String remaining = RemainingTime.of(elapsed, expected, done, total);
             if (!remaining.isEmpty()) {
                 line.append(", ").append(remaining);

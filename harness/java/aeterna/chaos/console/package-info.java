@@ -1,2 +1,2 @@
-/** What long work shows on a terminal or writes into a log: what, how far, how long still. */
+/** Console output: progress lines with the elapsed and remaining time, for terminals and for logs. */
 package aeterna.chaos.console;

@@ -19,19 +19,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What runs are expected to end with when that is not HELD, from a file of scenario, profile and provider, in that order:
+ * The expected results other than HELD, read from a file that is keyed by scenario, profile and provider:
  *
  * <pre>
  * PostgresPrimaryLossScenario.aStandbyTakesOver:
  *   as-documented:
- *     any:
- *       BROKEN: ANY 2 of 2 standbys
+ *     any: "BROKEN: every commit waits for both standbys"
  *     kind: HELD
  * </pre>
  *
- * A scenario is a class, for all its methods, one {@code Class.method}, or one case of it, {@code Class.method[case]}; a profile or a
- * provider may be {@code any}. What is said more narrowly wins: the case over the method over the class, then the named profile,
- * then the named provider.
+ * A scenario is a class, a {@code Class.method}, or a {@code Class.method[case]}. A profile or provider may be {@code any}. The
+ * most specific entry wins: first by scenario, then by profile, then by provider.
  */
 public final class Expectations {
     private static final String ANY = "any";
@@ -80,9 +78,9 @@ public final class Expectations {
     }
 
     /**
-     * Those of a stack of one's own.
+     * The expectations of a custom stack.
      *
-     * @param losses by name, or by kind for all of it
+     * @param losses by experiment name, or by fault kind for all its experiments
      */
     public static Expectations ofStack(String stack, Map<String, Expectation> losses) {
         Map<List<String>, Expectation> expected = new HashMap<>();
@@ -121,14 +119,13 @@ public final class Expectations {
                         .distinct()
                         .toList();
                 throw place.problem(
-                        "no promise is called '" + name + "'",
-                        "Name promises by their ids: " + String.join(", ", ids) + ".");
+                        "unknown promise '" + name + "'",
+                        "Use one of these promise ids: " + String.join(", ", ids) + ".");
             }
             if (expectation.ceilings().containsKey(name)
                     && named.stream().allMatch(promise -> promise.limit().isEmpty())) {
                 throw place.problem(
-                        "'" + name + "' measures no time, so it cannot have a ceiling",
-                        "Leave out 'under' and the time.");
+                        "'" + name + "' measures no time, so it cannot have a ceiling", "Remove 'under' and the time.");
             }
         }
     }
@@ -171,15 +168,15 @@ public final class Expectations {
             if (known.toString().equals(word)) {
                 if (reason.isEmpty() != (known == Word.HELD)) {
                     throw value.problem(
-                            known == Word.HELD ? "HELD needs no reason" : word + " without a reason",
+                            known == Word.HELD ? "HELD does not take a reason" : word + " requires a reason",
                             "Write 'HELD', 'BROKEN: reason', 'HELD or BROKEN: reason' or 'NOT APPLICABLE: reason'.");
                 }
                 return listing(value, known, reason, parts.group(2));
             }
         }
         throw value.problem(
-                "'" + word + "' is nothing that a run can be expected to end with",
-                "Write " + Stream.of(Word.values()).map(Word::toString).collect(Collectors.joining(", ")) + ".");
+                "unknown expected result '" + word + "'",
+                "Use one of: " + Stream.of(Word.values()).map(Word::toString).collect(Collectors.joining(", ")) + ".");
     }
 
     private static Expectation listing(Yaml value, Word word, String reason, String listed) {
@@ -187,7 +184,7 @@ public final class Expectations {
             return new Expectation(word, reason);
         }
         if (word == Word.HELD) {
-            throw value.problem(word + " breaks no promise", "Leave out '(" + listed + ")'.");
+            throw value.problem(word + " does not take a list of promises", "Remove '(" + listed + ")'.");
         }
         var items = Stream.of(listed.split(",", -1)).map(String::strip).toList();
         if (word == Word.NOT_APPLICABLE) {
@@ -200,8 +197,8 @@ public final class Expectations {
         }
         if (items.contains("")) {
             throw value.problem(
-                    "a promise is missing in '(" + listed + ")'",
-                    "Name each that may break, as in 'BROKEN (recoveryTime, redundancyTime): reason'.");
+                    "a promise id is missing in '(" + listed + ")'",
+                    "List each promise that may break, as in 'BROKEN (recoveryTime, redundancyTime): reason'.");
         }
         var names = new ArrayList<String>();
         var ceilings = new HashMap<String, Duration>();
@@ -230,7 +227,7 @@ public final class Expectations {
         var codes = Reason.ofVoid().stream().collect(Collectors.toMap(Reason::code, reason -> reason));
         if (!codes.containsKey(code)) {
             throw value.problem(
-                    "NOT APPLICABLE breaks no promise, and '" + code + "' is no reason code",
+                    "unknown reason code '" + code + "': NOT APPLICABLE takes reason codes, not promises",
                     Nearest.remedy(code, codes.keySet()));
         }
         return codes.get(code);
@@ -239,7 +236,7 @@ public final class Expectations {
     private static String pair(Yaml value) {
         var pairs = value.map();
         if (pairs.size() != 1) {
-            throw value.problem("one outcome is expected here, not " + pairs.size(), "Keep one of them.");
+            throw value.problem("expected one result here, but found " + pairs.size(), "Keep one of them.");
         }
         var only = pairs.entrySet().iterator().next();
         return only.getKey() + ": " + only.getValue().text();

@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What the HA page says, as {@code docs/promises.md} numbers it, and why no scenario tests some of it.
+ * Aeterna's HA requirements as {@code docs/promises.md} numbers them, and the reasons why some have no scenario.
  *
- * @param lines by number, in the page's order
+ * @param lines by number, in document order
  * @param untested reasons by number
  */
 public record PromisePage(Map<String, PageLine> lines, Map<String, String> untested) {
@@ -48,8 +48,8 @@ public record PromisePage(Map<String, PageLine> lines, Map<String, String> untes
             return of(Files.readAllLines(file));
         } catch (IOException unreadable) {
             throw new Problem(
-                    "what the page promises cannot be read from " + file + ": " + unreadable.getMessage(),
-                    "Run from the project's folder.",
+                    "cannot read Aeterna's HA requirements from " + file + ": " + unreadable.getMessage(),
+                    "Run the command from the project directory.",
                     unreadable);
         }
     }
@@ -79,7 +79,8 @@ public record PromisePage(Map<String, PageLine> lines, Map<String, String> untes
             }
         }
         if (pageLines.isEmpty()) {
-            throw new Problem("the file of the page's promises numbers none", "Restore docs/promises.md.");
+            throw new Problem(
+                    "the list of Aeterna's HA requirements has no numbered entries", "Restore docs/promises.md.");
         }
         return new PromisePage(pageLines, untested);
     }
@@ -103,8 +104,8 @@ public record PromisePage(Map<String, PageLine> lines, Map<String, String> untes
                     var pageLine = lines.get(number);
                     if (pageLine == null) {
                         throw new Problem(
-                                "the page promises nothing under the number " + number,
-                                "Name one of docs/promises.md.");
+                                "Aeterna's HA requirements have no item " + number,
+                                "Use a number from docs/promises.md.");
                     }
                     return pageLine;
                 })

@@ -6,12 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How far a whole run is from what was expected of it; each list holds one line per scenario.
+ * The results of a run compared with its expectations. Each list has one line per scenario.
  *
- * @param asExpected ended as expected, expected BROKENs and NOT APPLICABLEs among them
- * @param deviated proved something else: an unexpected BROKEN, and as well a BROKEN that was expected and HELD, for then
- *     the expectation, or what it rests on, is no longer true
- * @param unproven VOID where something should have been proven
+ * @param asExpected the results that match, including expected BROKEN and NOT APPLICABLE results
+ * @param deviated an unexpected BROKEN, or a HELD where BROKEN was expected, which means that the expectation is out of date
+ * @param unproven VOID where a verdict was expected
  */
 public record Tally(List<String> asExpected, List<String> deviated, List<String> unproven) {
     public Tally {

@@ -1,2 +1,2 @@
-/** What a run should end with, and what it means when it does not. */
+/** Expected results of scenarios, and their comparison with the actual verdicts. */
 package aeterna.chaos.expect;

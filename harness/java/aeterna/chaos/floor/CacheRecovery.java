@@ -22,7 +22,7 @@ record CacheRecovery(ServedPods pods) implements Formula {
 
     /** Operators look again after 5 s when something did not work, and give up a silent instance after 10 s. */
     private static final RecoveryTime PROMOTED =
-            RecoveryTime.takes("promoted by the operator", Duration.ZERO, Duration.ofSeconds(15), Stage.PROMOTE, "");
+            RecoveryTime.takes("promotion by the operator", Duration.ZERO, Duration.ofSeconds(15), Stage.PROMOTE, "");
 
     /** The cache of a Dragonfly object. */
     static CacheRecovery ofDragonfly(Yaml dragonfly, NodeTimers timers) {

@@ -105,13 +105,14 @@ record CloudNativePgRecovery(ClusterTimers timers, NodeSilence node, RecoveryTim
             case HUNG_INSIDE ->
                 timers.livenessSeesPostgres()
                         ? killed()
-                        : RecoveryTime.never("primary lease", "the manager of the old primary goes on renewing it");
+                        : RecoveryTime.never(
+                                "primary lease", "the old primary's instance manager keeps renewing the lease");
         };
     }
 
     /** Where no other will do, the lost instance has to come back by itself. */
     private RecoveryTime alone(FailureMode failureMode, String setting) {
-        var never = RecoveryTime.never("lost instance returns", setting);
+        var never = RecoveryTime.never("failed instance returns", setting);
         return switch (failureMode) {
             case DRAINED, SILENT, FROZEN -> never;
             case ANNOUNCED, ABRUPT, RESTARTED -> restarted();
@@ -123,7 +124,7 @@ record CloudNativePgRecovery(ClusterTimers timers, NodeSilence node, RecoveryTim
     /** A primary that is told to stop waits for its clients first, and poolers never leave. */
     private RecoveryTime stopped() {
         var smart = timers.smartShutdown();
-        return takes("clients leave", smart, smart, Stage.DETECT, "smartShutdownTimeout: " + smart.toSeconds())
+        return takes("clients disconnect", smart, smart, Stage.DETECT, "smartShutdownTimeout: " + smart.toSeconds())
                 .then(takes("primary stops", ZERO, ofSeconds(3), Stage.DETECT, ""));
     }
 
@@ -136,7 +137,7 @@ record CloudNativePgRecovery(ClusterTimers timers, NodeSilence node, RecoveryTim
     /** The old primary gives its lease up. */
     private RecoveryTime handedOver() {
         return takes(
-                        "lease handed over",
+                        "lease handover",
                         ZERO,
                         timers.retry(),
                         Stage.DECIDE,
@@ -169,7 +170,7 @@ record CloudNativePgRecovery(ClusterTimers timers, NodeSilence node, RecoveryTim
                 .then(takes(
                         "new primary published", silent.plusMillis(600), silent.plusMillis(1600), Stage.PUBLISH, ""))
                 .then(takes(
-                                "a standby attaches",
+                                "standby connects",
                                 ZERO,
                                 interval.plusSeconds(1),
                                 Stage.RECONNECT,
@@ -182,7 +183,7 @@ record CloudNativePgRecovery(ClusterTimers timers, NodeSilence node, RecoveryTim
     private RecoveryTime archiveAsked(int least, int most, Stage stage) {
         return timers.archives()
                 ? takes(
-                        "archive asked",
+                        "WAL archive queries",
                         question.multipliedBy(least),
                         question.multipliedBy(most).multipliedBy(SLOWER),
                         stage,
@@ -192,7 +193,7 @@ record CloudNativePgRecovery(ClusterTimers timers, NodeSilence node, RecoveryTim
 
     /** Once the pod is not Ready, the operator asks every instance on its list, and then begins the failover. */
     private RecoveryTime asked(RecoveryTime unready, boolean listed) {
-        return unready.then(takes("one status round", listed ? NO_CONNECTION : ZERO, NO_ANSWER, Stage.DETECT, ""))
+        return unready.then(takes("operator status check", listed ? NO_CONNECTION : ZERO, NO_ANSWER, Stage.DETECT, ""))
                 .then(delayed());
     }
 
@@ -221,7 +222,7 @@ record CloudNativePgRecovery(ClusterTimers timers, NodeSilence node, RecoveryTim
     /** It begins with the fault, and so in the first stage, though it is the decision that waits for its end. */
     private RecoveryTime receiversGone(Duration least, Duration most) {
         return takes(
-                "standbys let go",
+                "standbys disconnect",
                 least,
                 most.plusSeconds(1),
                 Stage.DETECT,
@@ -246,8 +247,8 @@ record CloudNativePgRecovery(ClusterTimers timers, NodeSilence node, RecoveryTim
                 .then(succeeded(FailureMode.RESTARTED));
     }
 
-    /** The same instance starts again and recovers from its own log. */
+    /** The same instance restarts and recovers from its own log. */
     private static RecoveryTime restarted() {
-        return takes("instance starts again", ofSeconds(2), ofSeconds(20), Stage.PROMOTE, "");
+        return takes("instance restarts", ofSeconds(2), ofSeconds(20), Stage.PROMOTE, "");
     }
 }

@@ -74,7 +74,7 @@ public record Configuration(List<Yaml> objects, NodeTimers nodeTimers, Duration 
         };
     }
 
-    /** Workloads that no Service leads to are missed by nobody in particular; operators see to theirs themselves. */
+    /** True if a Service selects the workload. Operator resources always count, because the operator creates their Services. */
     private boolean isServed(Yaml object) {
         var labels = object.textsAt("spec", "template", "metadata", "labels");
         return !group(object).equals("apps")
@@ -108,6 +108,6 @@ public record Configuration(List<Yaml> objects, NodeTimers nodeTimers, Duration 
     }
 
     static String id(Yaml object) {
-        return kind(object) + "/" + object.textAt("metadata", "name").orElse("(without a name)");
+        return kind(object) + "/" + object.textAt("metadata", "name").orElse("(unnamed)");
     }
 }

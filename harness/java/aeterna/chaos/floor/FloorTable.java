@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** How fast everything can recover from everything, and what would make a promise reachable, as lines for people. */
+/** Formats the floors of a configuration, and the settings that would make a promised recovery time achievable. */
 public final class FloorTable {
-    private static final List<String> HEADER = List.of("OBJECT", "FAULT", "FLOOR", "AT MOST", "GUILTY TIMER");
+    private static final List<String> HEADER = List.of("OBJECT", "FAULT", "FLOOR", "WORST CASE", "DOMINANT TIMER");
 
     private FloorTable() {}
 
@@ -73,7 +73,7 @@ public final class FloorTable {
         var first = alike.get(0);
         var faults = alike.stream().map(FloorTable::fault).collect(Collectors.joining("; "));
         return first.changes().isEmpty()
-                ? Stream.of(first.object() + ": no timer set otherwise makes it reachable: " + faults)
+                ? Stream.of(first.object() + ": no timer change can meet the limit: " + faults)
                 : Stream.concat(
                         Stream.of(first.object() + ": " + faults),
                         first.changes().stream().map(change -> "    " + change));

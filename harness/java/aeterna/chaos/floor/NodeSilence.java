@@ -41,7 +41,7 @@ record NodeSilence(Duration grace, Duration renewal, Duration look, Duration tol
     /** Until the node is declared gone. At best it had not renewed for a whole interval when it fell silent. */
     RecoveryTime declared() {
         return RecoveryTime.takes(
-                "node declared silent",
+                "node marked NotReady",
                 grace.compareTo(renewal) > 0 ? grace.minus(renewal) : Duration.ZERO,
                 grace.plus(look.multipliedBy(2)),
                 Stage.DETECT,
@@ -52,7 +52,7 @@ record NodeSilence(Duration grace, Duration renewal, Duration look, Duration tol
     RecoveryTime deleted(List<Yaml> tolerations) {
         var own = tolerations.stream().filter(NodeSilence::isOfSilence).findFirst();
         if (own.isPresent() && own.get().at("tolerationSeconds").isEmpty()) {
-            return RecoveryTime.never("pod deleted", "it tolerates " + UNREACHABLE + " for ever");
+            return RecoveryTime.never("pod deleted", "the pod tolerates " + UNREACHABLE + " indefinitely");
         }
         var stays = own.flatMap(said -> said.numberAt("tolerationSeconds"))
                 .map(Duration::ofSeconds)

@@ -44,7 +44,8 @@ record Probe(String name, Duration period, Duration timeout, int failures, boole
     RecoveryTime failed() {
         var setting = name + "Probe: periodSeconds " + period.toSeconds() + ", failureThreshold " + failures;
         if (!asks) {
-            return RecoveryTime.never(name + " probe failed", name + "Probe: tcpSocket, for which the kernel answers");
+            return RecoveryTime.never(
+                    name + " probe failed", name + "Probe: tcpSocket, which succeeds even if the process hangs");
         }
         var each = period.compareTo(timeout) > 0 ? period : timeout;
         var least = each.multipliedBy(failures - 1L).plus(timeout);

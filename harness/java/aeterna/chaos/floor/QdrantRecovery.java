@@ -89,7 +89,7 @@ record QdrantRecovery(ServedPods pods, Duration tick) implements Formula {
                 };
         return attempts.filter(any -> pods.replicas() > 1)
                 .map(least -> RecoveryTime.takes(
-                        "silent peer given up",
+                        "unresponsive peer timeout",
                         least.plus(LEAST_PAUSES),
                         ATTEMPTS.plus(MOST_PAUSES).multipliedBy(pods.replicas()),
                         Stage.DETECT,

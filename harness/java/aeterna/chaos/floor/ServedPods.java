@@ -27,7 +27,7 @@ record ServedPods(
         implements Formula {
     /** How long Services take to send requests elsewhere. */
     private static final RecoveryTime ROUTED =
-            RecoveryTime.takes("endpoints follow", Duration.ZERO, Duration.ofSeconds(2), Stage.PUBLISH, "");
+            RecoveryTime.takes("endpoints updated", Duration.ZERO, Duration.ofSeconds(2), Stage.PUBLISH, "");
 
     /** Those of a Deployment or StatefulSet. */
     static ServedPods of(Yaml workload, Configuration configuration) {
@@ -93,7 +93,7 @@ record ServedPods(
     RecoveryTime unready() {
         return readiness
                 .map(Probe::failed)
-                .orElseGet(() -> RecoveryTime.never("unready", "there is no readinessProbe"));
+                .orElseGet(() -> RecoveryTime.never("pod marked not Ready", "there is no readinessProbe"));
     }
 
     /** Until one that hangs is ended. */
@@ -110,7 +110,7 @@ record ServedPods(
 
     private RecoveryTime elsewhere() {
         return tied
-                ? RecoveryTime.never("pod elsewhere", "its volume is on that node")
+                ? RecoveryTime.never("pod rescheduled", "the pod's volume is on the failed node")
                 : node.deleted(tolerations).then(started());
     }
 

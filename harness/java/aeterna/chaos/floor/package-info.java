@@ -1,2 +1,2 @@
-/** How fast each part of a stack can recover by its timers: one formula each, over settings from manifests or from a live cluster. */
+/** Computes the floor, which is the minimum recovery time that the timers in manifests or in a live cluster allow. */
 package aeterna.chaos.floor;

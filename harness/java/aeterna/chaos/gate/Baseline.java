@@ -20,13 +20,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What runs are compared with: the contents of {@code reports/baseline.json}.
+ * The contents of {@code reports/baseline.json}, which the gate compares runs with.
  *
- * @param runs the runs it was made of, at least one
- * @param provider who made those runs' testbeds
- * @param topology those testbeds' shape
- * @param profile how the stack was configured
- * @param flavours where each component's image came from; empty if unknown
+ * @param runs the runs that it was recorded from, at least one
+ * @param provider the provider of their testbeds
+ * @param topology the topology of their testbeds
+ * @param profile the stack's configuration
+ * @param flavours the image flavour of each component; empty if unknown
  * @param nodeTimers the name of the testbeds' node timers; empty if unknown
  * @param scenarios by name
  * @param substitutes the parts written for this project that ran in place of the originals; no list if unknown
@@ -41,7 +41,7 @@ public record Baseline(
         SortedMap<String, ScenarioBaseline> scenarios,
         Optional<List<String>> substitutes) {
     private static final String OWN_BASELINE =
-            "a baseline of its own: run without --gate, then record it with ./chaos baseline (--baseline FILE keeps the old one).";
+            "a new baseline: run without --gate, then run ./chaos baseline. Use --baseline FILE to keep the old one.";
 
     public Baseline {
         runs = List.copyOf(runs);
@@ -131,8 +131,9 @@ public record Baseline(
         if (!unproven.isEmpty()) {
             var run = histories.get(0).began().setting().run();
             throw new Problem(
-                    "the run " + run + " is no baseline: " + String.join("; ", unproven),
-                    "Run that again with --into " + run + ", or --add the run to a baseline that has it.");
+                    "run " + run + " cannot be used as a baseline: " + String.join("; ", unproven),
+                    "Rerun those experiments with --resume " + run
+                            + ", or use --add with a baseline that contains them.");
         }
         return proven(histories);
     }
@@ -173,7 +174,7 @@ public record Baseline(
     public static List<String> unproven(List<History> histories) {
         return Series.of(histories).stream()
                 .filter(Baseline::saysNothing)
-                .map(series -> series.scenario() + " was VOID in it: "
+                .map(series -> series.scenario() + " was VOID: "
                         + series.decisive().judged().because())
                 .toList();
     }
@@ -192,8 +193,8 @@ public record Baseline(
         for (var run : other.runs) {
             if (runs.contains(run)) {
                 throw new Problem(
-                        "the run " + run + " is in the baseline already: its trials would count twice",
-                        "Add another run, or make the baseline anew without --add.");
+                        "run " + run + " is already in the baseline, so its trials would count twice",
+                        "Add another run, or omit --add to replace the baseline.");
             }
         }
         var both = new TreeMap<>(scenarios);
@@ -226,7 +227,7 @@ public record Baseline(
                         && other.scenarios.get(mine.getKey()).verdict()
                                 != mine.getValue().verdict())
                 .map(mine -> mine.getKey() + ": " + mine.getValue().verdict() + " in the baseline, "
-                        + other.scenarios.get(mine.getKey()).verdict() + " in the " + other.names())
+                        + other.scenarios.get(mine.getKey()).verdict() + " in " + other.names())
                 .toList();
     }
 
@@ -251,7 +252,7 @@ public record Baseline(
                 "flavours",
                 flavours(differing, ", "),
                 other.flavours(differing, ", "),
-                "Run with --flavour " + flavours(differing, " --flavour ") + ", or compare it with ");
+                "Run with --flavor " + flavours(differing, " --flavor ") + ", or compare it with ");
         if (substitutes.isPresent() && other.substitutes.isPresent()) {
             var before = new Substitutes(substitutes.get(), flavours.keySet());
             var now = new Substitutes(other.substitutes.get(), other.flavours.keySet());
@@ -260,7 +261,7 @@ public record Baseline(
                         "substitutes",
                         listed(before),
                         listed(now),
-                        "Run with the baseline's --images and --flavour, or compare it with ");
+                        "Run with the baseline's --images and --flavor, or compare it with ");
             }
         }
         if (!nodeTimers.isEmpty() && !other.nodeTimers.isEmpty()) {
@@ -285,8 +286,8 @@ public record Baseline(
     private void demandSame(String what, String before, String now, String fix) {
         if (!before.equals(now)) {
             throw new Problem(
-                    "the baseline (" + names() + ") is of the " + what + " '" + before + "', this run is of '" + now
-                            + "': they cannot be compared",
+                    "cannot compare this run with the baseline (" + names() + "): the baseline has " + what + " '"
+                            + before + "', but this run has '" + now + "'",
                     fix + OWN_BASELINE);
         }
     }

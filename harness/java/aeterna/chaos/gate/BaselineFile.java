@@ -70,15 +70,15 @@ final class BaselineFile {
             }
             if (!format.isInt() || format.intValue() != FORMAT) {
                 throw new Problem(
-                        file + " is a baseline of format " + format + ", and this version writes format " + FORMAT,
-                        "Use the version that wrote it, or make a new baseline with `./chaos baseline`.");
+                        file + " has baseline format " + format + ", but this version supports formats up to " + FORMAT,
+                        "Use the version that wrote it, or record a new baseline with `./chaos baseline`.");
             }
             tree.putIfAbsent("substitutes", tree.nullNode());
             return MAPPER.treeToValue(tree, Baseline.class);
         } catch (IOException | JacksonException | IllegalArgumentException malformed) {
             throw new Problem(
-                    file + " is no baseline: " + Words.of(malformed),
-                    "Fetch it again from version control, or make it anew with `./chaos baseline`.",
+                    file + " is not a valid baseline: " + Words.of(malformed),
+                    "Restore it from version control, or record a new one with `./chaos baseline`.",
                     malformed);
         }
     }

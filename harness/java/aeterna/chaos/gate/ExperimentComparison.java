@@ -78,7 +78,7 @@ final class ExperimentComparison {
             worse.add(line(before.verdict() + " became BROKEN: "
                     + broken.get().judged().because()));
         } else {
-            rate("kept", before.trials(), now.trials());
+            rate("held", before.trials(), now.trials());
         }
         return broken.isPresent();
     }
@@ -96,8 +96,8 @@ final class ExperimentComparison {
         var trials = now.trials().of();
         if (judged < trials
                 && (judged == 0 || was.trials().of() >= before.trials().of())) {
-            unproven.add(line(
-                    id + " is in the baseline, and this run judged it in " + judged + " of " + trials + " trials"));
+            unproven.add(line(id + " is in the baseline, but this run evaluated it in only " + judged + " of " + trials
+                    + " trials"));
         }
     }
 
@@ -110,16 +110,17 @@ final class ExperimentComparison {
                 .findFirst();
         if (broken.isEmpty() || rate.missed() > 0) {
             known.ifPresent(promise -> {
-                rate(id + ": kept", rate, now.trials());
+                rate(id + ": held", rate, now.trials());
                 finished(id, promise, now);
             });
         } else if (before.missesKnown()
                 || known.filter(promise -> !promise.measuredMs().isEmpty()).isPresent()) {
-            worse.add(line(id + " is BROKEN, and never was in the baseline: "
+            worse.add(line(id + " is BROKEN, but was never BROKEN in the baseline: "
                     + broken.get().because()));
         } else {
-            unproven.add(line(id + " is BROKEN, and the baseline's format does not say whether it was before: "
-                    + broken.get().because() + ". Make a new baseline"));
+            unproven.add(
+                    line(id + " is BROKEN, and the baseline's old format does not record whether it was BROKEN before: "
+                            + broken.get().because() + ". Record a new baseline"));
         }
     }
 
@@ -127,7 +128,7 @@ final class ExperimentComparison {
     private void finished(String id, PromiseRecord was, PromiseRecord now) {
         if (now.never() > 0 && was.never() == 0 && !was.measuredMs().isEmpty()) {
             worse.add(line(id + ": never finished in " + now.never() + " of "
-                    + now.finished().of() + " trials, and always did in the baseline"));
+                    + now.finished().of() + " trials, but always finished in the baseline"));
         } else {
             rate(id + ": finished", was.finished(), now.finished());
         }
@@ -138,11 +139,11 @@ final class ExperimentComparison {
             return;
         }
         var chance = now.chanceGiven(was);
-        var line = line(what + " in " + now + " trials, in the baseline in " + was);
+        var line = line(what + " in " + now + " trials, compared with " + was + " in the baseline");
         if (chance <= rateLevel) {
             worse.add(line);
         } else if (chance <= SUSPECT_RATE_LEVEL || now.of() < Slowdown.TRIALS) {
-            unproven.add(line + ": too few trials to tell that from chance");
+            unproven.add(line + ": too few trials to rule out chance");
             needsTrials = true;
         }
     }
@@ -155,19 +156,19 @@ final class ExperimentComparison {
         if (now.isEmpty()) {
             if (!was.isEmpty()) {
                 untold++;
-                notCompared.add(line(id + " has no time in this run"));
+                notCompared.add(line(id + " has no measurement in this run"));
             }
         } else if (was.isEmpty()) {
             untold++;
-            notCompared.add(line(id + " has no time in the baseline"));
+            notCompared.add(line(id + " has no measurement in the baseline"));
         } else if (Slowdown.comparable(was, now)) {
             compare(id, was, now);
         } else {
             untold++;
             var runIsShort = was.size() >= Slowdown.TRIALS;
             needsTrials |= runIsShort;
-            unproven.add(medians(id, was, now) + ": not compared, since " + (runIsShort ? "the run" : "the baseline")
-                    + " has fewer than " + Slowdown.TRIALS);
+            unproven.add(medians(id, was, now) + ": not compared, because " + (runIsShort ? "the run" : "the baseline")
+                    + " has fewer than " + Slowdown.TRIALS + " trials");
         }
     }
 
@@ -186,8 +187,8 @@ final class ExperimentComparison {
             }
             case UNDECIDED -> {
                 needsTrials = true;
-                unproven.add(medians + tail(was, now) + possible(was, now) + ", and "
-                        + Gate.percent(slowdown.tolerance()) + " is tolerated");
+                unproven.add(medians + tail(was, now) + possible(was, now) + ", and the tolerance is "
+                        + Gate.percent(slowdown.tolerance()));
             }
         }
     }
@@ -208,8 +209,8 @@ final class ExperimentComparison {
         var slow = Slowdown.outsideTail(was, now).missed();
         return slow == 0
                 ? ""
-                : "; " + slow + " took over " + words(Slowdown.tailFrom(was)) + ", in the baseline "
-                        + Slowdown.outsideTail(was, was).missed();
+                : "; " + slow + " took over " + words(Slowdown.tailFrom(was)) + ", compared with "
+                        + Slowdown.outsideTail(was, was).missed() + " in the baseline";
     }
 
     /** Where the time went in the slowest trial, for promises about outages. */

@@ -70,7 +70,7 @@ public record Gate(
     @Override
     public String toString() {
         return outcome() + "; recovery times compared: " + comparisons
-                + (noisy == 0 ? "" : ", of which too noisy for the tolerance: " + noisy)
+                + (noisy == 0 ? "" : ", with a tolerance widened for noise: " + noisy)
                 + (untold == 0 ? "" : ", not compared: " + untold)
                 + "; smallest detectable slowdown: "
                 + (detectable.isPresent() ? percent(detectable.getAsDouble()) : "none");
@@ -78,12 +78,12 @@ public record Gate(
 
     private String outcome() {
         if (!worse.isEmpty()) {
-            return "FAILED: " + worse.size() + " got worse";
+            return "FAILED: " + worse.size() + (worse.size() == 1 ? " regression" : " regressions");
         }
         if (!unproven.isEmpty()) {
             return "UNPROVEN: " + unproven.size() + " without enough evidence";
         }
-        return untold == 0 && notCompared.isEmpty() ? "passed" : "passed only for what was compared";
+        return untold == 0 && notCompared.isEmpty() ? "passed" : "passed, but some results were not compared";
     }
 
     static String percent(double share) {

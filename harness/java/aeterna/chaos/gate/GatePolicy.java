@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a run is held to. The significance levels depend on the baseline alone, so the test that stops {@code --trials auto}
- * and a later {@code chaos gate} agree.
+ * The rules of the gate. The significance levels depend only on the baseline, so {@code --trials auto} and a later {@code chaos
+ * gate} reach the same result.
  *
  * @param baseline what the run is compared with
  * @param maxSlowdown the slowdown that the trials must rule out in every time, such as 0.5 for 50 %; empty for 30 %, widened

@@ -3,7 +3,7 @@ package aeterna.chaos.gate;
 import org.apache.commons.statistics.distribution.HypergeometricDistribution;
 
 /**
- * How often something was kept.
+ * A pass rate: the number of trials in which an experiment or a promise held.
  *
  * @param kept 0 to {@code of}
  * @param of how many trials judged it
@@ -14,7 +14,7 @@ public record KeptRate(int kept, int of) {
     /** @throws IllegalArgumentException when a number is out of its range */
     public KeptRate {
         if (kept < 0 || kept > of) {
-            throw new IllegalArgumentException("nothing can be kept in " + kept + " of " + of + " trials");
+            throw new IllegalArgumentException("invalid pass rate: " + kept + " of " + of + " trials");
         }
     }
 

@@ -26,7 +26,7 @@ public record PromiseRecord(String text, KeptRate trials, List<Long> measuredMs,
         Objects.requireNonNull(trials, "a promise has no trials");
         measuredMs = List.copyOf(measuredMs);
         if (never < 0 || measuredMs.stream().anyMatch(time -> time < 0)) {
-            throw new IllegalArgumentException("'" + text + "' has a negative number");
+            throw new IllegalArgumentException("'" + text + "' has a negative time or count");
         }
     }
 

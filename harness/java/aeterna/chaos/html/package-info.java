@@ -1,2 +1,2 @@
-/** Pages for browsers: everything from outside is escaped on its way in, and all look alike. */
+/** Builds HTML pages with a shared style sheet, and escapes all external text. */
 package aeterna.chaos.html;

@@ -34,8 +34,8 @@ import java.util.stream.Collectors;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A run in Allure's format: one result per scenario, its steps the phases, its attachments the history, the summary and
- * the evidence. BROKEN is failed, VOID broken: Allure's words for what was refuted and what could not be tested.
+ * Writes a run in Allure's format, with one result per attempt. Phases become steps; the history, summary and evidence become
+ * attachments. BROKEN maps to Allure's "failed", and VOID to Allure's "broken".
  */
 final class AllureResults {
     /** Such as {@code 202611241620}: later nights have greater numbers, and a person can read them. */
@@ -87,7 +87,7 @@ final class AllureResults {
         executor.put("type", "aeterna-chaos");
         executor.put("buildOrder", Long.parseLong(BUILD_ORDER.format(began.wallTime())));
         executor.put("buildName", "run " + report.folder().name());
-        executor.put("reportName", "Aeterna chaos, run " + report.folder().name());
+        executor.put("reportName", "aeterna-chaos run " + report.folder().name());
         return JsonMapper.shared().writeValueAsString(executor) + "\n";
     }
 
@@ -141,7 +141,7 @@ final class AllureResults {
                 .setStatus(status(judged.verdict()))
                 .setStatusDetails(new StatusDetails()
                         .setMessage(judged.verdict() + ": " + VerdictConditions.withNotes(judged.because(), history))
-                        .setTrace("Run it again: " + VerdictLine.again(setting)))
+                        .setTrace("To reproduce: " + VerdictLine.again(setting)))
                 .setStart(clock.millis(began.at()))
                 .setStop(clock.millis(clock.last()))
                 .setSteps(steps(history, clock));
@@ -179,7 +179,7 @@ final class AllureResults {
                     .filter(entry -> entry.at() >= from && entry.at() <= to)
                     .findFirst();
             var step = new StepResult()
-                    .setName(phase.number() + " " + phase)
+                    .setName(phase.number() + " " + phase.label())
                     .setStage(Stage.FINISHED)
                     .setStatus(voided.isPresent() ? Status.BROKEN : Status.PASSED)
                     .setStart(clock.millis(from))

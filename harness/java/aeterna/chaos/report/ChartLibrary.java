@@ -44,7 +44,7 @@ record ChartLibrary(String version, String script, String style, String license)
     private static InputStream open(String name) {
         var stream = ChartLibrary.class.getResourceAsStream(name);
         if (stream == null) {
-            throw new IllegalStateException("the class path has no " + name + ": it is incomplete");
+            throw new IllegalStateException("resource " + name + " is missing from the class path");
         }
         return stream;
     }

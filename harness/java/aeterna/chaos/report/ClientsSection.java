@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** What an experiment's clients went through: what became of their writes, and how their requests ended. */
+/** The ledger of an experiment's writes, and the outcomes of each client's requests. */
 final class ClientsSection {
     private final Detail detail;
     private final Html page;
@@ -51,13 +51,13 @@ final class ClientsSection {
             page.element(
                             "p",
                             "class=\"quiet\"",
-                            "Never read back: the writes of " + String.join(", ", ledger.unread()) + ".")
+                            "The writes of " + String.join(", ", ledger.unread()) + " were not read back.")
                     .raw("\n");
         }
-        keys("lost", "acknowledged, and not there", ledger.lost(), true);
-        keys("duplicated", "there more than once", ledger.duplicated(), true);
-        keys("resurrected", "refused, and there nevertheless", ledger.resurrected(), true);
-        keys("stale", "missing on an instance that lags", ledger.stale(), false);
+        keys("lost", "acknowledged, but missing from the store", ledger.lost(), true);
+        keys("duplicated", "stored more than once", ledger.duplicated(), true);
+        keys("resurrected", "rejected, but present in the store", ledger.resurrected(), true);
+        keys("stale", "missing on a lagging replica", ledger.stale(), false);
     }
 
     private void count(Collection<String> keys, boolean known, boolean bad) {
@@ -86,10 +86,10 @@ final class ClientsSection {
         }
         page.raw("<h3>Clients</h3>\n<div class=\"wide\"><table class=\"clients\"><thead><tr>");
         page.element("th", "scope=\"col\"", "Client").element("th", "scope=\"col\" class=\"n\"", "Longest outage");
-        for (var column : List.of("OK", "FAIL", "UNKNOWN", "SHED", "median ms", "p99 ms")) {
+        for (var column : List.of("OK", "FAIL", "UNKNOWN", "SHED", "Median (ms)", "p99 (ms)")) {
             page.element("th", "scope=\"col\" class=\"n\"", column);
         }
-        page.element("th", "scope=\"col\"", "What went wrong most often").raw("</tr></thead><tbody>\n");
+        page.element("th", "scope=\"col\"", "Most frequent error").raw("</tr></thead><tbody>\n");
         for (var client : history.clients()) {
             client(history, client);
         }
@@ -105,7 +105,7 @@ final class ClientsSection {
                 .sorted()
                 .toArray();
         page.raw("<tr><th scope=\"row\">").text(client.name()).raw("<br><small>");
-        page.text("every " + Words.of(client.spacing()) + ", deadline " + Words.of(client.deadline()));
+        page.text("one request every " + Words.of(client.spacing()) + ", timeout " + Words.of(client.deadline()));
         if (!client.caveat().isEmpty()) {
             page.raw("<br>").element("strong", "", client.caveat());
         }
@@ -122,7 +122,7 @@ final class ClientsSection {
     private static String outage(History history, Client client) {
         if (!client.outside()) {
             var unanswered = history.ops(client).stream().filter(op -> !op.ok()).count();
-            return "in " + client.vantage() + ", not judged; unanswered for about "
+            return "in " + client.vantage() + ", not part of the verdict; no response for about "
                     + Words.of(client.spacing().multipliedBy(unanswered));
         }
         var told = history.all(Finding.class)

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** The part of a page that tells of one experiment: its verdict, its promises, and in order what was seen. */
+/** The report's section on one experiment: its verdict, promises and observations. */
 final class ExperimentSection {
     private static final int WORDS = 400;
 
@@ -58,12 +58,13 @@ final class ExperimentSection {
         new ServiceSection(page).write(history);
         page.raw("<p class=\"expected\">");
         var asExpected = setting.expected().metBy(history);
-        page.text("Expected " + setting.expected() + (asExpected ? ", and so it is." : "; "));
-        page.raw(asExpected ? "" : "<strong class=\"deviation\">this is not what was expected.</strong>");
-        page.raw("</p>\n<p class=\"again\">Run it again: ");
+        page.text("Expected " + setting.expected() + (asExpected ? ". The result matches." : ". "));
+        page.raw(asExpected ? "" : "<strong class=\"deviation\">The result does not match.</strong>");
+        page.raw("</p>\n<p class=\"again\">To reproduce: ");
         page.element("code", "", VerdictLine.again(setting)).raw("</p>\n");
         for (var source : setting.sources()) {
-            page.element("p", "class=\"source\"", "The page, " + source).raw("\n");
+            page.element("p", "class=\"source\"", "Aeterna's HA requirements, " + source)
+                    .raw("\n");
         }
         promises(history);
         new FaultSection(page).write(history);
@@ -83,7 +84,7 @@ final class ExperimentSection {
         page.raw("<div class=\"wide\"><table class=\"promises\"><thead>");
         page.raw("<tr><th scope=\"col\">Promise</th><th scope=\"col\">Verdict</th><th scope=\"col\""
                 + " class=\"n\">Promised</th><th scope=\"col\" class=\"n\">Measured</th><th scope=\"col\""
-                + " class=\"n\">±</th><th scope=\"col\">Because</th></tr></thead><tbody>\n");
+                + " class=\"n\">±</th><th scope=\"col\">Reason</th></tr></thead><tbody>\n");
         VerdictLine.findings(history).forEach(this::promise);
         page.raw("</tbody></table></div>\n");
     }
@@ -106,45 +107,44 @@ final class ExperimentSection {
         page.raw("<h3>Timeline</h3>\n");
         var timeline = Timeline.of(history, detail.slots());
         if (timeline.isEmpty()) {
-            page.element("p", "class=\"quiet\"", "No client ever began: there is nothing to draw.")
+            page.element("p", "class=\"quiet\"", "There is no timeline, because no client started.")
                     .raw("\n");
             return;
         }
         page.element(
                 "p",
                 "class=\"quiet\"",
-                "Seconds from " + (timeline.get().act() ? "the act" : "the run's beginning")
-                        + ". A bar reaches from the last OK answer before an outage to the first one of the service"
-                        + " that came to stay. Requests stand where they were due. Drag to zoom in; double click for"
-                        + " all.");
+                "Time is in seconds since " + (timeline.get().act() ? "fault injection" : "the start of the experiment")
+                        + ". An outage bar spans from the last successful response to the start of stable service."
+                        + " Requests appear at their scheduled time. Drag to zoom in; double-click to reset.");
         page.element("p", "class=\"quiet\"", pods(timeline.get())).raw("\n");
-        page.raw("<figure class=\"timeline\" aria-label=\"Timeline; the tables below say the same in words\""
+        page.raw("<figure class=\"timeline\" aria-label=\"Timeline; the tables below contain the same data\""
                 + " data-timeline=\"t"
                 + number + "\"></figure>\n");
         page.raw("<script type=\"text/plain\" id=\"t" + number + "\">")
                 .raw(timeline.get().packed())
-                .raw("</script>\n"
-                        + "<noscript><p>The timeline is drawn by a script; the tables say the"
-                        + " same.</p></noscript>\n");
+                .raw(
+                        "</script>\n"
+                                + "<noscript><p>The timeline requires JavaScript. The tables contain the same data.</p></noscript>\n");
     }
 
-    /** Such as {@code 4 of 31 pods have a lane: something happened to them, or they led. To 27 nothing happened.} */
+    /** Such as {@code The timeline shows 4 of 31 pods, which changed state or were leaders. Unchanged pods: 27.} */
     private static String pods(Timeline timeline) {
         var drawn = timeline.pods().size();
         var all = drawn + timeline.morePods() + timeline.quietPods();
-        var lanes = drawn + " of " + all + " pods have a lane: something happened to them, or they led.";
-        var more = timeline.morePods() == 0 ? "" : " " + timeline.morePods() + " more are in the table of changes.";
-        var quiet = timeline.quietPods() == 0 ? "" : " To " + timeline.quietPods() + " nothing happened.";
-        return drawn == 0 ? "Nothing happened to any of the " + all + " pods." : lanes + more + quiet;
+        var lanes = "The timeline shows " + drawn + " of " + all + " pods, which changed state or were leaders.";
+        var more = timeline.morePods() == 0 ? "" : " " + timeline.morePods() + " more appear only in the event table.";
+        var quiet = timeline.quietPods() == 0 ? "" : " Unchanged pods: " + timeline.quietPods() + ".";
+        return drawn == 0 ? "None of the " + all + " pods changed state." : lanes + more + quiet;
     }
 
     private void changes(History history) {
         var zero = Timeline.zero(history);
         var timelineEvents = TimelineEvent.of(history);
         page.raw("<details><summary>")
-                .text(timelineEvents.size() + " changes: pods, roles, events, the runner's own steps");
+                .text(timelineEvents.size() + " events: pod and role changes, Kubernetes events and harness actions");
         page.raw("</summary><div class=\"wide\"><table class=\"changes\"><thead>");
-        page.row("th", List.of("Seconds", "Source", "About", "What")).raw("</thead><tbody>\n");
+        page.row("th", List.of("Seconds", "Source", "Object", "Event")).raw("</thead><tbody>\n");
         TimelineEvent.atMost(detail.rows(), timelineEvents).forEach(timelineEvent -> {
             page.raw("<tr class=\"" + timelineEvent.mark().toString().toLowerCase(Locale.ROOT) + "\">");
             page.element("td", "class=\"n\"", relative(timelineEvent.at() - zero));
@@ -161,9 +161,9 @@ final class ExperimentSection {
 
     private void phases(History history) {
         var last = history.all(Entry.Timed.class).mapToLong(Entry::at).max().orElseThrow();
-        page.raw("<details><summary>").text("The run's steps and how long each took");
+        page.raw("<details><summary>").text("Phases and their durations");
         page.raw("</summary><div class=\"wide\"><table class=\"phases\"><thead>");
-        page.row("th", List.of("Step", "From", "Took")).raw("</thead><tbody>\n");
+        page.row("th", List.of("Phase", "Start (s)", "Duration")).raw("</thead><tbody>\n");
         for (var phase : Timeline.phases(history, Timeline.zero(history), last)) {
             page.raw("<tr>").element("td", "", phase.text());
             page.element("td", "class=\"n\"", signed(BigDecimal.valueOf(phase.from())));
@@ -187,7 +187,7 @@ final class ExperimentSection {
         var files = report.evidence(history);
         page.raw("<h3>Evidence</h3>\n");
         if (files.isEmpty()) {
-            page.raw("<p class=\"quiet\">No files were kept.</p>\n");
+            page.raw("<p class=\"quiet\">No evidence files were saved.</p>\n");
             return;
         }
         var below = report.folder().evidence(history.began().setting());

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** What was broken in an experiment: whom it hit, how long it took, who saw it, and which recovery could be expected. */
+/** The fault of an experiment: its targets, injection time, witness and floor. */
 final class FaultSection {
     private final Html page;
 
@@ -25,20 +25,20 @@ final class FaultSection {
         var began = history.began();
         page.raw("<dl class=\"story\">\n").entry("Fault", began.fault() + " (" + began.hold() + ")");
         page.entry(
-                "Hit",
+                "Targets",
                 history.first(Entry.Injecting.class)
                         .map(act -> words(act.planned().hit()))
-                        .orElse("nothing: the act never began"));
-        page.entry("Act", act(history));
+                        .orElse("none: the injection did not start"));
+        page.entry("Injection", act(history));
         page.entry("Witness", witness(history));
-        page.entry("Floor", floor(history)).raw("</dl>\n");
+        page.entry("Floor (minimum recovery time)", floor(history)).raw("</dl>\n");
     }
 
-    /** How long the act and the way back took: an act of seconds is no failure of one moment. */
+    /** The duration of the injection and of the rollback. A slow injection is not an instantaneous failure. */
     private static String act(History history) {
         var done = history.first(Entry.InjectionDone.class);
         if (done.isEmpty()) {
-            return "was never done to the end";
+            return "did not complete";
         }
         var took = "took "
                 + Words.of(
@@ -47,7 +47,7 @@ final class FaultSection {
         var healing = history.began(Phase.HEAL);
         return healed.isEmpty() || healing.isEmpty()
                 ? took
-                : took + ", the way back " + Words.of(Duration.ofNanos(healed.getAsLong() - healing.getAsLong()));
+                : took + "; the rollback took " + Words.of(Duration.ofNanos(healed.getAsLong() - healing.getAsLong()));
     }
 
     private static String words(BlastRadius blastRadius) {
@@ -55,7 +55,7 @@ final class FaultSection {
         add(parts, "pod", blastRadius.pods());
         add(parts, "node", blastRadius.nodes());
         add(parts, "zone", blastRadius.zones());
-        return parts.isEmpty() ? "nothing" : String.join("; ", parts);
+        return parts.isEmpty() ? "none" : String.join("; ", parts);
     }
 
     private static void add(List<String> parts, String what, Collection<String> names) {
@@ -70,11 +70,11 @@ final class FaultSection {
         return sightings.stream()
                 .filter(sighted -> sighted.at() >= from && sighted.sighting().seen() == Observation.Extent.LANDED)
                 .findFirst()
-                .map(landed -> landed.sighting() + ", seen " + after(landed.at() - from) + " the act")
+                .map(landed -> landed.sighting() + ", observed " + after(landed.at() - from) + " injection")
                 .or(() -> sightings.stream()
                         .reduce((earlier, later) -> later)
                         .map(last -> last.sighting().toString()))
-                .orElse("was never asked");
+                .orElse("not checked");
     }
 
     private static String after(long nanos) {
@@ -84,16 +84,16 @@ final class FaultSection {
     private static String floor(History history) {
         return history.first(Entry.FloorComputed.class)
                 .map(computed -> words(computed.floor()) + outOfReach(computed.outOfReach()))
-                .orElse("not known");
+                .orElse("unknown");
     }
 
     private static String words(Floor floor) {
-        return floor.parts().isEmpty()
-                ? "no live timer stands in the way of a recovery"
-                : "the fastest recovery that the live timers allow: " + floor.explained();
+        return floor.parts().isEmpty() ? "no configured timer delays the recovery" : floor.explained();
     }
 
     private static String outOfReach(List<String> promises) {
-        return promises.isEmpty() ? "" : ". Out of reach before anything was broken: " + String.join(", ", promises);
+        return promises.isEmpty()
+                ? ""
+                : ". These promises cannot be met with the configured timers: " + String.join(", ", promises);
     }
 }

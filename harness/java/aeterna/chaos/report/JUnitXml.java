@@ -15,8 +15,8 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 
 /**
- * A run in the format that continuous integration reads, as Surefire writes it: BROKEN is a failure, VOID an error, one that was
- * repeated a flaky error, HELD a pass. Nothing is ever skipped, for what is skipped looks green.
+ * Writes a run as JUnit XML in Surefire's dialect: HELD passes, BROKEN is a failure, VOID is an error, and a retried VOID is a
+ * flaky error. No test is marked as skipped, because CI systems show skipped tests as green.
  */
 final class JUnitXml {
     private final List<History> histories;
@@ -78,7 +78,7 @@ final class JUnitXml {
             error(xml, "history", "the whole history can be read", problem.getMessage(), problem.remedy());
         }
         for (var line : incomplete) {
-            error(xml, "shards", "every shard is complete", line, "Run the shard again, and merge again.");
+            error(xml, "shards", "every shard is complete", line, "Rerun the shard, then repeat the merge.");
         }
         xml.writeCharacters("\n");
         xml.writeEndElement();
@@ -113,7 +113,7 @@ final class JUnitXml {
             xml.writeStartElement(judged.verdict() == Verdict.BROKEN ? "failure" : "error");
             attribute(xml, "type", judged.verdict().toString());
             attribute(xml, "message", because);
-            xml.writeCharacters(legal(findings(history) + "Run it again: " + VerdictLine.again(setting) + "\n"));
+            xml.writeCharacters(legal(findings(history) + "To reproduce: " + VerdictLine.again(setting) + "\n"));
             xml.writeEndElement();
         }
         for (var repeated : series.histories().stream().filter(series::repeated).toList()) {
@@ -121,7 +121,7 @@ final class JUnitXml {
             xml.writeStartElement("flakyError");
             attribute(xml, "type", Verdict.VOID.toString());
             attribute(xml, "message", repeated.judged().because());
-            xml.writeCharacters("it was repeated");
+            xml.writeCharacters("The attempt was retried.");
             xml.writeEndElement();
         }
         xml.writeCharacters("\n    ");

@@ -41,7 +41,7 @@ final class MergedRun {
         } catch (IOException | UncheckedIOException unwritable) {
             throw new Problem(
                     "cannot merge the shards into " + folder.path() + ": " + unwritable,
-                    "Make room on the disk, or name another directory with --reports.",
+                    "Free disk space, or specify another directory with --reports.",
                     unwritable);
         }
         RecordFile.write(folder.merge(), merge);
@@ -84,7 +84,7 @@ final class MergedRun {
         if (Files.notExists(folder.merge())) {
             throw new Problem(
                     folder.path() + " exists and is not a merged run",
-                    "Move it away, or name another directory with --reports.");
+                    "Move it, or specify another directory with --reports.");
         }
         // Without its history, what is left of it is no longer a run.
         Files.deleteIfExists(folder.history());

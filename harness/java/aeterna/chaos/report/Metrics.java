@@ -33,13 +33,13 @@ final class Metrics {
         for (var verdict : Verdict.values()) {
             gauge(
                     "chaos.scenario.verdict",
-                    "1 for what the scenario ended with",
+                    "1 if the scenario ended with this verdict, otherwise 0",
                     scenario.and("verdict", verdict.toString()),
                     series.verdict() == verdict ? 1 : 0);
         }
         gauge(
                 "chaos.scenario.as.expected",
-                "1 when it ended as it was expected to",
+                "1 if the scenario had its expected result, otherwise 0",
                 scenario,
                 series.asExpected() ? 1 : 0);
         series.counted().forEach(history -> trial(history, scenario));
@@ -55,19 +55,19 @@ final class Metrics {
                     finding.measured()
                             .ifPresent(time -> gauge(
                                     "chaos.measured.seconds",
-                                    "What was measured of a promise",
+                                    "Measured time of a promise, in seconds",
                                     promise,
                                     seconds(time)));
                     gauge(
                             "chaos.promised.seconds",
-                            "What was promised",
+                            "Time limit of a promise, in seconds",
                             promise,
                             seconds(finding.limit().orElseThrow()));
                 });
         for (var outcome : Op.Outcome.values()) {
             gauge(
                     "chaos.requests",
-                    "Requests of all clients",
+                    "Number of requests from all clients, by outcome",
                     trial.and("outcome", outcome.name().toLowerCase(Locale.ROOT)),
                     (double) history.all(Op.class)
                             .filter(op -> op.outcome() == outcome)

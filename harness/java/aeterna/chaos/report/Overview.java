@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The top of a page: what was not kept and why, then every scenario against the verdicts. */
+/** The top of the report: the results that need attention, then a table of all scenarios by verdict. */
 final class Overview {
     private static final List<Verdict> COLUMNS = List.of(Verdict.HELD, Verdict.BROKEN, Verdict.VOID);
     /** The promised time stands here on the line of times, and what took longer has the rest of it. */
@@ -68,11 +68,13 @@ final class Overview {
             page.element("p", "", VerdictLine.because(history));
             if (series.asExpected() && !series.expected().reason().isEmpty()) {
                 page.element(
-                        "p", "class=\"soft\"", "Known: " + series.expected().reason());
+                        "p",
+                        "class=\"soft\"",
+                        "Known issue: " + series.expected().reason());
             }
             series.expected()
                     .brokenBesides(history)
-                    .forEach(promise -> page.element("p", "class=\"deviation\"", "Not known to break: " + promise));
+                    .forEach(promise -> page.element("p", "class=\"deviation\"", "Unexpectedly BROKEN: " + promise));
             page.element("code", "", VerdictLine.again(history.began().setting()));
             series.histories().stream().filter(series::repeated).forEach(this::repeated);
             page.raw("</div></li>\n");
@@ -83,7 +85,7 @@ final class Overview {
     /** A repeated VOID does not count, and is shown all the same. */
     private void repeated(History history) {
         var attempt = history.began().setting().trial().attempt();
-        page.raw("<p class=\"soft\">").text("Attempt " + attempt + " was VOID and was repeated: ");
+        page.raw("<p class=\"soft\">").text("Attempt " + attempt + " was VOID and was retried: ");
         page.raw("<a href=\"#s" + number(history) + "\">")
                 .text(VerdictLine.because(history))
                 .raw("</a></p>");
@@ -96,8 +98,9 @@ final class Overview {
                 .add(series));
         page.raw("<div class=\"wide\"><table class=\"matrix\"><thead><tr><th scope=\"col\">Scenario</th>");
         COLUMNS.forEach(verdict -> page.element("th", "scope=\"col\"", verdict.toString()));
-        page.raw("<th scope=\"col\">Nearest to its limit <small>each dot a trial; the line is what was promised</small>"
-                + "</th></tr></thead><tbody>\n");
+        page.raw(
+                "<th scope=\"col\">Promise closest to its limit <small>one dot per trial; the line marks the limit</small>"
+                        + "</th></tr></thead><tbody>\n");
         scenarios.forEach((name, experiments) -> {
             page.raw("<tr>").element("th", "scope=\"row\"", name);
             for (var verdict : COLUMNS) {
@@ -120,7 +123,7 @@ final class Overview {
                 var known = repeated || series.expected().metBy(history);
                 var trial = history.began().setting().trial().toString();
                 var title = series.scenario().replaceFirst("^[^.]*\\.", "") + (trial.isEmpty() ? "" : ", " + trial)
-                        + ": " + (repeated ? "repeated, for " : "") + VerdictLine.because(history);
+                        + ": " + (repeated ? "retried. " : "") + VerdictLine.because(history);
                 page.raw("<a class=\"sign " + VerdictBadge.style(verdict) + (known ? "" : " news") + "\" href=\"#s"
                         + number(history) + "\" title=\"" + Html.escape(Html.shorten(title, 240)) + "\">"
                         + VerdictBadge.of(verdict) + "</a>");
@@ -138,7 +141,7 @@ final class Overview {
             page.text("–");
             return;
         }
-        page.raw("<svg class=\"margins\" role=\"img\" aria-label=\"" + dots.size() + " measured\" viewBox=\"0 0 "
+        page.raw("<svg class=\"margins\" role=\"img\" aria-label=\"" + dots.size() + " measured trials\" viewBox=\"0 0 "
                 + WIDTH
                 + " 18\" width=\"" + WIDTH + "\" height=\"18\"><path d=\"M" + EDGE + " 9H" + (WIDTH - EDGE) + "M"
                 + PROMISED + " 1v16\"/>");

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /**
- * A run as one page that needs nothing beside itself. Every fact is in its text; the script only draws the timelines, and
- * the page's own policy lets no other script run, such as one in a log line.
+ * A run as one self-contained HTML page. The script only draws the timelines. The Content Security Policy blocks all other
+ * scripts, such as one in a log line.
  */
 final class Page {
     private static final DateTimeFormatter WALL_TIME = DateTimeFormatter.ofPattern(
@@ -61,7 +61,7 @@ final class Page {
         page.raw("<meta name=\"color-scheme\" content=\"light dark\">\n");
         page.element("title", "", overall() + " · " + report.folder().name()).raw("\n<style>\n");
         page.raw(charts.style()).raw("\n").raw(Html.style());
-        page.raw("</style>\n</head>\n<body>\n<a class=\"skip\" href=\"#main\">To the scenarios</a>\n");
+        page.raw("</style>\n</head>\n<body>\n<a class=\"skip\" href=\"#main\">Skip to the scenarios</a>\n");
         header();
         page.raw("<main id=\"main\">\n");
         damage();
@@ -77,12 +77,13 @@ final class Page {
                 experimentSection.write(series, history, histories.indexOf(history) + 1, open);
             }
         }
-        page.raw("</main>\n<footer>").text("Computed from ").raw("<a href=\"history.jsonl\">history.jsonl</a>");
-        page.text(" alone; ")
+        page.raw("</main>\n<footer>").text("Generated from ").raw("<a href=\"history.jsonl\">history.jsonl</a>");
+        page.text(". Run ")
                 .raw("<code>")
                 .text(VerdictLine.launcher() + " report " + report.folder().name())
                 .raw("</code>");
-        page.text(" makes this page again. For machines: ").raw("<a href=\"summary.json\">summary.json</a>, ");
+        page.text(" to regenerate this page. Machine-readable results: ")
+                .raw("<a href=\"summary.json\">summary.json</a>, ");
         page.raw("<a href=\"junit.xml\">junit.xml</a>, allure-results/. Charts: uPlot ")
                 .text(charts.version());
         page.text(" (MIT licence).").raw("</footer>\n");
@@ -137,14 +138,14 @@ final class Page {
         page.raw("<header>\n");
         Summary.ownersEnds(histories)
                 .forEach(command -> page.raw("<p class=\"owner\">")
-                        .text("The cluster's owner ends this run, and removes all that it made, with ")
+                        .text("To abort this run and delete the resources that it created, the cluster owner can run ")
                         .element("code", "", command)
                         .raw("</p>\n"));
-        page.raw("<p class=\"kicker\">Aeterna chaos · run ").text(setting.run()).raw("</p>\n");
+        page.raw("<p class=\"kicker\">aeterna-chaos · run ").text(setting.run()).raw("</p>\n");
         page.element("h1", "class=\"" + (good ? "good" : "bad") + "\"", overall())
                 .raw("\n");
         page.raw("<dl class=\"facts\">");
-        fact("Began", WALL_TIME.format(began.wallTime()));
+        fact("Started", WALL_TIME.format(began.wallTime()));
         fact("Seed", String.valueOf(setting.seed()));
         report.merge().ifPresent(merge -> fact("Shards", String.valueOf(merge.count())));
         fact("Provider", setting.provider());
@@ -163,7 +164,7 @@ final class Page {
         var standIns = components(flavours, "offline");
         var real = components(flavours, "real");
         if (!standIns.isEmpty()) {
-            page.raw("<strong>Stand-ins</strong> (built from package registries): ")
+            page.raw("<strong>Locally built images</strong> (flavour offline): ")
                     .text(standIns)
                     .raw(". ");
         }
@@ -207,7 +208,7 @@ final class Page {
         if (report.damage().isEmpty()) {
             return;
         }
-        page.raw("<section class=\"damage\" role=\"alert\"><h2>A part of this run's history cannot be read</h2><ul>\n");
+        page.raw("<section class=\"damage\" role=\"alert\"><h2>Part of this run's history cannot be read</h2><ul>\n");
         report.damage()
                 .forEach(problem -> page.element("li", "", problem.getMessage() + ". " + problem.remedy())
                         .raw("\n"));

@@ -107,9 +107,9 @@ record PodLanes(List<LaneDraft> lanes, int quiet, int more) {
             var where = seen.node().isEmpty() ? "" : " on " + seen.node();
             var text =
                     switch (state) {
-                        case "gone" -> "terminating or gone";
+                        case "gone" -> "terminating or deleted";
                         case "ready" -> "Ready" + where;
-                        case "pending" -> "pending: it has no node";
+                        case "pending" -> "Pending, not scheduled";
                         default -> "not Ready" + where;
                     };
             var again = seen.restarts() - restarts;

@@ -19,11 +19,11 @@ final class RecordFile {
         }
         try {
             return Optional.of(Optional.ofNullable(JsonText.read(Files.readString(file), type))
-                    .orElseThrow(() -> new IOException("it holds null")));
+                    .orElseThrow(() -> new IOException("the file contains only null")));
         } catch (IOException | Problem unreadable) {
             throw new Problem(
                     "cannot read " + file + ": " + Words.of(unreadable),
-                    "Fetch the run again, and read it with the version that wrote it.",
+                    "Download the run again, or use the version of aeterna-chaos that wrote it.",
                     unreadable);
         }
     }
@@ -35,7 +35,7 @@ final class RecordFile {
         } catch (IOException unwritable) {
             throw new Problem(
                     "cannot write " + file + ": " + unwritable,
-                    "Make room on the disk, or make the directory writable.",
+                    "Free disk space, or make the directory writable.",
                     unwritable);
         }
     }

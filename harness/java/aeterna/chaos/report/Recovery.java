@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The part of a page that says where the time of a recovery went, and what it was like in other trials. */
+/** The stages of a recovery, and the distribution of recovery times over the trials. */
 final class Recovery {
     private static final int WIDTH = 640;
     private static final int MARGIN = 10;
@@ -26,16 +26,8 @@ final class Recovery {
     /** The stages of the longest outage. */
     void stages(History history) {
         Attribution.of(history).ifPresent(split -> {
-            page.raw("<h3>Where the time went</h3>\n<div class=\"wide\"><table class=\"stages\"><thead>");
-            page.row(
-                            "th",
-                            List.of(
-                                    "Stage",
-                                    "Took",
-                                    "Ended when",
-                                    "Timers of ours in it",
-                                    "Waited for timers",
-                                    "Waited for a CPU"))
+            page.raw("<h3>Recovery stages</h3>\n<div class=\"wide\"><table class=\"stages\"><thead>");
+            page.row("th", List.of("Stage", "Duration", "Ending event", "Timers", "Timer wait", "CPU wait"))
                     .raw("</thead><tbody>\n");
             for (var share : split.shares()) {
                 page.raw("<tr>").element("th", "scope=\"row\"", share.name());
@@ -50,17 +42,19 @@ final class Recovery {
             page.element(
                             "p",
                             "class=\"quiet\"",
-                            "Of " + Words.of(split.outage().measured()) + ", " + Words.of(split.waited())
-                                    + " were certainly spent waiting for timers. Outside them, waiting for a CPU cost "
-                                    + Words.of(split.starved())
-                                    + (StarvedTime.measured(history) ? "." : " at most, estimated from utilisation."))
+                            "The outage lasted " + Words.of(split.outage().measured())
+                                    + ". Timers account for at least " + Words.of(split.waited())
+                                    + ". CPU starvation added " + Words.of(split.starved())
+                                    + (StarvedTime.measured(history)
+                                            ? "."
+                                            : " at most, estimated from CPU utilization."))
                     .raw("\n");
         });
     }
 
     /** What the number of trials proves, and every trial's times if there were several. */
     void trials(Series series) {
-        page.element("p", "class=\"quiet\"", "The promises were " + series.evidence() + ".")
+        page.element("p", "class=\"quiet\"", "Trials: " + series.evidence() + ".")
                 .raw("\n");
         series.measured()
                 .forEach((promise, times) -> Spread.of(times).ifPresent(spread -> {
@@ -69,8 +63,8 @@ final class Recovery {
                     page.element(
                             "p",
                             "",
-                            "Median " + spread.median() + ", nine of ten within " + spread.p90()
-                                    + "; in brackets the bounds with 90 % confidence.");
+                            "Median " + spread.median() + ", p90 " + spread.p90()
+                                    + ". Parentheses show 90 % confidence intervals.");
                     strip(times, limit(series, promise));
                 }));
     }
@@ -116,7 +110,7 @@ final class Recovery {
                 Locale.ROOT,
                 "<text x=\"%d\" y=\"44\" font-size=\"11\" text-anchor=\"end\" fill=\"currentColor\">",
                 WIDTH - MARGIN));
-        page.text(limit.map(promised -> "dashed: promised " + Words.of(promised))
+        page.text(limit.map(promised -> "dashed line: limit of " + Words.of(promised))
                         .orElse(Words.of(slowest)))
                 .raw("</text></svg>\n");
     }

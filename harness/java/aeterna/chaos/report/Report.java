@@ -13,13 +13,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A run read back, and everything that is made of it: {@code summary.json}, {@code report.html}, {@code junit.xml},
- * {@code metrics.prom} and {@code allure-results/}. The same histories and evidence make the same bytes every time.
+ * A stored run and its outputs: {@code summary.json}, {@code report.html}, {@code junit.xml}, {@code metrics.prom} and {@code
+ * allure-results/}. The same histories and evidence always produce the same bytes.
  *
- * @param folder the run's
+ * @param folder the run's directory
  * @param histories at least one, in the order in which they were written
- * @param damage what could not be read
- * @param merge what it was merged from; empty unless it was merged from shards
+ * @param damage the parts of the history that could not be read
+ * @param merge the shards that it was merged from; empty for any other run
  */
 public record Report(RunFolder folder, List<History> histories, List<Problem> damage, Optional<MergeFile> merge) {
     public Report {
@@ -48,13 +48,13 @@ public record Report(RunFolder folder, List<History> histories, List<Problem> da
             throw salvaged.damage().stream()
                     .findFirst()
                     .orElseGet(() -> new Problem(
-                            folder.history() + " holds no scenario",
+                            folder.history() + " contains no experiments",
                             ShardFile.read(folder)
                                             .filter(shard ->
                                                     shard.plan().experiments().isEmpty())
                                             .isPresent()
-                                    ? "It is a shard without experiments. ./chaos report --merge reports it with the other shards."
-                                    : "The run ended before its first scenario began: run it again."));
+                                    ? "This shard is empty. Use ./chaos report --merge to report it with the other shards."
+                                    : "The run ended before its first experiment started. Run it again."));
         }
         return new Report(
                 folder, salvaged.histories(), salvaged.damage(), RecordFile.read(folder.merge(), MergeFile.class));
@@ -74,9 +74,9 @@ public record Report(RunFolder folder, List<History> histories, List<Problem> da
             new AllureResults(this).write();
         } catch (IOException unwritable) {
             throw new Problem(
-                    "cannot write the report into " + folder.path() + ": " + unwritable,
-                    "Make room on the disk, or make the folder writable; then ./chaos report " + folder.name()
-                            + " makes it from the history.",
+                    "cannot write the report to " + folder.path() + ": " + unwritable,
+                    "Free disk space, or make the directory writable. Then run ./chaos report " + folder.name()
+                            + " to generate the report from the history.",
                     unwritable);
         }
     }

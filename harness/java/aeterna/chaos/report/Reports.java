@@ -13,10 +13,10 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The folder that holds one folder per run, and {@value #LATEST} beside them: a link to the last run, or a file with its
- * name where links cannot be made.
+ * The reports directory, with one subdirectory per run. {@value #LATEST} is a symbolic link to the last run, or a file with its
+ * name where links are not supported.
  *
- * @param path need not be there yet
+ * @param path need not exist yet
  */
 public record Reports(Path path) {
     private static final String LATEST = "latest";
@@ -34,7 +34,8 @@ public record Reports(Path path) {
                     .sorted(Comparator.reverseOrder())
                     .toList();
         } catch (IOException unreadable) {
-            throw new Problem("cannot read " + path + ": " + unreadable.getMessage(), "Check its rights.", unreadable);
+            throw new Problem(
+                    "cannot read " + path + ": " + unreadable.getMessage(), "Check its permissions.", unreadable);
         }
     }
 
@@ -46,9 +47,9 @@ public record Reports(Path path) {
         }
         if (!Files.isDirectory(there) || !Files.isWritable(there)) {
             throw new Problem(
-                    "no report can be written to " + path + ": " + there
-                            + (Files.isDirectory(there) ? " is read-only" : " is no folder"),
-                    "Name another folder with --reports (for Maven -Dchaos.reports=FOLDER).");
+                    "cannot write reports to " + path + ": " + there
+                            + (Files.isDirectory(there) ? " is read-only" : " is not a directory"),
+                    "Specify another directory with --reports (Maven: -Dchaos.reports=DIR).");
         }
     }
 
@@ -71,7 +72,7 @@ public record Reports(Path path) {
         if (!runs.contains(run)) {
             throw new Problem(
                     "there is no run '" + run + "' in " + path,
-                    runs.isEmpty() ? "./chaos run makes one." : Nearest.remedy(run, runs));
+                    runs.isEmpty() ? "Start a run with ./chaos run." : Nearest.remedy(run, runs));
         }
         return begin(run);
     }
@@ -92,12 +93,12 @@ public record Reports(Path path) {
             }
         } catch (IOException unreadable) {
             throw new Problem(
-                    "cannot read " + latest + ": " + unreadable.getMessage(), "Name a run instead.", unreadable);
+                    "cannot read " + latest + ": " + unreadable.getMessage(), "Specify a run by name.", unreadable);
         }
         return runs().stream()
                 .findFirst()
                 .map(this::begin)
-                .orElseThrow(() -> new Problem("there is no run in " + path, "./chaos run makes one."));
+                .orElseThrow(() -> new Problem("there is no run in " + path, "Start a run with ./chaos run."));
     }
 
     /** Marks a run as the last one. */
@@ -117,8 +118,8 @@ public record Reports(Path path) {
             Files.move(next, latest, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException unwritable) {
             throw new Problem(
-                    "cannot make " + latest + ": " + unwritable,
-                    "Remove what is in its place, if anything.",
+                    "cannot create " + latest + ": " + unwritable,
+                    "Remove any file or directory with that name.",
                     unwritable);
         }
     }

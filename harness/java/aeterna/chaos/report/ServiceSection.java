@@ -37,7 +37,7 @@ final class ServiceSection {
                     "Recovery time",
                     (levels.recovered() ? "" : "> ") + Words.of(levels.recoveryTime()),
                     levels.recovered() ? "" : "not recovered at the end");
-            figure("Total downtime", Words.of(levels.totalDowntime()), "of the worst client");
+            figure("Total downtime", Words.of(levels.totalDowntime()), "of the worst-affected client");
             figure("Failed requests", percent(levels), levels.failed() + " of " + levels.requests());
             figure("Observed for", Words.of(levels.observed()), "after a baseline of " + Words.of(baseline(levels)));
             page.raw("</dl>\n<table><thead><tr><th scope=\"col\">Latency</th>");

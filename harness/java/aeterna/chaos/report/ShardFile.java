@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 public record ShardFile(ShardPlan plan, boolean narrowed, boolean gated, boolean finished, int attempts) {
     public ShardFile {
-        Objects.requireNonNull(plan, "it has no plan");
+        Objects.requireNonNull(plan, "the plan is missing");
     }
 
     /** That of a run; empty if the run is not a shard. */

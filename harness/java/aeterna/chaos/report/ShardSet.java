@@ -19,7 +19,7 @@ public final class ShardSet {
     private static final int NAMED = 3;
 
     private static final String SAME_COMMAND =
-            "Merge only the shards of one run: the same version and the same command, except for the I of --shard I/N.";
+            "Merge only shards of the same run. They must use the same version and command, except for I in --shard I/N.";
 
     private final List<StoredShard> shards;
     private final List<Path> withoutShard;
@@ -56,7 +56,7 @@ public final class ShardSet {
         if (!withoutShard.isEmpty() && !shards.isEmpty() && shards.size() == set.count()) {
             throw new Problem(
                     "there is no shard in " + withoutShard.get(0),
-                    "Leave it out: the other directories have all shards.");
+                    "Omit this directory. The other directories contain all shards.");
         }
         return set;
     }
@@ -66,7 +66,7 @@ public final class ShardSet {
             if (!shard.file().plan().experiments().contains(setting.scenario())) {
                 throw new Problem(
                         shard + " ran " + setting.scenario() + ", which is not one of its experiments",
-                        "Its history.jsonl and shard.json are of different runs. Fetch or run the shard again.");
+                        "Its history.jsonl and shard.json belong to different runs. Download or run the shard again.");
             }
         }
     }
@@ -96,7 +96,7 @@ public final class ShardSet {
             throw new Problem(
                     "shard " + one.shard() + " is given twice: " + one.folder().path() + " and "
                             + other.folder().path(),
-                    "Give each shard once.");
+                    "Specify each shard once.");
         }
     }
 

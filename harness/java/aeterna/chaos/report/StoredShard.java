@@ -40,7 +40,7 @@ record StoredShard(RunFolder folder, ShardFile file, List<History> histories, Li
         if (Files.exists(folder.history())) {
             throw new Problem(
                     directory + " is a run, but not a shard",
-                    "Merge only runs of ./chaos run --shard I/N. A dry run is not a shard.");
+                    "Merge only runs created by ./chaos run --shard I/N. A dry run is not a shard.");
         }
         if (!Files.isDirectory(directory)) {
             return List.of();

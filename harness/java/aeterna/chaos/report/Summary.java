@@ -25,19 +25,19 @@ import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The contents of {@code summary.json}: a stable interface for other programs. Milliseconds are whole
- * numbers, except for latencies; what is not known is null.
+ * The contents of {@code summary.json}, a stable interface that {@code docs/summary-json.md} describes. Times are whole
+ * milliseconds, except for latencies. Unknown values are null.
  *
  * @param run the run's name
- * @param seed where its choices came from
- * @param provider who made the testbed
- * @param topology the testbed's shape
- * @param profile how the stack was configured
- * @param flavours where the images came from, by component
+ * @param seed the seed of its random choices
+ * @param provider the provider of the testbed
+ * @param topology the testbed's zones and nodes
+ * @param profile the stack's configuration
+ * @param flavours the image flavour of each component
  * @param scenarios in the order in which they ran
- * @param ownersEnd what the owner of a cluster of others types to end the run and remove all that it made; left out on testbeds
- * @param timeSpentMs where the run's time went, by activity
- * @param shards what it was merged from; left out unless it was merged from shards
+ * @param ownersEnd the command that aborts a run in an existing cluster and deletes its resources; omitted on testbeds
+ * @param timeSpentMs the run's duration, by activity
+ * @param shards the shards that it was merged from; omitted for any other run
  */
 public record Summary(
         String run,

@@ -18,7 +18,6 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
@@ -198,8 +197,8 @@ record Timeline(
             namedSpans.add(new NamedSpan(
                     seconds(began.get(i).at() - zero),
                     seconds(next - zero),
-                    phase.name().toLowerCase(Locale.ROOT).replace('_', ' '),
-                    phase.number() + " " + phase));
+                    phase.label(),
+                    phase.number() + " " + phase.label()));
         }
         return namedSpans;
     }
@@ -217,7 +216,7 @@ record Timeline(
         return new NamedSpan(
                 seconds(act.getAsLong() - zero),
                 seconds(over - zero),
-                held ? "held for " + length : "one-shot",
+                held ? "active for " + length : "one-shot",
                 history.began().fault());
     }
 

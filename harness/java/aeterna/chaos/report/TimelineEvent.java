@@ -54,7 +54,7 @@ record TimelineEvent(long at, EventMark mark, String source, String subject, Str
                         fact.subject(),
                         fact.what()));
             } else if (entry instanceof Entry.RouteSeen route) {
-                var what = route.ready().isEmpty() ? "no pod gets traffic" : String.join(", ", route.ready());
+                var what = route.ready().isEmpty() ? "no ready endpoints" : String.join(", ", route.ready());
                 if (last.put("route " + route.service(), what) != null) {
                     timelineEvents.add(
                             new TimelineEvent(route.at(), EventMark.OTHER, "endpoints", route.service(), what));
@@ -68,9 +68,9 @@ record TimelineEvent(long at, EventMark mark, String source, String subject, Str
             } else if (entry instanceof Entry.Looked look) {
                 // Only a changed result is shown: the wording may count seconds.
                 if (!(look.check() + look.steady()).equals(last.put("look", look.check() + look.steady()))) {
-                    var what = look.steady() ? "holds" : look.seen();
+                    var what = look.steady() ? "passed" : look.seen();
                     timelineEvents.add(
-                            new TimelineEvent(look.at(), EventMark.RUNNER, "steady check", look.check(), what));
+                            new TimelineEvent(look.at(), EventMark.RUNNER, "steady-state check", look.check(), what));
                 }
             } else if (entry instanceof Entry.Sighted sighted) {
                 var what = sighted.sighting().toString();
@@ -78,21 +78,21 @@ record TimelineEvent(long at, EventMark mark, String source, String subject, Str
                     timelineEvents.add(new TimelineEvent(sighted.at(), EventMark.RUNNER, "witness", "", what));
                 }
             } else if (entry instanceof Entry.Injecting act) {
-                timelineEvents.add(
-                        runner(act.at(), "the act begins: " + history.began().fault()));
+                timelineEvents.add(runner(
+                        act.at(), "fault injection started: " + history.began().fault()));
             } else if (entry instanceof Entry.InjectionDone done) {
-                timelineEvents.add(runner(done.at(), "the act is done"));
+                timelineEvents.add(runner(done.at(), "fault injection completed"));
             } else if (entry instanceof Entry.Served served) {
-                timelineEvents.add(runner(served.at(), "every client had been served for its settled window"));
+                timelineEvents.add(runner(served.at(), "service is stable for all clients"));
             } else if (entry instanceof Entry.Healed healed) {
-                timelineEvents.add(runner(healed.at(), "healed: the undo was carried out"));
+                timelineEvents.add(runner(healed.at(), "fault removed"));
             } else if (entry instanceof Entry.Redundant redundant) {
-                timelineEvents.add(runner(redundant.at(), "redundant: every steady check holds again"));
+                timelineEvents.add(runner(redundant.at(), "full redundancy restored: all steady-state checks pass"));
             } else if (entry instanceof Entry.Trouble trouble) {
                 timelineEvents.add(
-                        new TimelineEvent(trouble.at(), EventMark.RUNNER, "trouble", trouble.where(), trouble.what()));
+                        new TimelineEvent(trouble.at(), EventMark.RUNNER, "error", trouble.where(), trouble.what()));
             } else if (entry instanceof Entry.Voided voided) {
-                timelineEvents.add(runner(voided.at(), "void: " + voided.because()));
+                timelineEvents.add(runner(voided.at(), "VOID: " + voided.because()));
             }
         });
         history.all(RunEvent.class).flatMap(event -> of(event).stream()).forEach(timelineEvents::add);
@@ -136,7 +136,7 @@ record TimelineEvent(long at, EventMark mark, String source, String subject, Str
             var op = telling.get(i);
             var before = i == 0 ? null : telling.get(i - 1);
             if (before == null || !before.instance().equals(op.instance()) || before.timeline() != op.timeline()) {
-                var what = "acknowledges writes, on timeline " + op.timeline();
+                var what = "acknowledges writes on WAL timeline " + op.timeline();
                 timelineEvents.add(new TimelineEvent(op.ended(), EventMark.ROLE, "clients", op.instance(), what));
             }
         }
@@ -144,14 +144,14 @@ record TimelineEvent(long at, EventMark mark, String source, String subject, Str
     }
 
     private static TimelineEvent runner(long at, String what) {
-        return new TimelineEvent(at, EventMark.RUNNER, "runner", "", what);
+        return new TimelineEvent(at, EventMark.RUNNER, "harness", "", what);
     }
 
     private static void changed(Entry.PodSeen before, Entry.PodSeen pod, List<TimelineEvent> timelineEvents) {
         var where = pod.node().isEmpty() ? "" : " on " + pod.node();
         if (pod.gone()) {
             if (before == null || !before.gone() || !before.uid().equals(pod.uid())) {
-                timelineEvents.add(pod(pod, EventMark.GONE, "terminating or gone" + where));
+                timelineEvents.add(pod(pod, EventMark.GONE, "terminating or deleted" + where));
             }
             return;
         }
@@ -159,11 +159,11 @@ record TimelineEvent(long at, EventMark mark, String source, String subject, Str
             timelineEvents.add(pod(
                     pod,
                     pod.ready() ? EventMark.READY : EventMark.UNREADY,
-                    "a new pod" + where + (pod.ready() ? ", Ready" : ", not Ready")));
+                    "created" + where + (pod.ready() ? ", Ready" : ", not Ready")));
             return;
         }
         if (pod.restarts() > before.restarts()) {
-            timelineEvents.add(pod(pod, EventMark.UNREADY, "restarted, " + pod.restarts() + " in all"));
+            timelineEvents.add(pod(pod, EventMark.UNREADY, "container restarted, restart count " + pod.restarts()));
         }
         if (pod.ready() != before.ready()) {
             timelineEvents.add(pod(

@@ -38,8 +38,9 @@ final class VerdictConditions {
                         && conditions.laterEviction().isZero())) {
             return Optional.empty();
         }
-        return Optional.of(conditions.nodeTimers() + " timers: stock adds " + Words.of(conditions.laterDetection())
-                + " to node failure detection and " + Words.of(conditions.laterEviction()) + " to pod eviction");
+        return Optional.of(conditions.nodeTimers() + " timers: Kubernetes defaults add "
+                + Words.of(conditions.laterDetection()) + " to node failure detection and "
+                + Words.of(conditions.laterEviction()) + " to pod eviction");
     }
 
     static List<String> caveats(History history) {
@@ -59,7 +60,7 @@ final class VerdictConditions {
         add(parts, "substitutes", String.join(", ", conditions.substitutes()));
         if (!conditions.leftOut().isEmpty()) {
             add(parts, "deployed", String.join(", ", conditions.deployed()));
-            add(parts, "left out", String.join(", ", conditions.leftOut()));
+            add(parts, "not deployed", String.join(", ", conditions.leftOut()));
         }
         var byFlavour = new TreeMap<String, List<String>>();
         setting.flavours()

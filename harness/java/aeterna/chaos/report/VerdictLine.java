@@ -80,7 +80,7 @@ final class VerdictLine {
                         Optional.empty(),
                         Optional.empty(),
                         Duration.ZERO,
-                        "never judged",
+                        "not evaluated",
                         List.of()));
         return Stream.concat(findings.stream(), unjudged).toList();
     }
@@ -102,7 +102,7 @@ final class VerdictLine {
                     + option("context", conditions.context(), "")
                     + option("probe-image", conditions.probeImage(), "")
                     + (conditions.stopConditions() || conditions.probeImage().isEmpty()
-                            ? " # a preview: add your --stop-when options and --yes"
+                            ? " # dry run: add your --stop-when options and --yes"
                             : " --yes");
         }
         // Another profile may have another default topology and other default timers.

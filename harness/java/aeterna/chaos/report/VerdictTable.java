@@ -26,7 +26,7 @@ public final class VerdictTable {
     /** The table of a run, each line with its line feed. */
     public static String of(List<History> histories) {
         var text = new StringBuilder();
-        row(text, "SCENARIO", "VERDICT", "EXPECTED", "MEASURED (PROMISED)", "BECAUSE");
+        row(text, "SCENARIO", "VERDICT", "EXPECTED", "MEASURED (PROMISED)", "REASON");
         for (var series : Series.of(histories)) {
             series.histories().stream().filter(series::repeated).forEach(history -> repeated(text, history));
             var history = series.representative();
@@ -69,7 +69,7 @@ public final class VerdictTable {
                 .filter(series -> series.verdict() == Verdict.BROKEN && !series.asExpected())
                 .toList();
         if (!broken.isEmpty()) {
-            text.append("To run again what was BROKEN:\n");
+            text.append("To reproduce the BROKEN results:\n");
             broken.forEach(series -> text.append("  ")
                     .append(VerdictLine.again(series.decisive().began().setting()))
                     .append('\n'));
@@ -83,7 +83,7 @@ public final class VerdictTable {
                 name(history.began().setting()) + "\n (attempt "
                         + history.began().setting().trial().attempt() + ")",
                 history.judged().verdict().toString(),
-                "repeated",
+                "retried",
                 "",
                 Html.shorten(history.judged().because(), BECAUSE));
     }

@@ -50,7 +50,7 @@
             const slots = data.lanes[0].ok.length;
             this.times = Array.from({length: slots}, (_, slot) => data.from + (slot + 0.5) * data.slot);
             this.rows = [
-                {kind: "phases", name: "step", height: THIN_ROW},
+                {kind: "phases", name: "phase", height: THIN_ROW},
                 ...(data.windows.length ? [{kind: "windows", name: "window", height: THIN_ROW}] : []),
                 {kind: "fault", name: "fault", height: THIN_ROW},
                 ...data.lanes.map((lane, index) => ({kind: "client", name: lane.name, lane, index, height: ROW})),
@@ -93,8 +93,8 @@
             const ends = data.lanes.flatMap(lane => lane.outages.map(outage => outage.to));
             const over = Math.max(data.fault ? data.fault.to : 0, ...ends);
             const margin = Math.max(1, over / 10);
-            zoom("the fault", () => this.zoom(-margin, over + margin));
-            zoom("everything", () => this.zoom(data.from, data.to));
+            zoom("Fault", () => this.zoom(-margin, over + margin));
+            zoom("All", () => this.zoom(data.from, data.to));
             zoom("\u25c0", () => this.pan(-0.25));
             zoom("\u25b6", () => this.pan(0.25));
             zoom("+", () => this.scale(0.5));
@@ -102,27 +102,27 @@
             [["2", "Earlier"], ["3", "Later"], ["4", "Zoom in"], ["5", "Zoom out"]]
                 .forEach(([at, words]) => zooms.children[at].setAttribute("aria-label", words));
             const keys = element("div", "group");
-            const pods = [["pod Ready", "--ready"], ["not Ready", "--unready"], ["leads", "--leads"]];
-            const all = [...OUTCOMES, ["outage", "--outage"], ["fault in place", "--fault"], ...(data.pods.length ? pods : [])];
+            const pods = [["pod Ready", "--ready"], ["not Ready", "--unready"], ["leader", "--leads"]];
+            const all = [...OUTCOMES, ["outage", "--outage"], ["fault active", "--fault"], ...(data.pods.length ? pods : [])];
             for (const [name, variable] of all) {
                 const key = element("span", "key");
                 const swatch = element("span", "swatch" + (variable === "--unready" ? " low" : variable === "--leads" ? " line" : ""));
                 swatch.style.background = "var(" + variable + ")";
-                if (name === "fault in place") swatch.style.opacity = "0.35";
+                if (name === "fault active") swatch.style.opacity = "0.35";
                 key.append(swatch, name);
                 keys.append(key);
             }
             if (data.lanes.some(lane => lane.outages.some(outage => outage.limit !== null))) {
-                keys.append(element("span", "key", "\u2506 promised at the latest"));
+                keys.append(element("span", "key", "\u2506 promised limit"));
             }
             const marks = new Set(this.rows.flatMap(row => row.events || []).map(event => event.mark));
             if (marks.has("act")) keys.append(element("span", "key", "\u25bc injected again"));
             if (marks.has("warning")) keys.append(element("span", "key", "\u25b2 watch lost or resumed, fault stuck"));
             bar.append(zooms, keys);
             this.lanesAt = element("div");
-            this.readout = element("p", "readout", "Point at the timeline to read it.");
+            this.readout = element("p", "readout", "Hover over the timeline for details.");
             const caption = element("p", "caption",
-                "Latency from when it was due, logarithmic: the line is the median of the OK ones, a dot the slowest of them; "
+                "Latency since the scheduled send time, on a log scale. The line is the median of successful requests; a dot is the maximum. "
                 + "\u2715 FAIL, \u25c7 UNKNOWN, \u25b3 SHED.");
             this.latencyAt = element("div");
             const clients = element("div", "bar");
@@ -465,14 +465,14 @@
                 context.stroke();
                 context.setLineDash([]);
                 context.fillStyle = color("--soft");
-                const words = "promised " + +outage.limit.toFixed(3) + " s";
+                const words = "limit " + +outage.limit.toFixed(3) + " s";
                 const place = limit + 4;
                 const labelEnd = to + context.measureText(outage.label).width + 16;
                 if (place > labelEnd && place + context.measureText(words).width < edge) {
                     context.fillText(words, place, top + thick / 2);
                 }
             }
-            const label = outage.label + (outage.open ? ", still dark at the end" : "");
+            const label = outage.label + (outage.open ? ", not recovered at the end" : "");
             const wide = context.measureText(label).width;
             context.fillStyle = color("--outage");
             if (wide + 10 < Math.min(to, edge) - Math.max(from, 0)) {
@@ -629,14 +629,14 @@
                 const words = [];
                 if (lane.ok[slot]) words.push(lane.ok[slot] + " OK (median " + millis(lane.median[slot]) + ", slowest " + millis(lane.slowest[slot]) + ")");
                 if (bad) [1, 2, 3].forEach(at => bad[at] && words.push(bad[at] + " " + OUTCOMES[at][0]));
-                parts.push(lane.name + ": " + (words.join(", ") || "no request due"));
+                parts.push(lane.name + ": " + (words.join(", ") || "no request scheduled"));
                 const outage = lane.outages.find(dark => dark.from <= time && time <= dark.to);
                 if (outage) parts.push("outage of " + outage.label + ", from " + seconds(outage.from) + " to " + seconds(outage.to));
             }
             if (row && row.kind === "pod") {
                 const at = spans => spans.find(span => span.from <= time && time < span.to);
                 const [state, role] = [at(row.pod.states), at(row.pod.roles)];
-                parts.push(row.name + ": " + (state ? state.text + " since " + seconds(state.from) : "not there yet")
+                parts.push(row.name + ": " + (state ? state.text + " since " + seconds(state.from) : "not created yet")
                     + (role ? ", " + role.text : ""));
             }
             const events = row ? row.events || [] : this.rows.flatMap(one => one.events || []);

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Hypothesis: when an API pod goes, traffic routes again and a new pod is Ready, both within 30 s (HA page, "Simulate
- * Component Failure").
+ * Hypothesis: when an API pod fails or is deleted, clients recover and a replacement pod is Ready, both within 30 s (HA
+ * requirements, "Simulate Component Failure").
  */
 @ChaosScenario(topology = "three-zones", usually = "45s")
 @FromPage({"9.1", "2.1"})
@@ -34,13 +34,13 @@ class AeternaPodLossScenario {
     @Test
     void theOthersServeOnWhenAPodDies(AeternaStack stack, Runner runner) {
         var dying = KillPod.of(stack.api().anyPod()).abruptly();
-        assertHeld(runner.run(theOthersServeOn("traffic routes again after an API pod dies", stack, dying)));
+        assertHeld(runner.run(theOthersServeOn("clients recover after an API pod crashes", stack, dying)));
     }
 
     @Test
     void theOthersServeOnWhenAPodIsDeleted(AeternaStack stack, Runner runner) {
         var deleted = KillPod.of(stack.api().anyPod()).gracefully();
-        assertHeld(runner.run(theOthersServeOn("traffic routes again after an API pod is deleted", stack, deleted)));
+        assertHeld(runner.run(theOthersServeOn("clients recover after an API pod is deleted", stack, deleted)));
     }
 
     private static Experiment theOthersServeOn(String hypothesis, AeternaStack stack, OneShotFault fault) {
@@ -49,6 +49,6 @@ class AeternaPodLossScenario {
                 .under(AckedWrites.through(stack.api()), Reads.through(stack.api()))
                 .inject(fault)
                 .promise(servedAgainWithin(ofSeconds(30)), newPodReadyWithin(ofSeconds(30)), noAcknowledgedWriteLost())
-                .patience(ofMinutes(3));
+                .timeout(ofMinutes(3));
     }
 }

@@ -22,15 +22,16 @@ import aeterna.chaos.workload.Reads;
 import org.junit.jupiter.api.Test;
 
 /**
- * Hypothesis: what breaks raises the alerts that name it, in time, and no others; they end when it is mended (HA page, "Critical
- * Alerts", 8.1 to 8.5). That every rule speaks of metrics which somebody exports is demanded before and after.
+ * Hypothesis: each fault fires its alerts in time and fires no other alerts. The alerts resolve after the fault is removed (HA
+ * requirements, "Critical Alerts", 8.1 to 8.5). The steady-state check also requires that the metrics of every alert rule are
+ * exported.
  */
 @ChaosScenario(topology = "three-zones", usually = "2m")
 @FromPage({"8.1", "8.2", "8.3", "8.4", "8.5"})
 class AlertsFireScenario {
     @Test
     void whenAnApiReplicaHangs(AeternaStack stack, Runner runner) {
-        assertHeld(runner.run(theRightAlertsFire("an API replica that hangs is told of", stack)
+        assertHeld(runner.run(theRightAlertsFire("an alert fires when an API replica hangs", stack)
                 .inject(FreezePod.of(stack.api().anyPod()).holdFor(ofSeconds(80)))
                 .promise(
                         alertFiresWithin("AeternaPodsBelowMinReplicas", ofSeconds(60)),
@@ -39,11 +40,11 @@ class AlertsFireScenario {
                         redundantAgainWithin(ofMinutes(3)))));
     }
 
-    /** Its replication hangs: a standby that hangs as a whole is restarted by the kubelet before an alert is due. */
+    /** Only replication stalls. If the whole standby hung, the kubelet would restart it before the alert is due. */
     @Test
     void whenAStandbyHangs(AeternaStack stack, Runner runner) {
         var postgres = stack.postgres();
-        assertHeld(runner.run(theRightAlertsFire("a standby whose replication hangs is told of", stack)
+        assertHeld(runner.run(theRightAlertsFire("an alert fires when a standby's replication stalls", stack)
                 .inject(Partition.between(postgres.primary(), postgres.anyStandby())
                         .holdFor(ofSeconds(100)))
                 .promise(
@@ -55,7 +56,7 @@ class AlertsFireScenario {
 
     @Test
     void whenAQdrantPeerHangs(AeternaStack stack, Runner runner) {
-        assertHeld(runner.run(theRightAlertsFire("a Qdrant peer that hangs is told of", stack)
+        assertHeld(runner.run(theRightAlertsFire("an alert fires when a Qdrant peer hangs", stack)
                 .inject(FreezePod.of(stack.qdrant().anyFollower()).holdFor(ofSeconds(80)))
                 .promise(
                         alertFiresWithin("QdrantClusterDegraded", ofSeconds(60)),
@@ -66,7 +67,7 @@ class AlertsFireScenario {
 
     @Test
     void whenANodeIsGone(AeternaStack stack, Targets targets, Runner runner) {
-        assertHeld(runner.run(theRightAlertsFire("a node that is gone is told of", stack)
+        assertHeld(runner.run(theRightAlertsFire("alerts fire when a node is powered off", stack)
                 .inject(PowerOffNode.of(targets.nodeOf(stack.postgres().anyStandby()))
                         .holdFor(ofSeconds(100)))
                 .promise(
@@ -77,7 +78,7 @@ class AlertsFireScenario {
                                 "PostgreSQLNotReplicating",
                                 "PostgreSQLInstanceDown",
                                 "TargetDown",
-                                // Whatever else lived there.
+                                // Other pods may run on the same node.
                                 "AeternaPodsBelowMinReplicas",
                                 "QdrantClusterDegraded",
                                 "CacheWithoutReplica",

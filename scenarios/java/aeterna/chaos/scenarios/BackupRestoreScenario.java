@@ -20,8 +20,8 @@ import aeterna.chaos.workload.RestoredWrites;
 import org.junit.jupiter.api.Test;
 
 /**
- * Hypothesis: after somebody emptied a table, the database is restored to the point in time before that: every write acknowledged
- * before the point is back, and none after it (HA page, "PostgreSQL High Availability", 3.6, and the checklist, 10.8).
+ * Hypothesis: after a table is truncated, point-in-time recovery restores every write that was acknowledged before the recovery
+ * target, and no later write (HA requirements, "PostgreSQL High Availability", 3.6, and checklist item 10.8).
  */
 @ChaosScenario(topology = "three-zones", usually = "65s")
 @FromPage({"3.6", "10.8"})
@@ -30,14 +30,15 @@ class BackupRestoreScenario {
     @Test
     void everyWriteBeforeThePointIsBackAndNoneAfter(AeternaStack stack, Runner runner) {
         var postgres = stack.postgres();
-        assertHeld(runner.run(Experiment.that("the database is restored to a point in time exactly")
-                .steadyWhen(
-                        stack.everythingReady(),
-                        stack.backup().archiving(),
-                        stack.backup().fullBackup())
-                .under(RestoredWrites.through(postgres.direct(), ofSeconds(4), stack.backup()::asOf))
-                .warmUp(80)
-                .inject(TruncateTable.of(postgres.primary(), Postgres.DATABASE, SqlEndpoint.TABLE))
-                .promise(restoredExactly(), servedAgainWithin(ofSeconds(30)), promotionsAtMost(0))));
+        assertHeld(
+                runner.run(Experiment.that("point-in-time recovery restores exactly the writes before the target time")
+                        .steadyWhen(
+                                stack.everythingReady(),
+                                stack.backup().archiving(),
+                                stack.backup().fullBackup())
+                        .under(RestoredWrites.through(postgres.direct(), ofSeconds(4), stack.backup()::asOf))
+                        .warmUp(80)
+                        .inject(TruncateTable.of(postgres.primary(), Postgres.DATABASE, SqlEndpoint.TABLE))
+                        .promise(restoredExactly(), servedAgainWithin(ofSeconds(30)), promotionsAtMost(0))));
     }
 }

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Hypothesis: the cache's replica takes over within 30 s; what asynchronous replication loses was acknowledged within a second,
- * and is reported (HA page, "Dragonfly Cache", 6.1 and 6.2).
+ * Hypothesis: the cache replica takes over within 30 s. Replication is asynchronous, so acknowledged writes may be lost, but
+ * only within a window of 1 s. The report lists them (HA requirements, "Dragonfly Cache", 6.1 and 6.2).
  */
 @ChaosScenario(topology = "three-zones", usually = "50s")
 @FromPage({"6.1", "6.2"})
@@ -36,7 +36,7 @@ class CachePrimaryLossScenario {
     @Test
     void theReplicaTakesOverWhenThePrimaryDies(AeternaStack stack, Runner runner) {
         var dying = KillPod.of(stack.cache().primary()).abruptly();
-        assertHeld(runner.run(theReplicaTakesOver("the cache answers when its primary dies", stack, dying)
+        assertHeld(runner.run(theReplicaTakesOver("the cache recovers after its primary crashes", stack, dying)
                 .promise(
                         servedAgainWithin(ofSeconds(30)),
                         redundantAgainWithin(ofMinutes(3)),
@@ -47,7 +47,7 @@ class CachePrimaryLossScenario {
     @Test
     void theReplicaTakesOverWhenThePrimaryIsDeleted(AeternaStack stack, Runner runner) {
         var deleted = KillPod.of(stack.cache().primary()).gracefully();
-        assertHeld(runner.run(theReplicaTakesOver("the cache answers when its primary is deleted", stack, deleted)
+        assertHeld(runner.run(theReplicaTakesOver("the cache recovers after its primary is deleted", stack, deleted)
                 .promise(
                         servedAgainWithin(ofSeconds(30)),
                         redundantAgainWithin(ofMinutes(3)),

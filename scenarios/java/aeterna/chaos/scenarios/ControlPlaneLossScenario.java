@@ -26,8 +26,9 @@ import aeterna.chaos.workload.Reads;
 import org.junit.jupiter.api.Test;
 
 /**
- * Hypothesis: a minute without the Kubernetes API harms no client: databases need not demote themselves for it, and a replica that dies
- * meanwhile is replaced (HA page, "Failover Behavior", 3.5: only an unhealthy primary is replaced; the checklist's load tests, 10.10).
+ * Hypothesis: a one-minute outage of the Kubernetes API server does not affect clients. No database fails over, and an API
+ * replica that crashes during the outage is replaced (HA requirements, "Failover Behavior", 3.5: only an unhealthy primary is
+ * replaced; checklist item 10.10).
  */
 @ChaosScenario(topology = "three-zones", usually = "115s")
 @FromPage({"3.5", "10.10"})
@@ -35,22 +36,24 @@ class ControlPlaneLossScenario {
     @Test
     void nobodyNoticesAMinuteWithoutTheApiServer(AeternaStack stack, Runner runner) {
         var outage = ControlPlaneOutage.ofTheApi();
-        assertHeld(runner.run(clientsAreServed("clients are served while nobody reaches the Kubernetes API", stack)
-                .inject(outage.holdFor(ofSeconds(60)))
-                .promise(
-                        servedAgainWithin(ofSeconds(5)),
-                        errorRateAtMost(0.01),
-                        promotionsAtMost(0),
-                        noCollateralRestartsExcept(Cache.OPERATOR),
-                        redundantAgainWithin(ofMinutes(3)),
-                        noAcknowledgedWriteLost())));
+        assertHeld(
+                runner.run(clientsAreServed("clients are served while the Kubernetes API server is unreachable", stack)
+                        .inject(outage.holdFor(ofSeconds(60)))
+                        .promise(
+                                servedAgainWithin(ofSeconds(5)),
+                                errorRateAtMost(0.01),
+                                promotionsAtMost(0),
+                                noCollateralRestartsExcept(Cache.OPERATOR),
+                                redundantAgainWithin(ofMinutes(3)),
+                                noAcknowledgedWriteLost())));
     }
 
     @Test
     void aReplicaThatDiesMeanwhileIsReplaced(AeternaStack stack, Runner runner) {
         var outage = ControlPlaneOutage.ofTheApi();
         var dying = KillContainer.of(stack.api().anyPod(), "aeterna");
-        assertHeld(runner.run(clientsAreServed("a replica that dies while the API is away is replaced", stack)
+        assertHeld(runner.run(clientsAreServed(
+                        "a replica that crashes during a Kubernetes API outage is replaced", stack)
                 .inject(Together.inSequence(ofSeconds(10), outage, dying).holdFor(ofSeconds(50)))
                 .promise(
                         servedAgainWithin(ofSeconds(30)),

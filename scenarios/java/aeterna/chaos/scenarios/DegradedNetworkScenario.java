@@ -23,26 +23,28 @@ import aeterna.chaos.run.Runner;
 import aeterna.chaos.workload.AckedWrites;
 
 /**
- * Hypothesis: a bad network between the primary's zone and its standbys' slows down and stops nothing: nobody is promoted, nothing
- * restarts, nothing is lost (HA page, "Kubernetes Cluster Requirements", 1.2, which promises less than 10 ms between zones).
+ * Hypothesis: latency or packet loss between the primary's zone and the standbys' zones only slows requests down. It causes no
+ * failover, no restart and no data loss (HA requirements, "Kubernetes Cluster Requirements", 1.2, which assumes less than 10 ms
+ * between zones).
  */
 @ChaosScenario(topology = "three-zones", usually = "95s")
 @FromPage("1.2")
 class DegradedNetworkScenario {
-    /** A slow network is between all zones, and takes none of them away. */
+    /** The fault affects the links between all zones, but takes no zone down. */
     private static final BlastRadiusLimit EVERYBODY = new BlastRadiusLimit(0, 6, 3);
 
     @EachOf({"10", "50", "200"})
     void slowZonesPromoteNobody(int millis, AeternaStack stack, Targets targets, Runner runner) {
         var slow = Degradation.latency(ofMillis(millis));
-        assertHeld(runner.run(nobodyIsPromoted(millis + " ms between zones are put up with", stack, targets, slow)));
+        assertHeld(runner.run(nobodyIsPromoted(
+                "the stack tolerates " + millis + " ms of latency between zones", stack, targets, slow)));
     }
 
     @EachOf({"2", "10"})
     void lossyZonesPromoteNobody(int percent, AeternaStack stack, Targets targets, Runner runner) {
         var lossy = Degradation.loss(percent);
-        assertHeld(runner.run(
-                nobodyIsPromoted(percent + " % of loss between zones are put up with", stack, targets, lossy)));
+        assertHeld(runner.run(nobodyIsPromoted(
+                "the stack tolerates " + percent + " % packet loss between zones", stack, targets, lossy)));
     }
 
     private static Experiment nobodyIsPromoted(

@@ -21,8 +21,8 @@ import aeterna.chaos.workload.AckedWrites;
 import org.junit.jupiter.api.Test;
 
 /**
- * Hypothesis: when nothing more fits on the primary's volume, an alert says so, nothing that was acknowledged is lost, and all is served
- * 30 s after there is room again (HA page, "Critical Alerts", 8.4 and 8.5).
+ * Hypothesis: when the primary's volume is full, an alert fires and no acknowledged write is lost. Clients recover within 30 s
+ * after space is freed (HA requirements, "Critical Alerts", 8.4 and 8.5).
  */
 @ChaosScenario(topology = "three-zones", usually = "150s")
 @FromPage({"8.4", "8.5"})

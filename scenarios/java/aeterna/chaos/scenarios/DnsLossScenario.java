@@ -20,15 +20,15 @@ import aeterna.chaos.workload.AckedWrites;
 import org.junit.jupiter.api.Test;
 
 /**
- * Hypothesis: without an answer to any question for a name, what is connected goes on: nobody is promoted, nothing restarts, nothing
- * is lost, and clients are served within 30 s (nothing on the HA page but the load tests that confirm all of it, 10.10).
+ * Hypothesis: when DNS lookups from the API pods fail, established connections keep working. There is no failover, no restart
+ * and no data loss, and clients recover within 30 s. The HA requirements cover this only through their load tests (10.10).
  */
 @ChaosScenario(topology = "three-zones", usually = "95s")
 @FromPage("10.10")
 class DnsLossScenario {
     @Test
     void theApiServesOnWithoutNames(AeternaStack stack, Runner runner) {
-        assertHeld(runner.run(Experiment.that("the API serves while it finds nobody by name")
+        assertHeld(runner.run(Experiment.that("the API keeps serving while its DNS lookups fail")
                 .steadyWhen(stack.everythingReady(), stack.postgres().standbysStreaming(2))
                 .under(
                         AckedWrites.through(stack.api(), ofMillis(200)),

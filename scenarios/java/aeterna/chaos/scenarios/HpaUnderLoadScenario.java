@@ -25,16 +25,17 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /**
- * Hypothesis: under more load than its replicas are meant for the API gets more of them within 3 min, serves on when one of them
- * dies and the node of another one goes, and gives them back when the load is gone (HA page, "Horizontal Pod
- * Autoscaling", 2.5, and the checklist, 10.7).
+ * Hypothesis: under high load, the HorizontalPodAutoscaler adds API replicas within 3 min. The API keeps serving when one
+ * replica crashes and another replica's node is powered off. It scales in when the load ends (HA requirements, "Horizontal Pod
+ * Autoscaling", 2.5, and checklist item 10.7).
  */
 @ChaosScenario(topology = "three-zones", usually = "5m")
 @FromPage({"2.5", "10.7"})
 class HpaUnderLoadScenario {
     /**
-     * Five reads in four of these, which cost the offline API 120 to 140 thousandths of a core. Its three replicas ask for 150
-     * together, and 70 % of that is the threshold. More would leave two cores nothing for a failover.
+     * The workload sends five reads per four intervals, which costs the substitute API 120m to 140m of CPU. Its three replicas
+     * request 150m in total, and the scaling threshold is 70 % of that. More load would leave a two-CPU machine no capacity for
+     * a failover.
      */
     private static final Duration CLOSE = ofMillis(10);
 
@@ -42,15 +43,16 @@ class HpaUnderLoadScenario {
     void moreReplicasComeAndTheirLossIsSurvived(AeternaStack stack, Targets targets, Runner runner) {
         var dying = KillPod.of(stack.api().anyPod()).abruptly();
         var lost = PowerOffNode.of(targets.nodeOf(stack.api().anyPod()));
-        assertHeld(runner.run(Experiment.that("the API scales out under load, and serves on with a pod and a node less")
-                .steadyWhen(stack.everythingReady(), stack.api().atItsFewest(stack.profile()))
-                .under(AckedWrites.through(stack.api(), ofMillis(200)))
-                .surge(Reads.rising(stack.api(), CLOSE, stack.api().atItsFewest(stack.profile())))
-                .inject(Together.inSequence(ofSeconds(60), dying, lost).untilServed(ofSeconds(60)))
-                .promise(
-                        scaledOutWithin(Api.CONTROLLER, ofMinutes(3)),
-                        servedAgainWithin(ofSeconds(30)),
-                        redundantAgainWithin(ofMinutes(5)),
-                        noAcknowledgedWriteLost())));
+        assertHeld(runner.run(
+                Experiment.that("the API scales out under load and survives a pod failure and a node failure")
+                        .steadyWhen(stack.everythingReady(), stack.api().atItsFewest(stack.profile()))
+                        .under(AckedWrites.through(stack.api(), ofMillis(200)))
+                        .surge(Reads.rising(stack.api(), CLOSE, stack.api().atItsFewest(stack.profile())))
+                        .inject(Together.inSequence(ofSeconds(60), dying, lost).untilServed(ofSeconds(60)))
+                        .promise(
+                                scaledOutWithin(Api.CONTROLLER, ofMinutes(3)),
+                                servedAgainWithin(ofSeconds(30)),
+                                redundantAgainWithin(ofMinutes(5)),
+                                noAcknowledgedWriteLost())));
     }
 }

@@ -29,9 +29,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Hypothesis: ten minutes of load with one loss after another, drawn by chance: each is survived as if it were the only one (HA page,
- * the checklist's load tests, 10.10). Each kind occurs at least twice, the primary's included. The same {@code --seed} draws the
- * same order.
+ * Hypothesis: during ten minutes of load, the stack recovers from each of 15 pod failures in random order (HA requirements,
+ * checklist item 10.10). Each kind of failure occurs at least twice, including that of the primary. The same {@code --seed}
+ * gives the same order.
  */
 @ChaosScenario(topology = "three-zones", usually = "14m")
 @FromPage("10.10")
@@ -50,7 +50,7 @@ class LoadUnderFailureScenario {
                         KillPod.of(stack.opal().anyPod()).abruptly()),
                 15,
                 ofSeconds(40));
-        assertHeld(runner.run(Experiment.that("every loss of ten minutes full of them is survived")
+        assertHeld(runner.run(Experiment.that("the stack survives ten minutes of repeated pod failures under load")
                 .steadyWhen(
                         stack.everythingReady(), stack.postgres().standbysStreaming(2), stack.steady(stack.qdrant()))
                 .under(
@@ -64,6 +64,6 @@ class LoadUnderFailureScenario {
                         noAcknowledgedWriteLost(),
                         neverTwoPrimaries(),
                         aStandbyIsPromoted())
-                .patience(ofMinutes(20))));
+                .timeout(ofMinutes(20))));
     }
 }

@@ -22,15 +22,15 @@ import aeterna.chaos.workload.AckedWrites;
 import aeterna.chaos.workload.Reads;
 
 /**
- * Hypothesis: only the gateway reaches the API, before a zone goes, while it is away and after it is back (HA page, "Network
- * Policies", 7.3). Where the cluster's network enforces no policies, the stack is not steady and the run says so.
+ * Hypothesis: only the gateway can reach the API before, during and after a zone outage (HA requirements, "Network Policies",
+ * 7.3). If the cluster does not enforce NetworkPolicies, the steady-state check fails and the run reports that.
  */
 @ChaosScenario(topology = "three-zones")
 @FromPage("7.3")
 class NetworkPolicyHoldsScenario {
     @EachOf({"zone-a", "zone-c"})
     void whileAZoneIsAway(String zone, AeternaStack stack, Targets targets, Timekeeper time, Runner runner) {
-        assertHeld(runner.run(Experiment.that("only the gateway is let in while " + zone + " is away")
+        assertHeld(runner.run(Experiment.that("only the gateway can reach the API while " + zone + " is down")
                 .steadyWhen(stack.everythingReady(), stack.steady(stack.api()))
                 .under(Reads.through(stack.api()), AckedWrites.through(stack.api(), ofMillis(200)))
                 .watchedBy(stack.api().networkPolicyProbe(time))

@@ -23,15 +23,15 @@ import aeterna.chaos.run.Runner;
 import aeterna.chaos.workload.AckedWrites;
 
 /**
- * Hypothesis: a primary that is out of reach for a moment keeps its place: blips of up to 5 s promote nobody and restart nothing (HA
- * page, "Failover Behavior", 3.5: only an unhealthy primary is replaced).
+ * Hypothesis: isolating the primary for up to 5 s causes no failover and no restart (HA requirements, "Failover Behavior", 3.5:
+ * only an unhealthy primary is replaced).
  */
 @ChaosScenario(topology = "three-zones", usually = "65s")
 @FromPage("3.5")
 class NoFalseFailoverScenario {
     @EachOf({"1", "2", "5"})
     void aBlipPromotesNobody(int seconds, AeternaStack stack, Targets targets, Runner runner) {
-        var hypothesis = "a primary that is cut off for " + seconds + " s keeps its place";
+        var hypothesis = "isolating the primary for " + seconds + " s causes no failover";
         assertHeld(runner.run(thePrimaryIsCutOff(hypothesis, seconds, stack, targets)
                 .promise(
                         servedAfterHealingWithin(ofSeconds(30)),
@@ -42,13 +42,13 @@ class NoFalseFailoverScenario {
                         noAcknowledgedWriteLost())));
     }
 
-    /** Somebody may be promoted or not: the shortest time after which the report tells of a promotion is the shortest that does it. */
+    /** A failover is allowed but not required. The reports show the shortest isolation that triggers one. */
     @EachOf({"10", "15", "20", "25"})
     void aLongerSilencePromotesOneAtMost(int seconds, AeternaStack stack, Targets targets, Runner runner) {
-        var hypothesis = "a primary that is cut off for " + seconds + " s is replaced once, or not at all";
+        var hypothesis = "isolating the primary for " + seconds + " s causes at most one failover";
         assertHeld(runner.run(thePrimaryIsCutOff(hypothesis, seconds, stack, targets)
                 .promise(
-                        // The silence is shorter than the limit, so its end may be what ends the outage.
+                        // The isolation is shorter than the limit, so removing the fault may end the outage.
                         totalDowntimeAtMost(ofSeconds(30)),
                         servedAfterHealingWithin(ofSeconds(30)),
                         promotionsAtMost(1),

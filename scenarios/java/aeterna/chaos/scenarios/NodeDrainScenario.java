@@ -28,9 +28,9 @@ import aeterna.chaos.run.Runner;
 import aeterna.chaos.workload.AckedWrites;
 
 /**
- * Hypothesis: any worker may be drained for maintenance: budgets are kept, clients are served within 30 s, what can run elsewhere
- * does so within 60 s, and exactly what has its volume there waits (HA page, "Pod Disruption Budgets" 2.3, 4.3, 5.1 and 7.1, "Topology
- * Spread Constraints" 2.2).
+ * Hypothesis: any worker node can be drained for maintenance. PodDisruptionBudgets are respected, and clients recover within 30
+ * s. Stateless pods are rescheduled within 60 s, and only pods with a volume on that node stay Pending (HA requirements, "Pod
+ * Disruption Budgets", 2.3, 4.3, 5.1 and 7.1, and "Topology Spread Constraints", 2.2).
  */
 @ChaosScenario(topology = "three-zones", usually = "95s")
 @FromPage({"7.1", "2.3", "4.3", "5.1", "2.2"})
@@ -38,7 +38,7 @@ class NodeDrainScenario {
     @EachOf({"node-1", "node-2", "node-3", "node-4", "node-5", "node-6"})
     void budgetsAreKept(String node, AeternaStack stack, Topology topology, Targets targets, Runner runner) {
         var drain = DrainNode.of(targets.node(node), ofMinutes(2));
-        assertHeld(runner.run(Experiment.that("all is served while " + node + " is drained")
+        assertHeld(runner.run(Experiment.that("clients are served while " + node + " is drained")
                 .steadyWhen(
                         stack.everythingReady(), stack.postgres().standbysStreaming(2), stack.steady(stack.qdrant()))
                 .under(

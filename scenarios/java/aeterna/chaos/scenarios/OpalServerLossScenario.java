@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Hypothesis: when an OPAL server goes, every client of either server has the newest update within 30 s, and none that was
- * acknowledged stays unknown to any of them (HA page, "OPAL Authorization Server", 5.1).
+ * Hypothesis: when an OPAL server fails, the clients of both servers receive the latest update within 30 s. Every acknowledged
+ * update reaches every client (HA requirements, "OPAL Authorization Server", 5.1).
  */
 @ChaosScenario(topology = "three-zones", usually = "50s")
 @FromPage("5.1")
@@ -37,25 +37,25 @@ class OpalServerLossScenario {
     void everyClientHasTheNewestUpdateWhenAServerDies(AeternaStack stack, Runner runner) {
         var dying = KillPod.of(stack.opal().anyPod()).abruptly();
         assertHeld(runner.run(
-                everyClientHasTheNewestUpdate("updates reach everybody when an OPAL server dies", stack, dying)));
+                everyClientHasTheNewestUpdate("updates reach all clients after an OPAL server crashes", stack, dying)));
     }
 
     @Test
     void everyClientHasTheNewestUpdateWhenAServerIsDeleted(AeternaStack stack, Runner runner) {
         var deleted = KillPod.of(stack.opal().anyPod()).gracefully();
         assertHeld(runner.run(everyClientHasTheNewestUpdate(
-                "updates reach everybody when an OPAL server is deleted", stack, deleted)));
+                "updates reach all clients after an OPAL server is deleted", stack, deleted)));
     }
 
-    /** The servers tell each other through PostgreSQL. */
+    /** The OPAL servers broadcast updates to each other through PostgreSQL. */
     @Test
     void everyClientHasTheNewestUpdateWhenTheirDatabaseFailsOver(AeternaStack stack, Runner runner) {
         var dying = KillPod.of(stack.postgres().primary()).abruptly();
         assertHeld(runner.run(everyClientHasTheNewestUpdate(
-                "updates reach everybody when the PostgreSQL primary dies", stack, dying)));
+                "updates reach all clients after the PostgreSQL primary crashes", stack, dying)));
     }
 
-    /** A read publishes an update and is answered when every client knows it; a write when the server has taken it. */
+    /** A read publishes an update and succeeds once every client has it. A write succeeds once the server accepts it. */
     private static Experiment everyClientHasTheNewestUpdate(String hypothesis, AeternaStack stack, OneShotFault fault) {
         return Experiment.that(hypothesis)
                 .steadyWhen(stack.everythingReady(), stack.steady(stack.opal()))

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Hypothesis: when a pooler goes, the other one takes its clients within 30 s and nothing is lost (HA page, "Failover Behavior",
- * 3.4).
+ * Hypothesis: when a connection pooler fails, the other pooler serves its clients within 30 s, and no acknowledged write is
+ * lost (HA requirements, "Failover Behavior", 3.4).
  */
 @ChaosScenario(topology = "three-zones", usually = "45s")
 @FromPage("3.4")
@@ -35,14 +35,15 @@ class PoolerLossScenario {
     @Tag("smoke")
     void theOtherPoolerServesWhenOneDies(AeternaStack stack, Runner runner) {
         var dying = KillPod.of(stack.pooler().anyPod()).abruptly();
-        assertHeld(runner.run(theOtherPoolerServes("the database is reached when a pooler dies", stack, dying)));
+        assertHeld(
+                runner.run(theOtherPoolerServes("the database stays reachable after a pooler crashes", stack, dying)));
     }
 
     @Test
     void theOtherPoolerServesWhenOneIsDeleted(AeternaStack stack, Runner runner) {
         var deleted = KillPod.of(stack.pooler().anyPod()).gracefully();
-        assertHeld(
-                runner.run(theOtherPoolerServes("the database is reached when a pooler is deleted", stack, deleted)));
+        assertHeld(runner.run(
+                theOtherPoolerServes("the database stays reachable after a pooler is deleted", stack, deleted)));
     }
 
     private static Experiment theOtherPoolerServes(String hypothesis, AeternaStack stack, OneShotFault fault) {
@@ -55,6 +56,6 @@ class PoolerLossScenario {
                         newPodReadyWithin(ofSeconds(30)),
                         noAcknowledgedWriteLost(),
                         promotionsAtMost(0))
-                .patience(ofMinutes(3));
+                .timeout(ofMinutes(3));
     }
 }

@@ -26,9 +26,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Hypothesis: a primary cut off from its standbys acknowledges nothing that only it has; one cut off from its clients stays where it
- * is; in either case all is served 30 s after the network is whole again (HA page, "PostgreSQL High Availability", 3.2, and "Failover
- * Behavior", 3.5).
+ * Hypothesis: a primary that is partitioned from its standbys acknowledges no unreplicated write. A partition between the
+ * primary and its clients causes no failover. In both cases, clients recover within 30 s after the partition ends (HA
+ * requirements, "PostgreSQL High Availability", 3.2, and "Failover Behavior", 3.5).
  */
 @ChaosScenario(topology = "three-zones", usually = "90s")
 @FromPage({"3.2", "3.5"})
@@ -38,27 +38,29 @@ class PostgresPartitionedScenario {
     @Tag("gate")
     void nothingIsAcknowledgedThatNoStandbyHas(AeternaStack stack, Runner runner) {
         var postgres = stack.postgres();
-        assertHeld(runner.run(servedAfterwards("the primary loses sight of its standbys", stack)
-                .inject(Partition.between(postgres.primary(), postgres.standbys())
-                        .holdFor(ofSeconds(30)))
-                .promise(
-                        servedAfterHealingWithin(ofSeconds(30)),
-                        redundantAgainWithin(ofMinutes(3)),
-                        noAcknowledgedWriteLost(),
-                        neverTwoPrimaries(),
-                        nothingAcknowledgedDuringFault())));
+        assertHeld(runner.run(
+                servedAfterwards("a primary that is partitioned from its standbys acknowledges no writes", stack)
+                        .inject(Partition.between(postgres.primary(), postgres.standbys())
+                                .holdFor(ofSeconds(30)))
+                        .promise(
+                                servedAfterHealingWithin(ofSeconds(30)),
+                                redundantAgainWithin(ofMinutes(3)),
+                                noAcknowledgedWriteLost(),
+                                neverTwoPrimaries(),
+                                nothingAcknowledgedDuringFault())));
     }
 
     @Test
     void nobodyIsPromotedForClientsThatAreCutOff(AeternaStack stack, Runner runner) {
         var fault = Partition.between(stack.postgres().primary(), stack.pooler().everyPod());
-        assertHeld(runner.run(servedAfterwards("the poolers lose sight of the primary, its standbys do not", stack)
-                .inject(fault.holdFor(ofSeconds(30)))
-                .promise(
-                        servedAfterHealingWithin(ofSeconds(30)),
-                        redundantAgainWithin(ofMinutes(3)),
-                        noAcknowledgedWriteLost(),
-                        promotionsAtMost(0))));
+        assertHeld(
+                runner.run(servedAfterwards("a partition between the poolers and the primary causes no failover", stack)
+                        .inject(fault.holdFor(ofSeconds(30)))
+                        .promise(
+                                servedAfterHealingWithin(ofSeconds(30)),
+                                redundantAgainWithin(ofMinutes(3)),
+                                noAcknowledgedWriteLost(),
+                                promotionsAtMost(0))));
     }
 
     private static Experiment servedAfterwards(String hypothesis, AeternaStack stack) {

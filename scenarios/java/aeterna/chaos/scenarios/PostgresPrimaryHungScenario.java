@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Hypothesis: a primary that hangs without dying, as a whole or PostgreSQL alone, is noticed, and a standby takes over within 30 s.
- * There are never two primaries (HA page, "Failover Behavior", 3.5).
+ * Hypothesis: when the primary's pod or only its PostgreSQL process hangs, a standby takes over within 30 s. There are never
+ * two primaries (HA requirements, "Failover Behavior", 3.5).
  */
 @ChaosScenario(topology = "three-zones", usually = "95s")
 @FromPage("3.5")
@@ -42,12 +42,12 @@ class PostgresPrimaryHungScenario {
         assertHeld(runner.run(aStandbyTakesOver("writes resume when the primary hangs", stack, fault)));
     }
 
-    /** What supervises it in the same pod lives on, and may go on saying that all is well. */
+    /** The instance manager in the same pod keeps running, and may keep reporting the instance as healthy. */
     @Test
     void aStandbyTakesOverWhenPostgresAloneHangs(AeternaStack stack, Runner runner) {
         var fault = FreezeProcess.of(stack.postgres().primary(), "postgres");
-        assertHeld(runner.run(
-                aStandbyTakesOver("writes resume when PostgreSQL hangs and its supervisor lives", stack, fault)));
+        assertHeld(runner.run(aStandbyTakesOver(
+                "writes resume when PostgreSQL hangs but its instance manager keeps running", stack, fault)));
     }
 
     private static Experiment aStandbyTakesOver(String hypothesis, AeternaStack stack, HeldFault fault) {

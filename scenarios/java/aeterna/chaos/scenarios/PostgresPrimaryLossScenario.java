@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Hypothesis: the stack loses its PostgreSQL primary for under 30 s, no acknowledged write, and never has two primaries
- * (HA page, "Failover Behavior" and "Simulate Component Failure").
+ * Hypothesis: when the PostgreSQL primary fails, writes resume within 30 s. No acknowledged write is lost, and there are never
+ * two primaries (HA requirements, "Failover Behavior" and "Simulate Component Failure").
  */
 @ChaosScenario(topology = "three-zones", usually = "65s")
 @FromPage({"9.2", "3.3", "3.4"})
@@ -38,7 +38,7 @@ class PostgresPrimaryLossScenario {
     @Test
     void aStandbyTakesOverFromADyingPrimary(AeternaStack stack, Runner runner) {
         var dying = KillPod.of(stack.postgres().primary()).abruptly();
-        assertHeld(runner.run(theStackLosesItsPrimaryBriefly("writes resume after the primary dies", stack, dying)));
+        assertHeld(runner.run(theStackLosesItsPrimaryBriefly("writes resume after the primary crashes", stack, dying)));
     }
 
     @Test
@@ -62,6 +62,6 @@ class PostgresPrimaryLossScenario {
                         noAcknowledgedWriteLost(),
                         neverTwoPrimaries(),
                         aStandbyIsPromoted())
-                .patience(ofMinutes(5));
+                .timeout(ofMinutes(5));
     }
 }

@@ -28,8 +28,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Hypothesis: the primary's node goes, in whichever way, and comes back: served within 30 s, no acknowledged write lost, never two
- * primaries, and the old one follows (HA page, "Failover Behavior", 3.3 and 3.5).
+ * Hypothesis: when the primary's node fails, clients recover within 30 s. No acknowledged write is lost, and there are never
+ * two primaries. The old primary rejoins as a standby when its node returns (HA requirements, "Failover Behavior", 3.3 and
+ * 3.5).
  */
 @ChaosScenario(topology = "three-zones")
 @FromPage({"3.3", "3.5"})
@@ -38,7 +39,8 @@ class PostgresPrimaryNodeLossScenario {
     @Test
     void aStandbyTakesOverWhenTheNodeLosesItsPower(AeternaStack stack, Targets targets, Runner runner) {
         var fault = PowerOffNode.of(targets.nodeOf(stack.postgres().primary()));
-        assertHeld(runner.run(aStandbyTakesOver("writes resume while the primary's node is off", stack, fault)));
+        assertHeld(
+                runner.run(aStandbyTakesOver("writes resume while the primary's node is powered off", stack, fault)));
     }
 
     @Test
@@ -47,33 +49,33 @@ class PostgresPrimaryNodeLossScenario {
         assertHeld(runner.run(aStandbyTakesOver("writes resume while the primary's node is frozen", stack, fault)));
     }
 
-    /** Unlike a frozen one, its kernel accepts no connections either. */
+    /** Unlike a frozen node, a paused node does not accept TCP connections, because its kernel is stopped too. */
     @Test
     void aStandbyTakesOverWhenTheMachineIsPaused(AeternaStack stack, Targets targets, Runner runner) {
         var fault = PauseNode.of(targets.nodeOf(stack.postgres().primary()));
-        assertHeld(runner.run(aStandbyTakesOver("writes resume while the primary's machine is paused", stack, fault)));
+        assertHeld(runner.run(aStandbyTakesOver("writes resume while the primary's node is paused", stack, fault)));
     }
 
     @Test
     void aStandbyTakesOverWhenTheNodeIsIsolated(AeternaStack stack, Targets targets, Runner runner) {
         var fault = IsolateNode.of(targets.nodeOf(stack.postgres().primary()));
-        assertHeld(runner.run(aStandbyTakesOver("writes resume while the primary's node is cut off", stack, fault)));
+        assertHeld(runner.run(aStandbyTakesOver("writes resume while the primary's node is isolated", stack, fault)));
     }
 
-    /** It has just asked the primary how it is, and asks again on the same connection. */
+    /** The operator has just requested the primary's status, and reuses that connection for its next request. */
     @Test
     void aStandbyTakesOverWhileTheOperatorIsBusy(AeternaStack stack, Targets targets, Runner runner) {
         var fault = PauseNode.of(targets.nodeOf(stack.postgres().primary()));
         assertHeld(runner.run(whileTheOperatorAsks(
-                "writes resume while the operator waits for a silent primary that it had just asked", stack, fault)));
+                "writes resume while the operator waits for the status of a paused primary", stack, fault)));
     }
 
-    /** As before; but a living kernel confirms the question, so that nothing ends the wait for an answer. */
+    /** As above, but the frozen node's kernel acknowledges the request, so no TCP timeout ends the operator's wait. */
     @Test
     void aStandbyTakesOverFromAFrozenNodeWhileTheOperatorIsBusy(AeternaStack stack, Targets targets, Runner runner) {
         var fault = FreezeNode.of(targets.nodeOf(stack.postgres().primary()));
         assertHeld(runner.run(whileTheOperatorAsks(
-                "writes resume while the operator waits for a frozen primary that it had just asked", stack, fault)));
+                "writes resume while the operator waits for the status of a frozen primary", stack, fault)));
     }
 
     private static Experiment whileTheOperatorAsks(String hypothesis, AeternaStack stack, HeldFault fault) {
@@ -82,7 +84,7 @@ class PostgresPrimaryNodeLossScenario {
                 .under(
                         writes(stack),
                         new Meanwhile(
-                                "the operator asks PostgreSQL's instances how they are",
+                                "the operator polls the status of the PostgreSQL instances",
                                 // Not a divisor of the 10 s baseline, or a poll would always coincide with the fault.
                                 ofSeconds(4),
                                 stack.postgres()::haveOperatorAsk));

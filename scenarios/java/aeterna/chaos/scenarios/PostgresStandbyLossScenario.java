@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Hypothesis: commits wait for one of two standbys, so the loss of either stops writes for 5 s at most, promotes nobody and loses
- * nothing (HA page, "PostgreSQL High Availability", 3.1 and 3.2).
+ * Hypothesis: commits wait for one of two standbys, so a standby crash blocks writes for at most 5 s. It causes no failover and
+ * no data loss (HA requirements, "PostgreSQL High Availability", 3.1 and 3.2).
  */
 @ChaosScenario(topology = "three-zones", usually = "65s")
 @FromPage({"3.2", "3.1"})
@@ -36,7 +36,7 @@ class PostgresStandbyLossScenario {
     @Tag("smoke")
     @Uses({Postgres.ID, Api.ID})
     void theOtherStandbyConfirmsWhenOneDies(AeternaStack stack, Runner runner) {
-        assertHeld(runner.run(theOtherStandbyConfirms("writes go on when a standby dies", stack)
+        assertHeld(runner.run(theOtherStandbyConfirms("writes continue when a standby crashes", stack)
                 .inject(KillPod.of(stack.postgres().anyStandby()).abruptly())
                 .promise(
                         writesServedAgainWithin(ofSeconds(5)),
@@ -48,7 +48,7 @@ class PostgresStandbyLossScenario {
     @Test
     void theOtherStandbyConfirmsWhenAStandbysNodeFreezes(AeternaStack stack, Targets targets, Runner runner) {
         var node = targets.nodeOf(stack.postgres().anyStandby());
-        assertHeld(runner.run(theOtherStandbyConfirms("writes go on when a standby's node freezes", stack)
+        assertHeld(runner.run(theOtherStandbyConfirms("writes continue when a standby's node freezes", stack)
                 .inject(FreezeNode.of(node).untilServed(ofSeconds(45)))
                 .promise(
                         servedAgainWithin(ofSeconds(30)),

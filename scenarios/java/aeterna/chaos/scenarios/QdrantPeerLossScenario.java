@@ -28,8 +28,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Hypothesis: two of three Qdrant peers are a quorum: they have a leader within 5 s, answer searches within 5 s of a crash and
- * 30 s of a silence, and lose no acknowledged point (HA page, "Cluster Consensus", 4.2, and "Qdrant Vector Database", 4.4).
+ * Hypothesis: two of three Qdrant peers form a quorum and elect a leader within 5 s. Searches recover within 5 s after a crash,
+ * and within 30 s after a node freezes. No acknowledged point is lost (HA requirements, "Cluster Consensus", 4.2, and "Qdrant
+ * Vector Database", 4.4).
  */
 @ChaosScenario(topology = "three-zones", usually = "60s")
 @FromPage({"4.2", "4.4"})
@@ -39,7 +40,7 @@ class QdrantPeerLossScenario {
     @Tag("smoke")
     @Uses({Qdrant.ID, Api.ID, Cache.ID})
     void anotherPeerLeadsWhenTheLeaderDies(AeternaStack stack, Runner runner) {
-        assertHeld(runner.run(twoPeersAreEnough("searches go on when Qdrant's leader dies", stack)
+        assertHeld(runner.run(twoPeersAreEnough("searches continue when the Qdrant leader crashes", stack)
                 .inject(KillPod.of(stack.qdrant().leader()).abruptly())
                 .promise(
                         readsServedAgainWithin(ofSeconds(5)),
@@ -52,7 +53,7 @@ class QdrantPeerLossScenario {
     @Test
     @Uses({Qdrant.ID, Api.ID, Cache.ID})
     void theQuorumStaysWhenAFollowerDies(AeternaStack stack, Runner runner) {
-        assertHeld(runner.run(twoPeersAreEnough("searches go on when a follower of Qdrant's dies", stack)
+        assertHeld(runner.run(twoPeersAreEnough("searches continue when a Qdrant follower crashes", stack)
                 .inject(KillPod.of(stack.qdrant().anyFollower()).abruptly())
                 .promise(
                         readsServedAgainWithin(ofSeconds(5)),
@@ -64,7 +65,7 @@ class QdrantPeerLossScenario {
     @Test
     void anotherPeerLeadsWhenTheLeadersNodeFreezes(AeternaStack stack, Targets targets, Runner runner) {
         var node = targets.nodeOf(stack.qdrant().leader());
-        assertHeld(runner.run(twoPeersAreEnough("searches go on when the node of Qdrant's leader freezes", stack)
+        assertHeld(runner.run(twoPeersAreEnough("searches continue when the Qdrant leader's node freezes", stack)
                 .inject(FreezeNode.of(node).untilServed(ofSeconds(45)))
                 .promise(
                         servedAgainWithin(ofSeconds(30)),

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Hypothesis: one Qdrant peer of three acknowledges nothing that it cannot keep, and all is whole again after the others are back
- * (HA page, "Cluster Consensus", 4.2, which promises the loss of one peer and no more).
+ * Hypothesis: a single Qdrant peer out of three acknowledges no writes. The cluster is fully replicated again after the other
+ * peers return (HA requirements, "Cluster Consensus", 4.2, which covers the failure of only one peer).
  */
 @ChaosScenario(topology = "three-zones", usually = "90s")
 @FromPage("4.2")
@@ -35,7 +35,7 @@ class QdrantQuorumLossScenario {
     @Test
     void onePeerAloneAcknowledgesNothingItCannotKeep(AeternaStack stack, Runner runner) {
         var peers = stack.qdrant().anyPeer();
-        assertHeld(runner.run(Experiment.that("no false acknowledgement without a quorum")
+        assertHeld(runner.run(Experiment.that("Qdrant acknowledges no writes without a quorum")
                 .steadyWhen(stack.everythingReady(), stack.steady(stack.qdrant()))
                 .under(
                         AckedWrites.through(peers, ofMillis(100)),

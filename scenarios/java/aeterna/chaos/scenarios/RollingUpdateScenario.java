@@ -26,8 +26,9 @@ import aeterna.chaos.workload.Reads;
 import org.junit.jupiter.api.Test;
 
 /**
- * Hypothesis: a new version of the API is rolled out under load with never fewer replicas than its budget asks for, and so it is when a
- * node is lost in the middle of it (HA page, "Aeterna Deployment", 2.1, and "Pod Disruption Budgets", 2.3).
+ * Hypothesis: a rolling update of the API under load keeps as many replicas Ready as its PodDisruptionBudget requires. Clients
+ * also recover if a node fails during the update (HA requirements, "Aeterna Deployment", 2.1, and "Pod Disruption Budgets",
+ * 2.3).
  */
 @ChaosScenario(topology = "three-zones", usually = "95s")
 @FromPage({"2.1", "2.3"})
@@ -35,23 +36,22 @@ class RollingUpdateScenario {
     @Test
     @Uses(Api.ID)
     void isServedThroughout(AeternaStack stack, Runner runner) {
-        assertHeld(
-                runner.run(aNewVersionIsRolledOut("nobody notices that a new version of the API is rolled out", stack)
-                        .inject(RollOut.of(stack.api().everyPod()))
-                        .promise(
-                                servedAgainWithin(ofSeconds(2)),
-                                errorRateAtMost(0.01),
-                                neverFewerReady(Api.CONTROLLER, 2),
-                                redundantAgainWithin(ofMinutes(3)),
-                                noAcknowledgedWriteLost())));
+        assertHeld(runner.run(aNewVersionIsRolledOut("clients are served throughout a rolling update of the API", stack)
+                .inject(RollOut.of(stack.api().everyPod()))
+                .promise(
+                        servedAgainWithin(ofSeconds(2)),
+                        errorRateAtMost(0.01),
+                        neverFewerReady(Api.CONTROLLER, 2),
+                        redundantAgainWithin(ofMinutes(3)),
+                        noAcknowledgedWriteLost())));
     }
 
     @Test
     void aNodeIsLostInTheMiddle(AeternaStack stack, Targets targets, Runner runner) {
         var rollOut = RollOut.of(stack.api().everyPod());
         var lost = PowerOffNode.of(targets.nodeOf(stack.api().anyPod()));
-        assertHeld(
-                runner.run(aNewVersionIsRolledOut("a node is lost while a new version of the API is rolled out", stack)
+        assertHeld(runner.run(
+                aNewVersionIsRolledOut("clients recover when a node fails during a rolling update of the API", stack)
                         .inject(Together.inSequence(ofSeconds(5), rollOut, lost).untilServed(ofSeconds(45)))
                         .promise(
                                 servedAgainWithin(ofSeconds(30)),

@@ -12,10 +12,10 @@ import aeterna.chaos.junit.FromPage;
 import aeterna.chaos.run.Runner;
 
 /**
- * Hypothesis: with two zones, the loss of one is survived (HA page, "Zone Distribution", 1.4).
+ * Hypothesis: a two-zone cluster survives the outage of either zone (HA requirements, "Zone Distribution", 1.4).
  *
- * <p>It needs a testbed of its own shape, so it runs only when it is named. For that reason its name does not end with
- * {@code Scenario}, which is what {@code mvn verify -Pchaos} runs.
+ * <p>This scenario needs a different topology, so it runs only when selected by name. Its name does not end with {@code
+ * Scenario}, because {@code mvn verify -Pchaos} runs all such classes.
  */
 @ChaosScenario(topology = "two-zones", usually = "5m")
 @FromPage("1.4")
@@ -23,8 +23,8 @@ class TwoZoneOutage {
     @EachOf({"zone-a", "zone-b"})
     void losesItsPower(String zone, AeternaStack stack, Targets targets, Runner runner) {
         var fault = PowerOffNode.of(ZoneOutageScenario.lost(zone, stack, targets));
-        assertHeld(runner.run(
-                ZoneOutageScenario.theOtherZonesServeOn("the other zone serves while " + zone + " is off", stack, fault)
-                        .healAfter(ofSeconds(90))));
+        assertHeld(runner.run(ZoneOutageScenario.theOtherZonesServeOn(
+                        "the other zone serves clients while " + zone + " is powered off", stack, fault)
+                .healAfter(ofSeconds(90))));
     }
 }

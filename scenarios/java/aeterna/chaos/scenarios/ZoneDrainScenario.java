@@ -21,15 +21,16 @@ import aeterna.chaos.workload.AckedWrites;
 import org.junit.jupiter.api.Test;
 
 /**
- * Hypothesis: a zone may be drained node by node: what can run elsewhere does so within 60 s, exactly what has its volume there
- * waits, and all is served (HA page, "Simulate Component Failure", 9.3, whose words are that <i>all</i> pods reschedule).
+ * Hypothesis: a zone can be drained node by node while clients are served. Stateless pods are rescheduled within 60 s, and only
+ * pods with a volume in that zone stay Pending (HA requirements, "Simulate Component Failure", 9.3, which states that
+ * <i>all</i> pods are rescheduled).
  */
 @ChaosScenario(topology = "three-zones", usually = "110s")
 @FromPage("9.3")
 class ZoneDrainScenario {
     @Test
     void whatCanRunElsewhereDoes(AeternaStack stack, Targets targets, Runner runner) {
-        assertHeld(runner.run(aZoneIsDrained("all is served while the primary's zone is drained", stack, targets)
+        assertHeld(runner.run(aZoneIsDrained("clients are served while the primary's zone is drained", stack, targets)
                 .promise(
                         servedAgainWithin(ofSeconds(30)),
                         rescheduledWithin(ofSeconds(60), stack.stateless()),
@@ -40,7 +41,7 @@ class ZoneDrainScenario {
 
     @Test
     void everyPodReschedules(AeternaStack stack, Targets targets, Runner runner) {
-        assertHeld(runner.run(aZoneIsDrained("every pod of a drained zone runs elsewhere", stack, targets)
+        assertHeld(runner.run(aZoneIsDrained("every pod in a drained zone is rescheduled", stack, targets)
                 .promise(
                         rescheduledWithin(ofSeconds(60), stack.stateless()),
                         rescheduledWithin(ofSeconds(60), stack.nodeBound()))));

@@ -25,9 +25,9 @@ import aeterna.chaos.workload.AckedWrites;
 import aeterna.chaos.workload.Reads;
 
 /**
- * Hypothesis: any zone may go, in whichever way, and come back: the others serve on every path within 30 s, nothing that was
- * acknowledged is lost, nobody leads twice (HA page, "Zone Distribution", 1.4, "Simulate Component Failure", 9.3,
- * "Qdrant Vector Database", 4.1).
+ * Hypothesis: when any one zone fails, the other zones serve every endpoint within 30 s. No acknowledged write is lost, and
+ * there are never two primaries (HA requirements, "Zone Distribution", 1.4, "Simulate Component Failure", 9.3, and "Qdrant
+ * Vector Database", 4.1).
  */
 @ChaosScenario(topology = "three-zones", usually = "115s")
 @FromPage({"1.4", "9.3", "4.1"})
@@ -35,26 +35,29 @@ class ZoneOutageScenario {
     @EachOf({"zone-a", "zone-b", "zone-c"})
     void losesItsPower(String zone, AeternaStack stack, Targets targets, Runner runner) {
         var fault = PowerOffNode.of(lost(zone, stack, targets));
-        assertHeld(runner.run(theOtherZonesServeOn("the others serve while " + zone + " is off", stack, fault)));
+        assertHeld(runner.run(
+                theOtherZonesServeOn("the other zones serve clients while " + zone + " is powered off", stack, fault)));
     }
 
     @EachOf({"zone-a", "zone-b", "zone-c"})
     void freezes(String zone, AeternaStack stack, Targets targets, Runner runner) {
         var fault = FreezeNode.of(lost(zone, stack, targets));
-        assertHeld(runner.run(theOtherZonesServeOn("the others serve while " + zone + " is frozen", stack, fault)));
+        assertHeld(runner.run(
+                theOtherZonesServeOn("the other zones serve clients while " + zone + " is frozen", stack, fault)));
     }
 
     @EachOf({"zone-a", "zone-b", "zone-c"})
     void isCutOff(String zone, AeternaStack stack, Targets targets, Runner runner) {
         var fault = IsolateNode.of(lost(zone, stack, targets));
-        assertHeld(runner.run(theOtherZonesServeOn("the others serve while " + zone + " is cut off", stack, fault)));
+        assertHeld(runner.run(
+                theOtherZonesServeOn("the other zones serve clients while " + zone + " is isolated", stack, fault)));
     }
 
     static Target lost(String zone, AeternaStack stack, Targets targets) {
         return targets.zone(zone, stack.postgres().primary(), stack.postgres().standbys());
     }
 
-    /** The cache and the policy servers are only read: what they replicate asynchronously has scenarios of its own. */
+    /** The cache and the OPAL servers only get reads. Separate scenarios test their asynchronous replication. */
     static Experiment theOtherZonesServeOn(String hypothesis, AeternaStack stack, HeldFault fault) {
         return Experiment.that(hypothesis)
                 .steadyWhen(

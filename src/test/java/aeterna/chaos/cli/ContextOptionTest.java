@@ -129,16 +129,16 @@ class ContextOptionTest {
         server.jobs.add("aeterna-chaos/chaos-probe-1");
         assertThat(run(0, "heal")).isEqualTo("""
             removed the Job chaos-probe-1 with its pods
-            nothing that a run made is left in the cluster of the context staging
+            no resources from earlier runs remain in context staging
             """);
     }
 
     @Test
     void whatIsNotSaidIsAskedFor() {
         run(2, "doctor");
-        assertThat(err.toString(StandardCharsets.UTF_8)).contains("which stack it is about is not said");
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("no stack file was specified");
         run(2, "rbac", stack, "freeze-node");
-        assertThat(err.toString(StandardCharsets.UTF_8)).contains("nothing of [freeze-node] can be tried");
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("can run in an existing cluster: freeze-node");
         run(2, "run", stack, "--stop-when", "CheckoutDown");
         assertThat(err.toString(StandardCharsets.UTF_8))
                 .contains("'CheckoutDown' does not say when to stop", "'http://alertmanager:9093 alert CheckoutDown'");

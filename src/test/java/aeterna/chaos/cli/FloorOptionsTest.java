@@ -40,7 +40,7 @@ class FloorOptionsTest {
     @Test
     void theTableTellsOfTheWholeStack() {
         assertThat(printed("recommended", "--floors"))
-                .contains("OBJECT FAULT FLOOR AT MOST GUILTY TIMER")
+                .contains("OBJECT FAULT FLOOR WORST CASE DOMINANT TIMER")
                 .containsPattern("Cluster/aeterna-postgres pod killed 7\\.4 s .*leaseDurationSeconds: 3")
                 .contains("StatefulSet/aeterna-qdrant machine off or cut off", "node timers: tuned");
     }

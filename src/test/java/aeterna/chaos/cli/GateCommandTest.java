@@ -70,8 +70,7 @@ class GateCommandTest {
                 .contains("gate: unproven: 1 of 2 required experiments were not run: shop.drain-node", "UNPROVEN");
         assertThat(chaos("gate run-2 --require kill-pod")).isZero();
         assertThat(said())
-                .contains(
-                        "gate against the run run-1: passed; recovery times compared: 1; smallest detectable slowdown: ");
+                .contains("gate against run run-1: passed; recovery times compared: 1; smallest detectable slowdown: ");
         assertThat(chaos("gate run-2 --require shop")).isEqualTo(3);
         assertThat(chaos("gate run-2 --require kill-pod --require smoke")).isEqualTo(3);
         assertThat(chaos("gate run-2 --require smok")).isEqualTo(2);
@@ -82,7 +81,7 @@ class GateCommandTest {
     void whatGotWorseFailsEvenIfMoreIsMissing() {
         store("run-2", trials("run-2", "kill-pod", 29_000));
         assertThat(chaos("gate run-2")).isOne();
-        assertThat(said()).contains("gate: WORSE: shop.kill-pod: recoveryTime: 3 s became 29 s");
+        assertThat(said()).contains("gate: REGRESSION: shop.kill-pod: recoveryTime: 3 s became 29 s");
     }
 
     @Test
@@ -93,7 +92,7 @@ class GateCommandTest {
                         .under("real", "tuned")
                         .recovered(3_000));
         assertThat(chaos("gate run-2")).isEqualTo(2);
-        assertThat(said()).contains("Run with --flavour postgres=offline");
+        assertThat(said()).contains("Run with --flavor postgres=offline");
     }
 
     @Test
@@ -104,8 +103,7 @@ class GateCommandTest {
                         .substitutes("node image")
                         .recovered(3_000));
         assertThat(chaos("gate run-2")).isEqualTo(2);
-        assertThat(said())
-                .contains("substitutes 'none', this run is of 'node image'", "record it with ./chaos baseline");
+        assertThat(said()).contains("substitutes 'none', but this run has 'node image'", "then run ./chaos baseline");
         assertThat(chaos("baseline run-2 --add")).isEqualTo(2);
         assertThat(chaos("baseline run-2")).isZero();
         assertThat(Files.readString(folder.resolve("baseline.json"))).contains("\"substitutes\" : [ \"node image\" ]");
@@ -129,6 +127,6 @@ class GateCommandTest {
         store("run-2", trials("run-2", "kill-pod", 40_000));
         assertThat(chaos("baseline run-2 --add")).isZero();
         assertThat(said())
-                .contains("added as a kept-rate: shop.kill-pod: HELD in the baseline, BROKEN in the run run-2");
+                .contains("recorded as a pass rate: shop.kill-pod: HELD in the baseline, BROKEN in run run-2");
     }
 }

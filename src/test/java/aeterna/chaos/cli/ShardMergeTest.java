@@ -159,7 +159,7 @@ class ShardMergeTest {
 
         assertThat(merge(baseline())).as(this::said).isZero();
 
-        assertThat(said()).contains("gate against the run before: passed; recovery times compared: 2");
+        assertThat(said()).contains("gate against run before: passed; recovery times compared: 2");
         var summary = JsonMapper.shared().readTree(Files.readString(merged().summary()));
         assertThat(summary.get("run").asString()).isEqualTo("night-merged").isEqualTo(merged().name());
         assertThat(summary.get("scenarios")
@@ -303,7 +303,7 @@ class ShardMergeTest {
                 .isEqualTo(2);
         assertThat(said()).contains("is a run, but not a shard");
         assertThat(chaos("report", "--gate")).isEqualTo(2);
-        assertThat(said()).contains("need --merge");
+        assertThat(said()).contains("require --merge");
     }
 
     @Test
@@ -337,6 +337,6 @@ class ShardMergeTest {
         assertThat(merge(baseline())).as(this::said).isZero();
         // The project's own baseline is of another provider.
         assertThat(merge()).isEqualTo(2);
-        assertThat(said()).contains("they cannot be compared");
+        assertThat(said()).contains("cannot compare this run with the baseline");
     }
 }

@@ -23,8 +23,8 @@ class ConsoleProgressTest {
         }
         assertThat(lines())
                 .containsExactly(
-                        "compiling: 30/100, 10 s so far, about 20 s left | a/package",
-                        "compiling: 30/100, 1 min 10 s so far, about 3 min left | a/package",
+                        "compiling: 30/100, 10 s elapsed, about 20 s left | a/package",
+                        "compiling: 30/100, 1 min 10 s elapsed, about 3 min left | a/package",
                         "compiling: done in 1 min 20 s");
         time.pass(Duration.ofMinutes(5));
         assertThat(lines()).hasSize(3);
@@ -65,7 +65,7 @@ class ConsoleProgressTest {
         progress.begin("second", Duration.ZERO);
         first.close();
         assertThat(out.toString(StandardCharsets.UTF_8))
-                .endsWith("\u001b[2A\u001b[Jfirst: done in 0.0 s\nsecond: 0.0 s so far\n");
+                .endsWith("\u001b[2A\u001b[Jfirst: done in 0.0 s\nsecond: 0.0 s elapsed\n");
     }
 
     @Test

@@ -79,17 +79,16 @@ class ExpectationsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "A: {p: {k: BROKN}}             | expected.yaml:1: 'BROKN' is nothing that a run can be expected to"
-                        + " end with",
-                "A: {p: {k: BROKEN}}            | expected.yaml:1: BROKEN without a reason",
-                "A: {p: {k: HELD or BROKEN}}    | expected.yaml:1: HELD or BROKEN without a reason",
-                "A: {p: {k: 'HELD: luckily'}}   | expected.yaml:1: HELD needs no reason",
-                "A: {p: {k: {BROKEN: x, HELD: y}}} | expected.yaml:1: one outcome is expected here, not 2",
-                "A: {p: {k: HELD (served)}}     | expected.yaml:1: HELD breaks no promise",
-                "A: {p: {k: 'BROKEN (a,): x'}}  | expected.yaml:1: a promise is missing in '(a,)'",
-                "A: {p: {k: 'BROKEN (): x'}}    | expected.yaml:1: a promise is missing in '()'",
-                "A: {p: {k: 'BROKEN (a: x'}}    | expected.yaml:1: 'BROKEN (a' is nothing that",
-                "A: {p: {k: BROKEN (served)}}   | expected.yaml:1: BROKEN without a reason",
+                "A: {p: {k: BROKN}}             | expected.yaml:1: unknown expected result 'BROKN'",
+                "A: {p: {k: BROKEN}}            | expected.yaml:1: BROKEN requires a reason",
+                "A: {p: {k: HELD or BROKEN}}    | expected.yaml:1: HELD or BROKEN requires a reason",
+                "A: {p: {k: 'HELD: luckily'}}   | expected.yaml:1: HELD does not take a reason",
+                "A: {p: {k: {BROKEN: x, HELD: y}}} | expected.yaml:1: expected one result here, but found 2",
+                "A: {p: {k: HELD (served)}}     | expected.yaml:1: HELD does not take a list of promises",
+                "A: {p: {k: 'BROKEN (a,): x'}}  | expected.yaml:1: a promise id is missing in '(a,)'",
+                "A: {p: {k: 'BROKEN (): x'}}    | expected.yaml:1: a promise id is missing in '()'",
+                "A: {p: {k: 'BROKEN (a: x'}}    | expected.yaml:1: unknown expected result 'BROKEN (a'",
+                "A: {p: {k: BROKEN (served)}}   | expected.yaml:1: BROKEN requires a reason",
                 "A: {p: HELD}                   | expected.yaml:1: a mapping (key: value) is expected here",
                 "A: {p: {k: [HELD]}}            | expected.yaml:1: a single value is expected here",
                 "A: {p: {k: HELD, k: HELD}}     | expected.yaml:1: ",
@@ -170,10 +169,10 @@ class ExpectationsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "BROKEN (served agian): x | no promise is called 'served agian'",
+                "BROKEN (served agian): x | unknown promise 'served agian'",
                 "BROKEN (noDataLoss under 5s): x | 'noDataLoss' measures no time",
                 "BROKEN (recoveryTime under 5 parsecs): x | 5 parsecs",
-                "NOT APPLICABLE (unstedy): x | 'unstedy' is no reason code"
+                "NOT APPLICABLE (unstedy): x | unknown reason code 'unstedy'"
             })
     void refusesANameThatMeansNothingWithItsLine(String expected, String message) {
         var promises = List.of(Promises.servedAgainWithin(Duration.ofSeconds(30)), Promises.noAcknowledgedWriteLost());

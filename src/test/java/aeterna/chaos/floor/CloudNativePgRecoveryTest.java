@@ -75,7 +75,7 @@ class CloudNativePgRecoveryTest {
     void theTermsAreNamedAndSoIsTheGuiltyOne() {
         var floor = floor(AS_SHIPPED, FailureMode.SILENT);
         assertThat(floor)
-                .hasToString("25.6 s: node declared silent 7 s + one status round 2 s + primary lease 15 s"
+                .hasToString("25.6 s: node marked NotReady 7 s + operator status check 2 s + primary lease 15 s"
                         + " + promotion 1 s + new primary published 0.6 s");
         assertThat(floor.guilty().orElseThrow().timer()).isEqualTo("leaseDurationSeconds: 15");
     }
@@ -129,8 +129,8 @@ class CloudNativePgRecoveryTest {
         var confirmed = archived.replace("postgresql:", "postgresql:\n    synchronous: {method: any, number: 1}");
         assertThat(floor(confirmed, FailureMode.ABRUPT))
                 .hasToString(
-                        "7.4 s: primary lease 4 s + promotion 1 s + archive asked 0.6 s + new primary published 0.6 s"
-                                + " + archive asked 1.2 s");
+                        "7.4 s: primary lease 4 s + promotion 1 s + WAL archive queries 0.6 s + new primary published 0.6 s"
+                                + " + WAL archive queries 1.2 s");
         assertThat(seconds(floor(archived.replace("true", "false"), FailureMode.ABRUPT)))
                 .isEqualTo(5.6);
     }
@@ -156,6 +156,6 @@ class CloudNativePgRecoveryTest {
         assertThat(Attribution.of(history, outage).orElseThrow().shares())
                 .map(share -> share.waited().toMillis() + " " + share.timers())
                 .containsExactly(
-                        "10000 standbys let go", "7500 primary lease", "1600 promotion, new primary published");
+                        "10000 standbys disconnect", "7500 primary lease", "1600 promotion, new primary published");
     }
 }

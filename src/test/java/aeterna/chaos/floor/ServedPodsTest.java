@@ -41,8 +41,8 @@ class ServedPodsTest {
     @ParameterizedTest
     @CsvSource({
         "ABRUPT, 0 s",
-        "SILENT, 7 s: node declared silent 7 s",
-        "FROZEN, 7 s: node declared silent 7 s",
+        "SILENT, 7 s: node marked NotReady 7 s",
+        "FROZEN, 7 s: node marked NotReady 7 s",
         "HUNG, 13 s: readiness probe failed 13 s"
     })
     void theOthersServeOnOnceRequestsAvoidTheOneThatIsLost(FailureMode failureMode, String floor) {
@@ -53,11 +53,11 @@ class ServedPodsTest {
     void theLastReplicaIsReplacedOnceItsNodeIsGivenUp() {
         var alone = API.replace("replicas: 3", "replicas: 1");
         assertThat(floor(alone, Manifest.STOCK, FailureMode.SILENT))
-                .isEqualTo("341 s: node declared silent 40 s + pod deleted 5 min + pod started 1 s");
+                .isEqualTo("341 s: node marked NotReady 40 s + pod deleted 5 min + pod started 1 s");
         assertThat(floor(alone, Manifest.STOCK, FailureMode.HUNG)).startsWith("never: container killed never");
         var tied = alone.replace("Deployment", "StatefulSet")
                 .replace("  template:", "  volumeClaimTemplates: [{}]\n  template:");
-        assertThat(floor(tied, Manifest.TUNED, FailureMode.SILENT)).startsWith("never: node declared silent 7 s");
+        assertThat(floor(tied, Manifest.TUNED, FailureMode.SILENT)).startsWith("never: node marked NotReady 7 s");
     }
 
     @Test
@@ -108,7 +108,7 @@ class ServedPodsTest {
                         DRAGONFLY.replace("NoExecute}", "NoExecute, tolerationSeconds: 3}"),
                         Manifest.TUNED,
                         FailureMode.SILENT))
-                .isEqualTo("10 s: node declared silent 7 s + pod deleted 3 s");
+                .isEqualTo("10 s: node marked NotReady 7 s + pod deleted 3 s");
     }
 
     @Test

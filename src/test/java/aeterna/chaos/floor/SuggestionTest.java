@@ -79,7 +79,7 @@ class SuggestionTest {
     void whatNoTimerDecidesIsSaidPlainly() {
         assertThat(suggestion(API, Manifest.TUNED, FailureMode.HUNG).changes()).isEmpty();
         assertThat(FloorTable.suggestions(configuration(API, Manifest.TUNED), PROMISE))
-                .contains("Deployment/api: no timer set otherwise makes it reachable: pod hangs, never (there is no"
+                .contains("Deployment/api: no timer change can meet the limit: pod hangs, never (there is no"
                         + " livenessProbe); process hangs, its supervisor alive, never (there is no livenessProbe)");
     }
 
@@ -87,7 +87,7 @@ class SuggestionTest {
     void theTableNamesTheTimerToBlame() {
         assertThat(FloorTable.of(configuration(CLUSTER, Manifest.STOCK)))
                 .extracting(line -> line.replaceAll(" +", " "))
-                .startsWith("OBJECT FAULT FLOOR AT MOST GUILTY TIMER")
+                .startsWith("OBJECT FAULT FLOOR WORST CASE DOMINANT TIMER")
                 .contains("Cluster/pg pod killed 16.6 s 27.6 s leaseDurationSeconds: 15");
     }
 }

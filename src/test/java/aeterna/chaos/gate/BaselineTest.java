@@ -46,7 +46,7 @@ class BaselineTest {
         var baseline = night("run-1", 3_000);
         assertThatThrownBy(() -> baseline.and(baseline))
                 .isInstanceOf(Problem.class)
-                .hasMessage("the run run-1 is in the baseline already: its trials would count twice");
+                .hasMessage("run run-1 is already in the baseline, so its trials would count twice");
         var other = new JudgedTrials("run-2", "A.a").under("real", "tuned").recovered(3_000);
         assertThatThrownBy(() -> baseline.and(Baseline.of(other.histories()))).hasMessageContaining("flavours");
         assertThatThrownBy(() -> Baseline.of(
@@ -61,7 +61,7 @@ class BaselineTest {
                 trials.trial(trials.recovery(Verdict.VOID, Optional.empty())).histories();
         assertThatThrownBy(() -> Baseline.of(nothing))
                 .isInstanceOf(Problem.class)
-                .hasMessage("the run run-1 is no baseline: A.a was VOID in it: as it was");
+                .hasMessage("run run-1 cannot be used as a baseline: A.a was VOID: as it was");
         assertThat(Baseline.proven(nothing).scenarios()).isEmpty();
 
         trials.recovered(3_000).trial(trials.recovery(Verdict.VOID, Optional.of(Duration.ofSeconds(40))));
@@ -88,7 +88,7 @@ class BaselineTest {
         var file = file(text);
         assertThatThrownBy(() -> Baseline.read(file))
                 .isInstanceOf(Problem.class)
-                .hasMessageContaining("baseline.json is no baseline: ");
+                .hasMessageContaining("baseline.json is not a valid baseline: ");
     }
 
     @Test
@@ -96,7 +96,7 @@ class BaselineTest {
         var later = file("{\"format\": 4}");
         assertThatThrownBy(() -> Baseline.read(later))
                 .isInstanceOf(Problem.class)
-                .hasMessageContaining("of format 4");
+                .hasMessageContaining("format 4");
         var impossible = file(night("run-1", 3_000).json().replace("\"kept\" : 1", "\"kept\" : 2"));
         assertThatThrownBy(() -> Baseline.read(impossible))
                 .isInstanceOf(Problem.class)

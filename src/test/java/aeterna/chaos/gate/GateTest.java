@@ -64,7 +64,10 @@ class GateTest {
         before.recovered(times(baselineTrials, 5_000));
         now.recovered(29_000, 29_000, 4_800, 29_000, 29_000);
         assertThat(gate().exitCode()).isOne();
-        assertThat(gate().worse()).singleElement().asString().contains("4 took over 11 s, in the baseline 0");
+        assertThat(gate().worse())
+                .singleElement()
+                .asString()
+                .contains("4 took over 11 s, compared with 0 in the baseline");
     }
 
     @Test
@@ -94,7 +97,7 @@ class GateTest {
         assertThat(gate().unproven())
                 .singleElement()
                 .asString()
-                .contains("may be up to 46 % slower, and 30 % is tolerated");
+                .contains("may be up to 46 % slower, and the tolerance is 30 %");
         assertThat(new GatePolicy(Baseline.of(before.histories()), OptionalDouble.of(0.5))
                         .compare(now.histories(), List.of("A.a"))
                         .passed())
@@ -108,7 +111,7 @@ class GateTest {
             now.recovered(2_000, 4_000, 7_000, 11_000, 15_000);
         }
         assertThat(gate().passed()).isTrue();
-        assertThat(gate().toString()).contains("of which too noisy for the tolerance: 1");
+        assertThat(gate().toString()).contains("with a tolerance widened for noise: 1");
         assertThat(gate().withinTolerance())
                 .singleElement()
                 .asString()
@@ -142,7 +145,7 @@ class GateTest {
             now.trial(excused, dataLoss(Verdict.HELD));
         }
         assertThat(gate().worse())
-                .contains("A.a: kept in 0 of 5 trials, in the baseline in 10 of 10")
+                .contains("A.a: held in 0 of 5 trials, compared with 10 of 10 in the baseline")
                 .anyMatch(line -> line.contains("20 s became 40 s"));
     }
 
@@ -153,7 +156,7 @@ class GateTest {
         assertThat(gate().passed()).isTrue();
         now.trial(now.recovery(40_000), dataLoss(Verdict.BROKEN));
         assertThat(gate().worse())
-                .containsExactly("A.a: noDataLoss is BROKEN, and never was in the baseline: the ledger says so");
+                .containsExactly("A.a: noDataLoss is BROKEN, but was never BROKEN in the baseline: the ledger says so");
     }
 
     @Test
@@ -179,7 +182,7 @@ class GateTest {
         before.recovered(times(5, 40_000));
         now.recovered(times(5, 40_000)).trial(now.recovery(40_000), dataLoss(Verdict.VOID));
         assertThat(gate().unproven())
-                .containsExactly("A.a: noDataLoss is in the baseline, and this run judged it in 5 of 6 trials");
+                .containsExactly("A.a: noDataLoss is in the baseline, but this run evaluated it in only 5 of 6 trials");
     }
 
     @Test
@@ -187,7 +190,8 @@ class GateTest {
         before.recovered(times(5, 40_000));
         now.recovered(times(5, 40_000)).trial(now.recovery(Verdict.BROKEN, Optional.empty()), dataLoss(Verdict.HELD));
         assertThat(gate().worse())
-                .containsExactly("A.a: recoveryTime: never finished in 1 of 6 trials, and always did in the baseline");
+                .containsExactly(
+                        "A.a: recoveryTime: never finished in 1 of 6 trials, but always finished in the baseline");
     }
 
     @Test
@@ -199,7 +203,7 @@ class GateTest {
         assertThat(gate().exitCode()).isEqualTo(3);
         assertThat(decided()).isFalse();
         now.recovered(times(5, 31_000));
-        assertThat(gate().worse()).contains("A.a: kept in 4 of 12 trials, in the baseline in 18 of 20");
+        assertThat(gate().worse()).contains("A.a: held in 4 of 12 trials, compared with 18 of 20 in the baseline");
     }
 
     @Test
@@ -218,7 +222,8 @@ class GateTest {
                 .toList();
         assertThat(policy.compare(more, List.of("A.a", "C.c")).unproven())
                 .containsExactly("C.c is not in the baseline");
-        assertThat(policy.compare(more, List.of("A.a")).toString()).startsWith("passed only for what was compared");
+        assertThat(policy.compare(more, List.of("A.a")).toString())
+                .startsWith("passed, but some results were not compared");
     }
 
     @Test
@@ -228,7 +233,7 @@ class GateTest {
         assertThat(gate().worse()).isEmpty();
         now.under("offline", "stock").recovered(3_000);
         assertThatThrownBy(this::gate).isInstanceOfSatisfying(Problem.class, refused -> {
-            assertThat(refused).hasMessageContaining("node timers 'tuned', this run is of 'stock'");
+            assertThat(refused).hasMessageContaining("node timers 'tuned', but this run has 'stock'");
             assertThat(refused.remedy()).startsWith("Run with --timers tuned, or");
         });
         var real = new JudgedTrials("run-2", "A.a")
@@ -238,8 +243,8 @@ class GateTest {
         assertThatThrownBy(() -> Gate.of(Baseline.of(before.histories()), real))
                 .isInstanceOfSatisfying(Problem.class, refused -> {
                     assertThat(refused)
-                            .hasMessageContaining("flavours 'postgres=offline', this run is of 'postgres=real'");
-                    assertThat(refused.remedy()).startsWith("Run with --flavour postgres=offline, or");
+                            .hasMessageContaining("flavours 'postgres=offline', but this run has 'postgres=real'");
+                    assertThat(refused.remedy()).startsWith("Run with --flavor postgres=offline, or");
                 });
     }
 
@@ -251,7 +256,7 @@ class GateTest {
                         () -> Gate.of(new Baseline(List.of("r"), "kind", "two-nodes", "recommended", scenarios), run))
                 .isInstanceOf(Problem.class)
                 .hasMessage(
-                        "the baseline (run r) is of the provider 'kind', this run is of 'fake': they cannot be compared");
+                        "cannot compare this run with the baseline (run r): the baseline has provider 'kind', but this run has 'fake'");
         assertThatThrownBy(
                         () -> Gate.of(new Baseline(List.of("r"), "fake", "two-zones", "recommended", scenarios), run))
                 .hasMessageContaining("topology 'two-zones'");

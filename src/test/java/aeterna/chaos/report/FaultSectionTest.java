@@ -26,18 +26,17 @@ class FaultSectionTest {
         var promotion = new Floor.Part("promotion", Duration.ofSeconds(1), Stage.PROMOTE);
         assertThat(written(new Entry.FloorComputed(
                         1, new Floor(List.of(LEASE, promotion)), List.of("served again within 5 s"))))
-                .contains("the fastest recovery that the live timers allow: 16 s: primary lease 15 s + promotion 1 s"
+                .contains("<dd>16 s: primary lease 15 s + promotion 1 s"
                         + " (most of it by leaseDurationSeconds: 15)"
-                        + ". Out of reach before anything was broken: served again within 5 s");
-        assertThat(written(new Entry.FloorComputed(1, new Floor(List.of()))))
-                .contains("no live timer stands in the way");
+                        + ". These promises cannot be met with the configured timers: served again within 5 s");
+        assertThat(written(new Entry.FloorComputed(1, new Floor(List.of())))).contains("no configured timer delays");
     }
 
     @Test
     void whatNeverEndsIsNotToldAsACentury() {
         var never = new Floor.Part("primary lease", Floor.NEVER, Stage.DECIDE, "the manager renews it");
         assertThat(written(new Entry.FloorComputed(1, new Floor(List.of(never, LEASE)))))
-                .contains("the fastest recovery that the live timers allow: never: primary lease never")
+                .contains("<dd>never: primary lease never")
                 .contains(" (the manager renews it)");
     }
 }

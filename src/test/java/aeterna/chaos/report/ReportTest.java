@@ -66,18 +66,18 @@ class ReportTest {
                 .contains("2 of 3 not as expected: 1 BROKEN, 1 VOID")
                 .contains("writes resume after the primary dies")
                 .contains("Api read reused was served again after 47.3 s (±")
-                .contains("14 lost: acknowledged, and not there")
+                .contains("14 lost: acknowledged, but missing from the store")
                 .contains("<code>w0-10000</code>")
                 .contains("uid of aeterna/aeterna-postgres-1 changed")
-                .contains("took 0.14 s, the way back ")
+                .contains("took 0.14 s; the rollback took ")
                 .contains("patroni ttl 20 s less one loop_wait of 5 s")
                 .contains("pods aeterna/aeterna-postgres-1, aeterna/api-7d9-x2; nodes node-1, node-2; zone zone-a")
                 .contains("./chaos run PostgresPrimaryLossScenario.aStandbyTakesOverAndKeepsEveryAcknowledgedWrite"
                         + " --seed 42")
-                .contains("The page, 3.3 Failover Behavior: A standby is promoted by itself within 30 s.")
-                .contains("(built from package registries): api, pooler, postgres")
+                .contains("HA requirements, 3.3 Failover Behavior: A standby is promoted by itself within 30 s.")
+                .contains("(flavour offline): api, pooler, postgres")
                 .contains("logs%20of%20pods/aeterna-postgres-1.log")
-                .contains("<td>aeterna-postgres-2</td><td>acknowledges writes, on timeline 2</td>")
+                .contains("<td>aeterna-postgres-2</td><td>acknowledges writes on WAL timeline 2</td>")
                 .contains("<td>aeterna-postgres</td><td>leader is now aeterna-postgres-2, timeline 2</td>");
         assertThat(page.length()).isLessThan(PAGE_LIMIT);
     }
@@ -244,7 +244,8 @@ class ReportTest {
                 .containsPattern("PostgresPrimaryLossScenario +HELD +HELD +3.[12]\\d? s \\(30 s\\)")
                 .containsPattern("ZoneLossScenario +BROKEN +HELD +47.3 s \\(30 s\\)")
                 .contains("<- UNEXPECTED")
-                .contains("To run again what was BROKEN:\n  ./chaos run ZoneLossScenario.twoZonesCarryOn --seed 42\n")
+                .contains(
+                        "To reproduce the BROKEN results:\n  ./chaos run ZoneLossScenario.twoZonesCarryOn --seed 42\n")
                 .containsPattern("\nTime spent: \\d+ min.*\n  checks before the fault +\\S+ s +\\d+ %\n")
                 .doesNotContain("\u001b");
     }
@@ -303,7 +304,7 @@ class ReportTest {
         Files.writeString(run.history(), "");
         assertThatThrownBy(() -> Report.read(run))
                 .isInstanceOf(Problem.class)
-                .hasMessageContaining("holds no scenario");
+                .hasMessageContaining("contains no experiments");
         Files.delete(run.history());
         assertThatThrownBy(() -> Report.read(run)).isInstanceOf(Problem.class).hasMessageContaining("cannot read");
     }
@@ -350,10 +351,10 @@ class ReportTest {
                 .containsSubsequence(
                         "\"attempt\":1", "\"verdict\":\"VOID\",\"repeated\":true",
                         "\"attempt\":2", "\"verdict\":\"HELD\",\"repeated\":false");
-        assertThat(VerdictTable.of(report.histories())).containsPattern("VOID +repeated");
+        assertThat(VerdictTable.of(report.histories())).containsPattern("VOID +retried");
         assertThat(Files.readString(run.page()))
                 .contains("As expected: 1 HELD")
-                .contains("Attempt 1 was VOID and was repeated: ");
+                .contains("Attempt 1 was VOID and was retried: ");
         var suite = xml(run.junit()).getDocumentElement();
         assertThat(suite.getAttribute("tests")).isEqualTo("1");
         assertThat(suite.getAttribute("errors")).isEqualTo("0");

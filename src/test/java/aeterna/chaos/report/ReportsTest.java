@@ -23,6 +23,6 @@ class ReportsTest {
         assertThatThrownBy(new Reports(file.resolve("reports"))::demandWritable)
                 .isInstanceOfSatisfying(
                         Problem.class, problem -> assertThat(problem.remedy()).contains("--reports", "-Dchaos.reports"))
-                .hasMessageContaining(file + " is no folder");
+                .hasMessageContaining(file + " is not a directory");
     }
 }

@@ -36,7 +36,7 @@ class ServiceReportTest {
     private static final BlastRadius NODE = BlastRadius.of(List.of(), List.of("node-1"), List.of("zone-a"));
     private static final BlastRadius POD = BlastRadius.of(List.of("shop/web-1"), List.of(), List.of());
     private static final String TIMERS =
-            "tuned timers: stock adds 40 s to node failure detection and 320 s to pod eviction";
+            "tuned timers: Kubernetes defaults add 40 s to node failure detection and 320 s to pod eviction";
     private static final String CAVEAT = "client db: proves <connections> only";
     private static final String CONDITIONS = "node timers: tuned; substitutes: node image; offline flavour: web";
 
@@ -129,7 +129,7 @@ class ServiceReportTest {
                         "healthyAtEnd",
                         "unhealthy",
                         "served again within 30 s",
-                        "never judged",
+                        "not evaluated",
                         "class=\"clients\"",
                         "proves &lt;connections&gt; only")
                 .doesNotContain("<connections>", "<reset>");
@@ -152,7 +152,7 @@ class ServiceReportTest {
         var histories = List.of(history(NODE));
         assertThat(page(histories.get(0))).contains("web is not Ready. [" + TIMERS + "; client db: ", CONDITIONS);
         assertThat(VerdictTable.of(histories))
-                .containsPattern("shop +BROKEN +HELD +tuned timers: stock adds 40 s")
+                .containsPattern("shop +BROKEN +HELD +tuned timers: Kubernetes defaults")
                 .contains("client db: proves <connections>", "Conditions: " + CONDITIONS);
         assertThat(new JUnitXml(histories, List.of(), List.of()).text())
                 .contains(

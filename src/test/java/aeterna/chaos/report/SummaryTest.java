@@ -82,7 +82,7 @@ class SummaryTest {
                "fault": "break the fake", "hit": {"pods": [], "nodes": [], "zones": []}, "floor_ms": null,
                "promises": [
                 {"promise": "served again within 30 s", "limit_ms": null, "measured_ms": null, "error_ms": null,
-                 "verdict": "VOID", "because": "never judged", "id": "recoveryTime", "reason": "no-evidence"}],
+                 "verdict": "VOID", "because": "not evaluated", "id": "recoveryTime", "reason": "no-evidence"}],
                "ledger": {"acknowledged": 0, "unknown": 0, "lost": 0, "stale": 0},
                "trials": [
                 {"trial": 1, "attempt": 1, "seed": 7, "verdict": "VOID", "repeated": false,
