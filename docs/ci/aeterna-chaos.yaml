@@ -1,9 +1,9 @@
 # A workflow for GitHub Actions: copy it into .github/workflows/. Each job of the matrix runs one shard on its own runner, and the
 # last job merges them. Require that job: it fails if a shard is missing.
 #
-#   nightly   the whole catalogue, once each
-#   gate      for a tag: the group `gate` against reports/baseline.json, until a sequential test decides
-#   baseline  records a baseline on these runners. Start it by hand before the first gate, and commit baseline.json of its artifact.
+#   nightly   runs every scenario of the catalogue once
+#   gate      runs on tags. Repeats the group `gate` until a sequential test against reports/baseline.json reaches a decision.
+#   baseline  records a baseline on these runners. Run it manually before the first gate, and commit baseline.json from its artifact.
 name: aeterna-chaos
 on:
   schedule:
@@ -29,7 +29,7 @@ env:
 
 jobs:
   shard:
-    # Public repositories get 4 CPUs and 16 GB. The standard runner of a private repository has too little memory: name a larger one.
+    # Public repositories get 4 CPUs and 16 GB. The standard runner of a private repository has too little memory: use a larger one.
     runs-on: ubuntu-24.04
     timeout-minutes: 360 # The limit of hosted runners. If a gate needs more, add shards.
     strategy:
@@ -44,7 +44,7 @@ jobs:
           df -h /
       - uses: actions/checkout@v4
       - name: Run the shard
-        timeout-minutes: 340 # Leaves time to upload what there is.
+        timeout-minutes: 340 # Leaves time to upload partial results.
         env:
           SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}
           SCENARIO: ${{ inputs.scenario }}
@@ -75,8 +75,8 @@ jobs:
         with:
           pattern: chaos-shard-*
           path: shards
-      # 0 as expected and nothing worse, 1 a promise broken or something worse, 2 usage or environment, 3 not enough evidence.
-      - name: Merge the shards, and gate them
+      # Exit codes: 0 passed, 1 a broken promise or a regression, 2 a usage or environment error, 3 not enough evidence.
+      - name: Merge the shards and apply the gate
         shell: bash # With pipefail, so that the exit code survives tee.
         run: |
           if [ "$MODE" = gate ]; then set -- --gate; fi

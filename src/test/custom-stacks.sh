@@ -1,7 +1,7 @@
 #!/bin/bash
-# Runs stacks of one's own on the testbed that is there: one that a chart deploys, one that an overlay does. Between them they know their
-# leaders by a Lease, by an annotation and by who answers a client, and each of these leaders must be hit. CHAOS_TESTBED names another
-# testbed. Needs helm, and kustomize or kubectl. Ends as runs do: 3 when something was VOID and nothing wrong.
+# Runs two custom stacks on the testbed: one deployed by a Helm chart, one by a Kustomize overlay. They identify their leaders by a Lease,
+# by an annotation and by the pod that answers a client. The faults must hit each of these leaders.
+# Set CHAOS_TESTBED to use another testbed. Needs helm, and kustomize or kubectl. Exits with 3 if a verdict was VOID and nothing failed.
 set -euo pipefail
 unset CDPATH
 cd "$(dirname "$0")/../.."
@@ -15,7 +15,7 @@ fail() {
   exit 1
 }
 
-# Runs what is taken from a stack; what is unexpectedly BROKEN, or could not be run, ends this script.
+# Runs the selected experiments of a stack. An unexpected BROKEN verdict or an error fails this script.
 run() {
   local code=0 file=$1
   shift
@@ -23,11 +23,11 @@ run() {
   case $code in
     0) ;;
     3) void=3 ;;
-    *) fail "'$*' on $file ended with $code" ;;
+    *) fail "'$*' on $file exited with $code" ;;
   esac
 }
 
-# What the last report says of one experiment: the pods that were hit.
+# Prints the pods that an experiment hit, from the latest report.
 hit() {
   awk -v name="\"$1\"," '$1 == "\"name\"" { here = $3 == name } here && $1 == "\"pods\"" { print }' \
     "$scratch/reports/latest/summary.json"
@@ -35,12 +35,12 @@ hit() {
 
 # An experiment must have hit these pods and no others.
 must_hit() {
-  hit "$1" | grep -qE "\\[ $2 \\]" || fail "$1 was to hit $2, and the report says: $(hit "$1")"
+  hit "$1" | grep -qE "\\[ $2 \\]" || fail "$1 should have hit $2, but the report lists: $(hit "$1")"
 }
 
 tidy() { ./chaos kubectl delete namespace holder charted overlaid refused --ignore-not-found; }
 
-command -v helm >/dev/null || fail "there is no helm on the PATH"
+command -v helm >/dev/null || fail "helm is not on the PATH"
 tidy
 
 run src/test/custom-stacks/charted.yaml 'kill-leader[keeper]' 'roll-out[charted-web]'
@@ -51,7 +51,7 @@ run src/test/custom-stacks/overlaid.yaml 'kill-leader[marked]' 'kill-leader[answ
 must_hit 'overlaid.kill-leader[marked]' '"overlaid/database-0"'
 must_hit 'overlaid.kill-leader[answering]' '"overlaid/database-0"'
 
-# What the testbed refuses is said at once, and not when all patience is over.
+# A manifest that the API server rejects must be reported immediately, not after a timeout.
 cat >"$scratch/refused.yaml" <<'END'
 apiVersion: v1
 kind: Service
@@ -74,17 +74,17 @@ stack: refused
 deploy: {manifests: refused.yaml}
 clients:
   web: {http: "web:80/"}
-promises: {served again within: 30s, redundant again within: 3m}
+promises: {recoveryTime: 30s, redundancyTime: 3m}
 END
 ./chaos kubectl create namespace holder
 ./chaos kubectl create service nodeport web --tcp=80 --node-port=30899 --namespace holder
 code=0
 ./chaos run --name "$CHAOS_TESTBED" --reports "$scratch/reports" --stack "$scratch/stack.yaml" >"$scratch/out" 2>&1 </dev/null || code=$?
 tidy
-[ "$code" = 2 ] || fail "a stack that is refused ended with $code: $(cat "$scratch/out")"
+[ "$code" = 2 ] || fail "the run of a rejected stack exited with $code: $(cat "$scratch/out")"
 for text in "the nodePort 30899 of the Service 'web' is taken by the Service 'holder/web'" 'namespaces "nowhere" not found'; do
-  grep -qF -- "$text" "$scratch/out" || fail "a refusal does not say \"$text\": $(cat "$scratch/out")"
+  grep -qF -- "$text" "$scratch/out" || fail "the error does not contain \"$text\": $(cat "$scratch/out")"
 done
 
-echo "custom-stacks: each leader was hit, and refusals are said at once$([ "$void" = 0 ] || echo "; something was VOID")"
+echo "custom-stacks: each leader was hit, and rejected manifests are reported immediately$([ "$void" = 0 ] || echo "; a verdict was VOID")"
 exit "$void"

@@ -1,9 +1,9 @@
 #!/bin/bash
-# Runs in a cluster that is not the harness's own. The testbed plays it, with examples/website on it: for the run it is a context whose user
-# has the rights that `./chaos rbac` prints, and no others.
-#   --kills N   kills that many runs besides, and looks what is left without the harness: about a minute each
-#   --seed S    chooses the moments
-# CHAOS_TESTBED names the testbed, so that several can be tried at the same time.
+# Tests runs on an existing cluster. The testbed, with examples/website deployed, acts as that cluster. The harness reaches it through a
+# context whose user has only the RBAC permissions that `./chaos rbac` prints.
+#   --kills N   also kills N runs and checks that they leave nothing behind (about a minute each)
+#   --seed S    seeds the times at which the runs are killed
+# Set CHAOS_TESTBED to select the testbed, so that several copies of this script can run in parallel.
 set -euo pipefail
 unset CDPATH
 cd "$(dirname "$0")/../.."
@@ -14,7 +14,7 @@ trap 'rm -rf "$scratch"' EXIT
 owner() { ./chaos kubectl "$@"; }
 
 fail() {
-  echo "foreign: $1" >&2
+  echo "existing-cluster: $1" >&2
   exit 1
 }
 
@@ -29,17 +29,17 @@ while [ $# -gt 0 ]; do
   shift 2
 done
 
-# Runs a command that must end with one of the exit codes and say something.
+# Runs a command, and checks its exit code and that its output contains a text.
 says() {
   local code=0 wanted=$1 text=$2
   shift 2
   "$@" >"$scratch/out" 2>&1 </dev/null || code=$?
   cat "$scratch/out"
-  [[ " $wanted " == *" $code "* ]] || fail "'$*' ended with $code, and not with $wanted"
-  grep -qF -- "$text" "$scratch/out" || fail "'$*' does not say '$text'"
+  [[ " $wanted " == *" $code "* ]] || fail "'$*' exited with $code, expected $wanted"
+  grep -qF -- "$text" "$scratch/out" || fail "the output of '$*' does not contain '$text'"
 }
 
-# Whatever an earlier attempt has left.
+# Removes the leftovers of an earlier attempt.
 owner delete namespace ci aeterna-chaos --ignore-not-found
 owner label namespace website aeterna.chaos/allowed-
 owner create namespace ci
@@ -58,7 +58,7 @@ cat >"$scratch/stack.yaml" <<EOF
 stack: website
 clients:
   visitor: {http: "web:80/"}
-promises: {served again within: 20s, redundant again within: 2m}
+promises: {recoveryTime: 20s, redundancyTime: 2m}
 EOF
 there() {
   local command=$1
@@ -68,7 +68,7 @@ there() {
 pods() { owner get pods --namespace website --output 'jsonpath={.items[*].metadata.uid}'; }
 left() { owner get jobs,pods,secrets --namespace aeterna-chaos --output name; }
 
-# Pods take their time to end: a minute, or as many seconds as are named.
+# Waits for the client pods to terminate. The default timeout is 60 seconds.
 nothing_left() {
   local until=$((SECONDS + ${2:-60})) things
   while things=$(left) && [ -n "$things" ]; do
@@ -85,21 +85,21 @@ whole() {
   done
 }
 
-# Begins a run that takes pods away, as $run, of the stack that a file describes.
+# Starts a run of the given stack file in the background, and stores its process ID in $run.
 begin() {
   KUBECONFIG="$scratch/config" ./chaos run --context "$context" --stack "$1" --yes --probe-image "$image" \
     >"$scratch/killed" 2>&1 </dev/null &
   run=$!
 }
 
-# The clients' image, where the cluster's nodes have theirs from.
+# Pushes the client image to the registry that the nodes pull from.
 ./chaos images probe
 image=$(docker image ls --format '{{.Repository}}:{{.Tag}}' aeterna-chaos/probe | head -1)
 registry=$(docker port "$testbed-registry" 5000 | head -1)
 docker tag "$image" "$registry/$image"
 docker push --quiet "$registry/$image"
 
-says 2 'Its owner grants it' there doctor --stack "$scratch/stack.yaml"
+says 2 'Ask the cluster owner to apply' there doctor --stack "$scratch/stack.yaml"
 there rbac --stack "$scratch/stack.yaml" >"$scratch/grant.yaml"
 owner apply --filename - <"$scratch/grant.yaml"
 says 2 'has no label aeterna.chaos/allowed=true' there run --stack "$scratch/stack.yaml" --yes --probe-image "$image"
@@ -108,13 +108,13 @@ says 0 'the cluster would accept it' there doctor --stack "$scratch/stack.yaml"
 
 before=$(pods)
 says 0 'Nothing was touched' there run --stack "$scratch/stack.yaml"
-[ "$before" = "$(pods)" ] || fail "a run without --yes took pods away"
+[ "$before" = "$(pods)" ] || fail "a run without --yes deleted pods"
 
-# What a busy machine leaves VOID breaks nothing.
+# A VOID verdict on a busy host does not fail this test.
 says '0 3' 'kill-pod-gracefully' there run --stack "$scratch/stack.yaml" --yes --probe-image "$image" kill-pod-gracefully
-nothing_left "a run that has ended"
+nothing_left "a completed run"
 
-# Killed while its clients work.
+# Kills a run while its clients are running.
 begin "$scratch/stack.yaml"
 for _ in $(seq 120); do
   ! grep -q '^scenario 1' "$scratch/killed" || break
@@ -122,26 +122,26 @@ for _ in $(seq 120); do
 done
 kill -9 "$run"
 wait "$run" 2>/dev/null || true
-[ -n "$(left)" ] || fail "the clients of a killed run were gone before they were healed: $(cat "$scratch/killed")"
+[ -n "$(left)" ] || fail "the clients of a killed run disappeared before heal ran: $(cat "$scratch/killed")"
 says 0 'nothing that a run made is left' there heal
 nothing_left "./chaos heal"
 
-# Killed at any moment, and never healed: the clients end by themselves, and Kubernetes removes them.
-{ cat "$scratch/stack.yaml" && echo "clients end after: 30s"; } >"$scratch/short.yaml"
+# Kills runs at random times, without `heal`. The clients must exit on their own, and Kubernetes must remove them.
+{ cat "$scratch/stack.yaml" && echo "clientTimeout: 30s"; } >"$scratch/short.yaml"
 RANDOM=$seed
 for number in $(seq "$kills"); do
   moment=$((RANDOM % 60 + 1)).$((RANDOM % 10))
   begin "$scratch/short.yaml"
   sleep "$moment"
-  kill -9 "$run" 2>/dev/null || echo "foreign: the run was over before it was killed"
+  kill -9 "$run" 2>/dev/null || echo "existing-cluster: the run finished before it was killed"
   wait "$run" 2>/dev/null || true
   killed="the run that was killed after $moment s (kill $number of $kills, seed $seed)"
   nothing_left "$killed" 60
   whole "$killed"
-  echo "foreign: nothing is left of $killed"
+  echo "existing-cluster: nothing is left of $killed"
 done
 
 owner delete --filename - <"$scratch/grant.yaml"
 owner delete namespace ci
 owner label namespace website aeterna.chaos/allowed-
-echo "foreign: runs as its owner allows"
+echo "existing-cluster: all checks passed"

@@ -1,14 +1,14 @@
 #!/bin/bash
-# Runs a command with an engine that is another host, as with Docker in Docker in CI: a dockerd in a container of its own, reached as
-# DOCKER_HOST=tcp://…, whose published ports are not on 127.0.0.1. Needs images that are built here (./chaos images --images offline).
-# While it runs, other containers of this machine can reach that engine too.
+# Runs a command against a remote Docker daemon, as with Docker-in-Docker in CI. The daemon runs in its own container and is reached through
+# DOCKER_HOST=tcp://…, so its published ports are not on 127.0.0.1. Needs locally built images (./chaos images --images offline). While the
+# script runs, other containers on this host can also reach that daemon.
 #
 #   src/test/other-engine.sh [--version-2 | --podman] [COMMAND…]
 #
-# Without a command, a pod is killed, a node powered off and one cut off there; it ends with 0 when these landed and every promise was kept.
-# --version-2 gives that engine control groups of version 2 where this machine has version 1. Controllers cannot be in both, so nothing is
-# limited there (memory, processors), and what nodes use is unknown; processes are found, frozen and ended as on any machine of version 2.
-# --podman is Podman's service there, which needs version 2 for nodes.
+# The default command kills a pod, powers off a node and isolates a node. It exits with 0 if all faults took effect and all promises held.
+# --version-2 gives the daemon cgroup v2 on a cgroup v1 host. A controller cannot be in both hierarchies, so memory and CPU are neither
+# limited nor measured. Processes are found, frozen and killed as on any cgroup v2 host.
+# --podman runs the Podman service instead. Podman requires cgroup v2 for nodes.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 engine=(dockerd -H unix:///var/run/docker.sock -H tcp://0.0.0.0:2375 --tls=false --userland-proxy=false
@@ -70,7 +70,7 @@ done
 # shellcheck disable=SC2086 # one argument for each
 docker save $references | docker -H "$there" load -q
 
-# Takes the place of an image there, by what the Dockerfile in a folder makes of it.
+# Replaces an image on the remote daemon with one built from the Dockerfile in the given directory.
 replace() {
   docker build -q -t "$here-$1" --build-arg "IMAGE=$(image "$1")" "$2" >/dev/null
   docker -H "$there" rmi "$(image "$1")" >/dev/null # Podman would keep both, and start the first

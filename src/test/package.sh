@@ -1,6 +1,5 @@
 #!/bin/bash
-# Uses what the project publishes as its users do, outside of this checkout: the package, and the artifact in a Maven project. Needs no
-# engine and no testbed.
+# Tests the published outputs outside this checkout: the package, and the artifact in a Maven project. Needs neither Docker nor a testbed.
 set -euo pipefail
 unset CDPATH
 home=$(cd "$(dirname "$0")/../.." && pwd -P)
@@ -14,21 +13,21 @@ fail() {
   exit 1
 }
 
-# Runs a command that must end with an exit code and say something.
+# Runs a command, and checks its exit code and that its output contains a text.
 says() {
   local code=0 wanted=$1 text=$2
   shift 2
   "$@" >"$scratch/out" 2>&1 </dev/null || code=$?
   [ "$code" = "$wanted" ] && grep -qF -- "$text" "$scratch/out" && return
   cat "$scratch/out" >&2
-  fail "'$*' ended with $code, and not with $wanted and '$text'"
+  fail "'$*' exited with $code, expected $wanted and '$text'"
 }
 
-# Published as to any repository of a company: this machine's own one stays as it is.
+# Deploys to a temporary repository, so that the local Maven repository is not changed.
 deploy=org.apache.maven.plugins:maven-deploy-plugin:3.1.4:deploy
 archive=$("$home/chaos" package "$deploy" "-DaltDeploymentRepository=published::file://$scratch/published")
 
-# Another user, where there may be one, with a folder for caches.
+# Runs as an unprivileged user if possible, with its own cache directory.
 user=(env)
 mkdir "$scratch/user" "$scratch/My Tools" "$scratch/project"
 if [ "$(id -u)" = 0 ] && command -v runuser >/dev/null; then
@@ -42,27 +41,41 @@ packaged() { (cd "$scratch/project" && "${user[@]}" HOME="$scratch/user" XDG_CAC
 checkout() { (cd "$scratch/project" && "$home/chaos" "$@"); }
 
 printf 'apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}\nspec: {replicas: 1}\n' >"$scratch/project/web.yaml"
-for command in --version list "list flavours" "audit manifests" "audit web.yaml"; do
+for command in --version version list "list flavours" "audit manifests" "audit web.yaml"; do
   read -r -a words <<<"$command"
-  # There, it is called as it is found.
+  # The packaged launcher is on the PATH, so its messages print chaos instead of ./chaos.
   checkout "${words[@]}" | sed 's|\./chaos|chaos|g' >"$scratch/expected" || true
   packaged "${words[@]}" >"$scratch/out" 2>"$scratch/err" || true
-  [ -s "$scratch/expected" ] || fail "'$command' says nothing"
-  diff "$scratch/expected" "$scratch/out" || fail "'$command' does not say the same: $(cat "$scratch/err")"
+  [ -s "$scratch/expected" ] || fail "'$command' prints nothing"
+  diff "$scratch/expected" "$scratch/out" || fail "'$command' prints different output in the package: $(cat "$scratch/err")"
 done
+says 0 "aeterna-chaos " packaged version
+says 0 "Usage: chaos" packaged help
+says 0 "Usage: chaos bench" packaged bench --help
 says 2 "--reports" packaged run --reports "$package/reports"
-says 2 "works on the project's sources" packaged test
-[ "$(ls "$scratch/project")" = web.yaml ] || fail "commands that only read left something behind: $(ls "$scratch/project")"
+says 2 "needs the project's sources" packaged test
+[ "$(ls "$scratch/project")" = web.yaml ] || fail "read-only commands created files: $(ls "$scratch/project")"
 
-# A user without a home, as containers have them.
+# Benchmarks have their own jar, and test libraries are not on the launcher's class path.
+read -r number _ <"$package/version"
+jar=$(command -v jar) || jar=$JAVA_HOME/bin/jar
+"$jar" --list --file "$package/lib/aeterna-chaos-$number.jar" >"$scratch/classes"
+grep -q '^aeterna/chaos/cli/Main.class' "$scratch/classes" || fail "the library jar has no main class"
+! grep '^aeterna/chaos/bench/.*\.class' "$scratch/classes" || fail "the library jar contains benchmark classes"
+for list in "$package/lib/classpath" "$home/target/launch/classpath"; do
+  [ -s "$list" ] || fail "$list is missing or empty"
+  ! grep -oE 'assertj|archunit|mockwebserver' "$list" || fail "$list contains test libraries"
+done
+
+# A user without a home directory, as is common in containers.
 nowhere() { (cd "$scratch/project" && "${user[@]}" HOME=/nonexistent XDG_CACHE_HOME= "$package/bin/chaos" "$@"); }
 says 0 "PoolerLoss" nowhere list
 
 chmod u+w "$package/lib"
 rm -f "$package"/lib/postgresql-*.jar
-says 2 "is not whole: there is no lib/postgresql-" packaged list
+says 2 "is incomplete: lib/postgresql-" packaged list
 
-# Libraries come from this machine where they are there: the project's own repository begins empty.
+# The example's local repository starts empty. Libraries are resolved from this host's repository when it has them.
 repositories() {
   local kind=$1 id
   echo "<${kind%y}ies>"
@@ -81,7 +94,7 @@ ln -s "$HOME/.m2/repository" "$scratch/known"
 cp -R "$home/examples/maven-project" "$scratch/example"
 rm -rf "$scratch/example/target"
 cd "$scratch/example"
-# JUnit finds the scenario, and the scenario everything that it needs but a testbed.
+# JUnit must find the scenario, and the scenario must resolve everything except a testbed.
 says 1 "PoolerLossIT.theOtherPoolerServes" mvn -B -s "$scratch/settings.xml" -Dmaven.repo.local="$scratch/repository" verify \
   -Dchaos.dryRun=true -Dchaos.testbed=not-there
 

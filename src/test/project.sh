@@ -1,8 +1,8 @@
 #!/bin/bash
-# What `./chaos test` does. The launcher reads this file, and has the other functions that are called here.
+# Implements `./chaos test`. The launcher sources this file and defines the other functions that it calls.
 home=${home:?}
 
-# Every file of the project, NUL-separated; a checkout without git is listed by hand.
+# Lists every file of the project, NUL-separated. Falls back to find in a checkout without git.
 project_files() {
   git -C "$home" ls-files -z --cached --others --exclude-standard 2>/dev/null ||
     (cd "$home" && find . -path ./target -prune -o -type f -print0)
@@ -13,7 +13,7 @@ test_scripts() {
     if may_install; then
       apt_install shellcheck
     else
-      say "NOT CHECKED: shell scripts, as there is no shellcheck (on Debian: apt-get install shellcheck)"
+      say "NOT CHECKED: shell scripts, because shellcheck is not installed (on Debian: apt-get install shellcheck)"
       return
     fi
   fi
@@ -27,7 +27,7 @@ test_scripts() {
   say "shellcheck: ${#scripts[@]} scripts are clean"
 }
 
-# The report is opened in a browser by a test, which leaves itself out where there is none.
+# One test opens the report in a browser. It is skipped if no browser is installed.
 require_browser() {
   local browser
   for browser in chromium chromium-browser google-chrome; do
@@ -36,17 +36,17 @@ require_browser() {
   if may_install; then
     apt_install chromium
   else
-    say "NOT CHECKED: the report in a browser, as there is no chromium (on Debian: apt-get install chromium)"
+    say "NOT CHECKED: the report in a browser, because chromium is not installed (on Debian: apt-get install chromium)"
   fi
 }
 
-# Go modules that have tests; those of programs that others write are left to the image build.
+# Checks the Go modules that have tests. Modules that only pin third-party programs are covered by the image build.
 test_go() {
   if ! command -v go >/dev/null; then
-    say "NOT CHECKED: Go modules, as there is no go (./chaos doctor installs it)"
+    say "NOT CHECKED: Go modules, because Go is not installed (./chaos doctor installs it)"
     return
   fi
-  # As the image build compiles, so that each finds in the compiler's cache what the other left there.
+  # Same flags as the image build, so that both share the compiler cache.
   local -x CGO_ENABLED=0 GOFLAGS="${GOFLAGS:-} -trimpath"
   local module unformatted
   while IFS= read -r -d '' module; do
@@ -69,7 +69,7 @@ test_python() {
     apt_install python3-venv
   fi
   if ! python3 -c "$usable" 2>/dev/null; then
-    say "NOT CHECKED: Python code, as there is no Python 3.11 or later with venv (on Debian: apt-get install python3-venv)"
+    say "NOT CHECKED: Python code, because Python 3.11 or later with venv is not installed (on Debian: apt-get install python3-venv)"
     return
   fi
   (
@@ -96,27 +96,20 @@ test_workflows() {
       hash -r
     fi
     if ! command -v go >/dev/null; then
-      say "NOT CHECKED: the example workflow, as there is no go to build actionlint (on Debian: apt-get install golang-go)"
+      say "NOT CHECKED: the example workflow, because Go is needed to build actionlint (on Debian: apt-get install golang-go)"
       return
     fi
     CGO_ENABLED=0 go install "github.com/rhysd/actionlint/cmd/actionlint@$version" ||
-      problem "actionlint $version cannot be installed" "The reasons are above. Go downloads it through GOPROXY."
+      problem "actionlint $version cannot be installed" "See the output above. Go downloads it through GOPROXY."
   fi
   (cd "$home" && "$GOBIN/actionlint" docs/ci/*.yaml)
   say "actionlint: the example workflow is clean"
 }
 
 test_project() {
-  local arguments=() argument
+  local argument
   for argument in "$@"; do
-    case $argument in
-      -h | --help)
-        echo "Usage: ./chaos test [--no-install] [MAVEN ARGUMENT…]"
-        echo "Test the project itself: shell scripts, Go modules, Python code, the example workflow, other people's settings, mvn verify, the package. Needs no Docker."
-        exit 0
-        ;;
-      *) arguments+=("$argument") ;;
-    esac
+    case $argument in -h | --help) usage test && exit 0 ;; esac
   done
   require_java
   require_maven
@@ -126,6 +119,6 @@ test_project() {
   test_workflows
   test_python
   "$home/src/test/environments.sh"
-  (cd "$home" && mvn -B verify ${arguments[@]+"${arguments[@]}"})
+  (cd "$home" && mvn -B verify "$@")
   exec "$home/src/test/package.sh"
 }

@@ -1,10 +1,10 @@
 #!/bin/bash
-# Does each fault of the catalogue that acts on processes, on control groups or on a node's cable to a single node and a pod on it, sees it,
-# undoes it, and looks whether anything is left; then the same acts on something else, which must not be seen as having hit.
-# What needs a second node is the same on both versions.
-# Runs wherever Docker does: try.sh starts it in a machine whose control groups are of version 2.
+# Tests each fault that acts on processes, cgroups or a node's network link, on one node with one pod. It injects the fault, checks the
+# witness, removes the fault and checks for leftovers. It then injects the same faults into other targets, which the witness must not report
+# as hits. Faults that need a second node do not depend on the cgroup version.
+# Runs on any Docker host. try.sh starts it on a cgroup v2 kernel.
 #
-#   faults.sh FOLDER      with the images' archives and names, as try.sh makes it
+#   faults.sh DIRECTORY      the image archives and names, as prepared by try.sh
 # shellcheck disable=SC2016,SC2154,SC2317 # functions are called by name, filters are for jq, and names has the images
 set -u
 # shellcheck source=/dev/null
@@ -28,13 +28,13 @@ no() { ! "$@"; }
 netops() { docker exec try-netops /aeterna-chaos-netops "$@"; }
 kubectl() { docker exec -i try-node kubectl "$@"; }
 
-# is FILTER: what the kernel says of the node's processes, by jq; $pod and $member are ours
+# is FILTER: tests the node's processes with a jq filter; $pod and $member identify the target
 is() { netops processes --container "$node_id" | jq -e --arg pod "$pod" --arg member "$member" "$1" >/dev/null; }
 load() { netops load look --container "$node_id" | jq -e "$1" >/dev/null; }
 link() { netops link state --pid "$node_pid" | jq -es "$1" >/dev/null; }
 clean() { [ -z "$(netops traces --pid "$node_pid")" ]; }
 
-# What there is in place of what was to be seen.
+# Prints the actual state, for failure messages.
 seen() {
   netops processes --container "$node_id" | jq -c '{node, pods}'
   netops load look --container "$node_id" | jq -c 'del(.container)'
@@ -52,25 +52,25 @@ act() {
   undo=("$@")
 }
 
-# fault NAME WITNESS… -- UNDO…: says whether what was just done is seen, is over once undone, and leaves nothing
+# fault NAME WITNESS… -- UNDO…: checks that the injected fault is observed, ends when undone, and leaves nothing behind
 fault() {
   local name witness undo verdict=""
   act "$@"
   until_true 60 "${witness[@]}" || verdict="NOT SEEN: $(seen | tr '\n' ' ')"
   "${undo[@]}" >/dev/null || verdict="$verdict NOT UNDONE"
-  until_true 60 no "${witness[@]}" || verdict="$verdict STILL THERE"
+  until_true 60 no "${witness[@]}" || verdict="$verdict STILL ACTIVE"
   until_true 60 clean || verdict="$verdict LEFT: $(netops traces --pid "$node_pid" | tr '\n' ' ')"
   [ -z "$verdict" ] || failed=1
-  say "$name: ${verdict:-landed, undone, nothing left}"
+  say "$name: ${verdict:-injected, undone, nothing left}"
 }
 
-# missed NAME WITNESS… -- UNDO…: says whether what was just done to something else is taken for a hit
+# missed NAME WITNESS… -- UNDO…: checks that a fault on another target is not reported as a hit
 missed() {
-  local name witness undo verdict="not taken for a hit"
+  local name witness undo verdict="not reported as a hit"
   act "$@"
-  ! until_true 3 "${witness[@]}" || verdict="TAKEN FOR A HIT: $(seen | tr '\n' ' ')"
+  ! until_true 3 "${witness[@]}" || verdict="REPORTED AS A HIT: $(seen | tr '\n' ' ')"
   "${undo[@]}" >/dev/null || verdict="$verdict NOT UNDONE"
-  [ "$verdict" = "not taken for a hit" ] || failed=1
+  [ "$verdict" = "not reported as a hit" ] || failed=1
   say "$name: $verdict"
 }
 
@@ -149,7 +149,7 @@ before=$(netops load look --container "$node_id" | jq .memory_bytes)
 docker exec -d try-netops /aeterna-chaos-netops burn --tag 0123abcd --container "$node_id" --mebibytes 256
 fault stress-memory load ".memory_bytes > $before + 200000000" -- calm
 
-# The same acts on a pod beside it, on a program that does not run, and on another machine.
+# The same faults on another pod, on a program that is not running, and on another node.
 create_pod bystander
 until_true 300 kubectl wait --for=condition=Ready pod/bystander --timeout=1s >/dev/null 2>&1 || failed=1
 other=(--container "$node_id" --pod "$(kubectl get pod bystander -o 'jsonpath={.metadata.uid}')")

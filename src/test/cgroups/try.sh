@@ -1,10 +1,10 @@
 #!/bin/bash
-# Repeats the catalogue of faults, as far as one node can show it, on a kernel that has control groups of version 2, whatever this
-# machine has: Linux as a process (user-mode-linux), and in it Docker, one node of ours and a pod. On Debian, as root; takes a quarter of an
-# hour, and twice that on a busy machine. Ends with 0 when every fault was seen, was undone and left nothing.
+# Tests the single-node faults on a cgroup v2 kernel, whatever the host uses. It boots User-mode Linux with Docker, one node and one pod.
+# Requires Debian and root. Takes about 15 minutes, or 30 on a busy host. Exits with 0 if every fault was observed, was undone and left
+# nothing behind.
 #
-#   src/test/cgroups/try.sh [--again] [FOLDER]      FOLDER keeps disk and images (10 GB at most) for the next time;
-#                                                   --again takes those as they are, and needs no Docker on this machine
+#   src/test/cgroups/try.sh [--again] [DIRECTORY]   DIRECTORY caches the disk and the images (at most 10 GB)
+#                                                   --again reuses them unchanged, and needs no Docker on this host
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
 again=no
@@ -19,7 +19,7 @@ try() {
   [ "$(cat share/result 2>/dev/null)" = 0 ]
 }
 if [ "$again" = yes ]; then
-  [ -e "$folder/disk.img" ] || { echo "there is nothing in $folder yet: leave out --again" >&2 && exit 2; }
+  [ -e "$folder/disk.img" ] || { echo "$folder has no disk image yet: run without --again" >&2 && exit 2; }
   try
   exit
 fi
@@ -61,5 +61,5 @@ fi
     case $name in pause | busybox) cp "$file" share/images/ ;; esac
   done
 } >share/names
-sed -n '1,/^$/p' /proc/cpuinfo >share/cpuinfo # the kubelet wants a clock speed, which this kernel does not tell
+sed -n '1,/^$/p' /proc/cpuinfo >share/cpuinfo # the kubelet needs a CPU clock speed, which this kernel does not report
 try

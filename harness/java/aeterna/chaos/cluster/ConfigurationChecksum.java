@@ -86,7 +86,9 @@ public final class ConfigurationChecksum {
         var annotations = metadata.find("annotations").filter(Yaml::isMapping);
         var place = annotations.orElse(metadata);
         if (!place.isBlockMapping()) {
-            throw place.problem("a pod's metadata are between braces here", "Write them as key: value lines.");
+            throw place.problem(
+                    "the pod template's metadata uses flow style ({...})",
+                    "Write it in block style, with one key: value per line.");
         }
         var indentation = " ".repeat(place.column());
         var entry = CHECKSUM + ": \"" + checksum.substring(0, DIGITS) + "\"";

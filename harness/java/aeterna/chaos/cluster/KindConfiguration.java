@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * remark; everything that keeps it from being one is said at once, the gravest first.
  */
 final class KindConfiguration {
-    static final String EXAMPLE = "kind-config/three-zones.yaml is an example.";
+    static final String EXAMPLE = "See kind-config/three-zones.yaml for an example.";
 
     private static final String VERSION = "kind.x-k8s.io/v1alpha4";
 
@@ -114,14 +114,14 @@ final class KindConfiguration {
         }
         for (var node : workers) {
             items(node, "extraPortMappings").forEach(mapping -> {
-                remarks.add("ports of workers are published by the control plane, where NodePorts answer as well");
+                remarks.add("worker ports are published on the control plane node, which also serves NodePorts");
                 objections.attempt(() -> ports.read(mapping));
             });
         }
 
-        objections.raise(root.file(), "cannot be a testbed", EXAMPLE);
+        objections.raise(root.file(), "is not a valid testbed topology", EXAMPLE);
         if (!passedOver.isEmpty()) {
-            remarks.add(String.join(", ", passedOver) + ": passed over, as a testbed is the same without");
+            remarks.add(String.join(", ", passedOver) + ": ignored (no effect on a testbed)");
         }
         return new TopologyReading(ports.with(name, nodes), List.copyOf(remarks));
     }
@@ -133,7 +133,8 @@ final class KindConfiguration {
         } else if (!allowed.contains(value.get().text())) {
             objections.add(
                     value.get(),
-                    "kind reads " + key + ": " + usual + ", not '" + value.get().text() + "'",
+                    "kind requires " + key + ": " + usual + ", not '"
+                            + value.get().text() + "'",
                     "Write " + key + ": " + usual + ".");
         }
     }
@@ -141,14 +142,14 @@ final class KindConfiguration {
     private void known(Yaml mapping, Set<String> keys) {
         for (var key : objections.reading(mapping::keys).orElse(List.of())) {
             if (NO_DIFFERENCE.contains(key.text())) {
-                passedOver.add(key.text().equals("name") ? "name (--name gives one)" : key.text());
+                passedOver.add(key.text().equals("name") ? "name (use --name)" : key.text());
             } else if (!keys.contains(key.text())) {
                 var near = Nearest.to(key.text(), keys);
                 objections.add(
                         key,
-                        "the key '" + key.text() + "' is not known here",
+                        "unknown key '" + key.text() + "'",
                         near.isEmpty()
-                                ? "Leave it out: kind refuses it too."
+                                ? "Remove it. kind also rejects this key."
                                 : "Write " + String.join(" or ", near) + ".");
             }
         }
@@ -167,7 +168,7 @@ final class KindConfiguration {
         var role = node.find("role");
         var text = role.map(Yaml::text).orElse("control-plane");
         if (!Set.of("control-plane", "worker").contains(text)) {
-            throw role.orElseThrow().problem("'" + text + "' is no role", "Write control-plane or worker.");
+            throw role.orElseThrow().problem("invalid role '" + text + "'", "Write control-plane or worker.");
         }
         return text.equals("worker");
     }
@@ -177,21 +178,22 @@ final class KindConfiguration {
         if (workers.isEmpty()) {
             objections.add(
                     nodes,
-                    "there is no worker",
-                    "Add one or more for each zone to the nodes: - {role: worker, labels: {" + Zone.LABEL
+                    "no worker node is defined",
+                    "Add at least one worker per zone under nodes: - {role: worker, labels: {" + Zone.LABEL
                             + ": zone-a}}");
         }
         if (controlPlanes.isEmpty() && !workers.isEmpty()) {
-            objections.add(nodes, "there is no control plane", "Add one to the nodes: - role: control-plane");
+            objections.add(nodes, "no control plane node is defined", "Add one under nodes: - role: control-plane");
         }
         if (workers.size() > MOST_WORKERS) {
             objections.add(
                     workers.get(MOST_WORKERS),
-                    "there are " + workers.size() + " workers",
-                    "Write " + MOST_WORKERS + " or fewer.");
+                    "too many workers: " + workers.size(),
+                    "Define at most " + MOST_WORKERS + ".");
         }
         if (controlPlanes.size() > 1) {
-            remarks.add("of " + controlPlanes.size() + " control planes one is made, which is never broken");
+            remarks.add("only one of the " + controlPlanes.size()
+                    + " control plane nodes is created, and faults never target it");
         }
     }
 
@@ -199,8 +201,7 @@ final class KindConfiguration {
     private Node controlPlane(Yaml node) {
         var labels = labels(node, NodeLabels.FIRST).orElseGet(TreeMap::new);
         if (labels.keySet().removeIf(key -> isZone(key) || !KubeletLabels.allow(key))) {
-            remarks.add("the control plane is in no zone and has its own role alone: other labels for these are passed"
-                    + " over");
+            remarks.add("zone and role labels on the control plane node are ignored");
         }
         labels.forEach((key, label) -> KubeletLabels.check(key, label, objections));
         return new Node("node-0", Node.NodeRole.CONTROL_PLANE, values(labels), List.of(CONTROL_PLANE_TAINT));
@@ -247,13 +248,13 @@ final class KindConfiguration {
             objections.add(
                     misplaced.get().getValue().where(),
                     "a patch of " + NodeLabels.FIRST
-                            + " gives a worker no zone, as the first control plane alone is made by it",
+                            + " cannot set a worker's zone, because it applies only to the first control plane node",
                     "Write kind: " + NodeLabels.JOINING + " in the patch.");
         } else {
             objections.add(
                     node,
-                    "this worker is in no zone",
-                    "Write its zone into its labels, such as labels: {" + Zone.LABEL + ": zone-a}");
+                    "this worker has no zone",
+                    "Add a zone label, for example labels: {" + Zone.LABEL + ": zone-a}");
         }
     }
 

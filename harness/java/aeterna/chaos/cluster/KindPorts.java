@@ -40,7 +40,7 @@ final class KindPorts {
                 .filter(address -> !address.text().matches("127\\..*|localhost|::1"))
                 .ifPresent(address -> objections.add(
                         address,
-                        "at '" + address.text() + "' other machines could reach the cluster's API",
+                        "the address '" + address.text() + "' would expose the API server to other hosts",
                         "Write apiServerAddress: 127.0.0.1."));
         api = hostPort(networking, "apiServerPort");
         named.add(api);
@@ -51,21 +51,21 @@ final class KindPorts {
         mapping.only(Set.of("listenAddress", "hostPort", "containerPort", "protocol"));
         var protocol = mapping.find("protocol").map(Yaml::text).orElse("TCP").toUpperCase(Locale.ROOT);
         if (!Set.of("TCP", "UDP", "SCTP").contains(protocol)) {
-            throw mapping.get("protocol").problem("'" + protocol + "' is no protocol", "Write TCP, or leave it out.");
+            throw mapping.get("protocol").problem("invalid protocol '" + protocol + "'", "Write TCP, or omit the key.");
         }
         int containerPort = mapping.find("containerPort")
                 .orElseThrow(() -> mapping.problem(
-                        "'containerPort' is missing", "Write the port of the node, such as containerPort: 30080."))
+                        "'containerPort' is missing", "Specify the node's port, for example containerPort: 30080."))
                 .number(1, MOST);
         int hostPort = hostPort(mapping, "hostPort");
         if (!protocol.equals("TCP")) {
-            remarks.add("ports for " + protocol + ": passed over, as every client here speaks TCP");
+            remarks.add(protocol + " ports: ignored (all clients use TCP)");
             return;
         }
         if (mapping.find("listenAddress")
                 .filter(address -> !address.text().equals("127.0.0.1"))
                 .isPresent()) {
-            remarks.add("listenAddress: ports are published on 127.0.0.1 alone");
+            remarks.add("listenAddress: ports are published only on 127.0.0.1");
         }
         var port = hostPort > 0 ? new PortMapping(hostPort, containerPort) : null;
         if (port == null) {
@@ -76,7 +76,7 @@ final class KindPorts {
             objections.add(
                     mapping,
                     "host port " + hostPort + " is published twice",
-                    "Write another hostPort, or none: then a free one is chosen.");
+                    "Use another hostPort, or omit it to get a free port.");
         }
     }
 

@@ -46,17 +46,15 @@ final class KubeletLabels {
         if (!KEY.matcher(key).matches() || !VALUE.matcher(value).matches()) {
             objections.add(
                     where,
-                    "Kubernetes takes no label '" + key + ": " + value + "'",
-                    "Write letters, digits, dashes, dots and underscores, at most 63, the first and the last a letter"
-                            + " or a digit.");
+                    "invalid Kubernetes label '" + key + ": " + value + "'",
+                    "Use at most 63 letters, digits, dashes, dots and underscores. Start and end with a letter or digit.");
         } else if (!allow(key)) {
             objections.add(
                     where,
-                    "a kubelet may not give its own node the label " + key + ", and does not start with it",
+                    "the kubelet is not allowed to set the label " + key + " on its node and would fail to start",
                     "Write " + key.substring(key.indexOf('/') + 1) + ": \"" + value
-                            + "\" in its place, or set it once the node is there: ./chaos kubectl label node NAME "
-                            + key
-                            + "=" + value);
+                            + "\" instead, or set the label after the node is created: ./chaos kubectl label node NAME "
+                            + key + "=" + value);
         }
     }
 }

@@ -35,7 +35,8 @@ public final class KubernetesFields {
                             line -> line.substring(1, line.indexOf(MEANS)),
                             line -> line.substring(line.indexOf(MEANS) + MEANS.length()))));
         } catch (IOException unreadable) {
-            throw new IllegalStateException("the harness is built with its schema", unreadable);
+            throw new IllegalStateException(
+                    "the Kubernetes schema is missing from the harness's resources", unreadable);
         }
     }
 
@@ -91,7 +92,9 @@ public final class KubernetesFields {
         var kept = object;
         for (var path : unknown(object)) {
             if (path.contains("[")) {
-                throw object.problem(path + " is no field of Kubernetes", "Mend it: in a list it cannot be dropped.");
+                throw object.problem(
+                        path + " is not a Kubernetes field",
+                        "Fix the manifest. A field inside a list cannot be dropped automatically.");
             }
             kept = kept.patched(removal(path));
         }

@@ -74,7 +74,7 @@ public record ManifestTemplates(Path folder) {
             if (value == null) {
                 var line = text.substring(0, place.start()).lines().count();
                 throw new Problem(
-                        file + ":" + Math.max(1, line) + ": nothing fills ${" + place.group(1) + "}",
+                        file + ":" + Math.max(1, line) + ": no value is defined for ${" + place.group(1) + "}",
                         Nearest.remedy(place.group(1), values.keySet()));
             }
             return Matcher.quoteReplacement(value);

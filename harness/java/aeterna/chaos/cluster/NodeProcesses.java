@@ -41,7 +41,7 @@ public record NodeProcesses(
 
         @Override
         public String toString() {
-            return processes + " processes" + (held == 0 ? "" : ", " + held + " of them frozen");
+            return processes + " processes" + (held == 0 ? "" : ", " + held + " frozen");
         }
     }
 

@@ -20,8 +20,8 @@ public record NodeTimersFile(Path file) {
         var set = sets.get(name);
         if (set == null) {
             throw new Problem(
-                    "there are no node timers '" + name + "' in " + file,
-                    Nearest.remedy(name, sets.keySet()) + " New ones are a block of that name.");
+                    "unknown node timers '" + name + "' in " + file,
+                    Nearest.remedy(name, sets.keySet()) + " To define new timers, add a block with that name.");
         }
         set.only(Set.of("controllerManager", "apiServer", "kubelet"));
         return new NodeTimers(name, texts(set, "controllerManager"), texts(set, "apiServer"), texts(set, "kubelet"));

@@ -89,6 +89,6 @@ public record Rollout(
         return name + ": " + ready + " of " + wanted + " ready"
                 + (updated == wanted ? "" : ", " + updated + " updated")
                 + (existing == wanted ? "" : ", " + existing + " exist")
-                + (observed ? "" : ", its newest specification not yet read");
+                + (observed ? "" : ", latest spec not yet observed");
     }
 }

@@ -57,8 +57,8 @@ public interface Testbed extends AutoCloseable {
         if (!disposable()) {
             throw new Problem(
                     "the testbed " + name() + " (" + provider()
-                            + ") is not the harness's own, so nothing of it is deleted",
-                    "Delete what is in the way yourself, or use a testbed that `./chaos up` makes.");
+                            + ") is an existing cluster, so the harness does not delete its resources",
+                    "Delete the conflicting resources yourself, or use a testbed created by `./chaos up`.");
         }
     }
 
@@ -78,8 +78,8 @@ public interface Testbed extends AutoCloseable {
                 .findFirst()
                 .map(port -> host() + ":" + port.hostPort())
                 .orElseThrow(() -> new Problem(
-                        "the testbed " + name() + " does not publish port " + nodePort + " of its nodes",
-                        "Make it anew with `./chaos up`."));
+                        "the testbed " + name() + " does not publish node port " + nodePort,
+                        "Recreate it with `./chaos up`."));
     }
 
     /** Whether it gives power over its machines of any kind. */
@@ -91,17 +91,17 @@ public interface Testbed extends AutoCloseable {
 
     /** Power over its machines; refused unless it {@link #hasMachines}. */
     default Machines machines() {
-        throw lacks("power over its machines");
+        throw lacks("node power control");
     }
 
     /** What faults left in its nodes; refused unless it {@link #hasMachines}. */
     default NodeResidue nodeResidue() {
-        throw lacks("a look into its machines");
+        throw lacks("node inspection");
     }
 
     /** The processes of its pods, from their machines' side; refused without {@link Capability#POD_PROCESSES}. */
     default PodProcesses podProcesses() {
-        throw lacks("access to the processes of its pods");
+        throw lacks("access to pod processes");
     }
 
     /**
@@ -119,7 +119,7 @@ public interface Testbed extends AutoCloseable {
      * {@link Capability#POD_NETWORK} for single pods.
      */
     default Traffic traffic() {
-        throw lacks("power over the packets of its network");
+        throw lacks("network fault injection");
     }
 
     /**
@@ -127,7 +127,7 @@ public interface Testbed extends AutoCloseable {
      * {@link Capability#POD_NETWORK} for single pods.
      */
     default Prober prober() {
-        throw lacks("connections from inside its machines");
+        throw lacks("connection checks from nodes");
     }
 
     /**
@@ -152,7 +152,7 @@ public interface Testbed extends AutoCloseable {
 
     /** What its machines use; refused without {@link Capability#STRAIN}. */
     default Strain strain() {
-        throw lacks("a way to use up what one of its machines has");
+        throw lacks("node resource stress");
     }
 
     /** Measures how long its pods and node daemons wait for a CPU, until closed. Reports nothing if its machines are out of reach. */
@@ -162,13 +162,13 @@ public interface Testbed extends AutoCloseable {
 
     /** The volumes of its pods; refused without {@link Capability#VOLUMES}. */
     default Volumes volumes() {
-        throw lacks("access to the volumes of its pods");
+        throw lacks("access to pod volumes");
     }
 
     private Problem lacks(String power) {
         return new Problem(
-                "the testbed " + name() + " (" + provider() + ") does not offer " + power,
-                "Use a testbed of a provider that does, such as k3s.");
+                "the testbed " + name() + " (" + provider() + ") does not support " + power,
+                "Use a provider that supports it, such as k3s.");
     }
 
     /** Sees to it that its nodes can pull those images, which are in the local engine or upstream. */

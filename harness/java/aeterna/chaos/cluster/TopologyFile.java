@@ -33,7 +33,7 @@ public record TopologyFile(Path folder) {
                     .sorted()
                     .toList();
         } catch (IOException unreadable) {
-            throw new Problem(folder + " cannot be listed", "Check the name of the folder.", unreadable);
+            throw new Problem(folder + " cannot be listed", "Check the directory name.", unreadable);
         }
     }
 
@@ -59,7 +59,7 @@ public record TopologyFile(Path folder) {
         var parent = file.getParent();
         if (parent != null && Files.isDirectory(parent)) {
             throw new Problem(
-                    "there is no file " + named,
+                    "the file " + named + " does not exist",
                     Nearest.remedy(
                             file.getFileName().toString(),
                             names(parent).stream()
@@ -67,8 +67,8 @@ public record TopologyFile(Path folder) {
                                     .toList()));
         }
         throw new Problem(
-                "there is no topology '" + named + "' in " + folder,
-                Nearest.remedy(named, names()) + " A file elsewhere is named by its path, such as ./cluster.yaml.");
+                "unknown topology '" + named + "' in " + folder,
+                Nearest.remedy(named, names()) + " To use another file, specify its path, such as ./cluster.yaml.");
     }
 
     /** What finds the file again from the project's folder, on every machine where it lies as here. */
@@ -90,7 +90,8 @@ public record TopologyFile(Path folder) {
                 .findFirst()
                 .map(document -> KindConfiguration.read(name, document))
                 .orElseThrow(() -> new Problem(
-                        file + " has no configuration of kind in it",
-                        "It begins with apiVersion: kind.x-k8s.io/v1alpha4. " + KindConfiguration.EXAMPLE));
+                        file + " contains no kind cluster configuration",
+                        "A kind configuration starts with apiVersion: kind.x-k8s.io/v1alpha4. "
+                                + KindConfiguration.EXAMPLE));
     }
 }

@@ -1,5 +1,2 @@
-/**
- * The ports to a cluster that may be broken, and the readers of its topology files. Knows {@code model}, {@code time} and
- * {@code yaml}; the adapters are in the packages below.
- */
+/** Interfaces (ports) to a cluster under test, and the readers of topology files. The subpackages contain the adapters. */
 package aeterna.chaos.cluster;

@@ -41,7 +41,7 @@ public record Diagnosis(String subject, State state, String seen, String remedy,
         record Toolchain() implements Fix {
             @Override
             public String toString() {
-                return "fetch a current Go as a Go module";
+                return "download a current Go toolchain as a Go module";
             }
         }
 

@@ -101,7 +101,7 @@ public final class Doctor {
                 "kind",
                 new KindProgram(host.programs(), toolchain)
                         .outlook()
-                        .orElse("neither there nor can it be built; --provider kind alone needs it")));
+                        .orElse("not installed and cannot be built; only --provider kind needs it")));
         Optional<String> engine = engineVersion();
         var which = new WhichEngine(host);
         diagnoses.add(docker(engine.isPresent() || which.named()));
@@ -120,12 +120,11 @@ public final class Doctor {
             diagnoses.add(limit("fs.inotify.max_user_watches", INOTIFY_WATCHES));
             diagnoses.add(bridgeFilter());
         }
-        diagnoses.add(
-                disk("disk of the caches", BuildCache.of(host.environment()).folder()));
+        diagnoses.add(disk("cache disk", BuildCache.of(host.environment()).folder()));
         if (engine.isPresent() && which.here()) {
             Path root = Path.of(docker("info", "--format", "{{.DockerRootDir}}").out());
             if (root.isAbsolute() && Files.isDirectory(root)) {
-                diagnoses.add(disk("disk of the engine", root));
+                diagnoses.add(disk("Docker disk", root));
             }
         }
         if (which.here()) {
@@ -137,7 +136,7 @@ public final class Doctor {
 
     private Diagnosis maven() {
         if (host.programs().find("mvn").isEmpty()) {
-            return Diagnosis.missing("Maven", "not there", "Install Maven 3.8.6 or newer.")
+            return Diagnosis.missing("Maven", "not installed", "Install Maven 3.8.6 or newer.")
                     .fixedBy(new Fix.Packages(List.of("maven")));
         }
         Output answer;
@@ -152,7 +151,7 @@ public final class Doctor {
         }
         Matcher version = MAVEN_VERSION.matcher(answer.out());
         if (!version.find()) {
-            return Diagnosis.warning("Maven", "its version cannot be seen", "Run mvn -version.");
+            return Diagnosis.warning("Maven", "unknown version", "Run mvn -version.");
         }
         int number = Integer.parseInt(version.group(1)) * 10_000
                 + Integer.parseInt(version.group(2)) * 100
@@ -172,7 +171,7 @@ public final class Doctor {
                                 toolchain
                                         .installed()
                                         .map(old -> old + " is too old")
-                                        .orElse("not there"),
+                                        .orElse("not installed"),
                                 "Install Go " + GoToolchain.OLDEST + " or newer; it is needed to build images.")
                         .fixedBy(new Fix.Toolchain()));
     }
@@ -220,7 +219,7 @@ public final class Doctor {
 
     private Diagnosis debootstrap() {
         if (host.programs().find("debootstrap").isPresent()) {
-            return Diagnosis.ok("debootstrap", "there");
+            return Diagnosis.ok("debootstrap", "installed");
         }
         return absent(
                 "debootstrap", "debootstrap", recipe -> recipe.debootstrap().isPresent());
@@ -236,9 +235,9 @@ public final class Doctor {
             needed = true;
         }
         return (needed
-                        ? Diagnosis.missing(tool, "not there", "Install it; it is needed to build images.")
+                        ? Diagnosis.missing(tool, "not installed", "Install it; it is needed to build images.")
                         : Diagnosis.warning(
-                                tool, "not there", "./chaos up builds nothing with it now; --images offline may."))
+                                tool, "not installed", "./chaos up does not need it now, but --images offline may."))
                 .fixedBy(new Fix.Packages(List.of(debianPackage)));
     }
 
@@ -249,7 +248,7 @@ public final class Doctor {
                                 .atMost(PATIENCE))
                         .ok();
         return there
-                ? Diagnosis.ok("pip", "there")
+                ? Diagnosis.ok("pip", "installed")
                 : absent("pip", "python3-pip", recipe -> !recipe.wheels().isEmpty());
     }
 
@@ -257,34 +256,34 @@ public final class Doctor {
         return Diagnosis.ok(
                 "cgroup",
                 Files.exists(host.file("/sys/fs/cgroup/cgroup.controllers"))
-                        ? "version 2"
-                        : Files.exists(host.file("/sys/fs/cgroup")) ? "version 1" : "not of this machine");
+                        ? "v2"
+                        : Files.exists(host.file("/sys/fs/cgroup")) ? "v1" : "not available on this host");
     }
 
     /** Only a warning: the engine may have a kernel of its own, as Docker Desktop has, and a new testbed looks at that one. */
     private Diagnosis bridgeFilter() {
         if (!Files.exists(host.file("/proc/sys/net"))) {
-            return Diagnosis.ok("br_netfilter", "not of this machine");
+            return Diagnosis.ok("br_netfilter", "not available on this host");
         }
         return Files.exists(host.file("/proc/sys/net/bridge/bridge-nf-call-iptables"))
-                ? Diagnosis.ok("br_netfilter", "there")
+                ? Diagnosis.ok("br_netfilter", "installed")
                 : Diagnosis.warning(
                         "br_netfilter",
                         "not loaded",
-                        "./chaos up loads it where it may; elsewhere run sudo modprobe br_netfilter.");
+                        "./chaos up loads it if permitted. Otherwise, run sudo modprobe br_netfilter.");
     }
 
     private Diagnosis limit(String setting, long enough) {
         Optional<Long> value =
                 host.read("/proc/sys/" + setting.replace('.', '/')).map(Long::parseLong);
         if (value.isEmpty()) {
-            return Diagnosis.ok(setting, "not of this machine");
+            return Diagnosis.ok(setting, "not available on this host");
         }
         return value.get() >= enough
                 ? Diagnosis.ok(setting, value.get().toString())
                 : Diagnosis.warning(
                                 setting,
-                                value.get() + " may be too few for seven nodes",
+                                value.get() + " may be too low for seven nodes",
                                 "Set it to " + enough + " (sysctl -w " + setting + "=" + enough + ").")
                         .fixedBy(new Fix.KernelSetting(setting, enough));
     }
@@ -298,16 +297,14 @@ public final class Doctor {
             double free = Files.getFileStore(there).getUsableSpace() / GIB;
             String seen = String.format(Locale.ROOT, "%.0f GiB free (%s)", free, folder);
             String remedy = String.format(
-                    Locale.ROOT,
-                    "Images and their build want %.0f GiB the first time; free some space.",
-                    COMFORTABLE_DISK);
+                    Locale.ROOT, "The first image build needs %.0f GiB. Free some disk space.", COMFORTABLE_DISK);
             return free >= COMFORTABLE_DISK
                     ? Diagnosis.ok(subject, seen)
                     : free >= LEAST_DISK
                             ? Diagnosis.warning(subject, seen, remedy)
                             : Diagnosis.missing(subject, seen, remedy);
         } catch (IOException unknown) {
-            return Diagnosis.warning(subject, "its free space cannot be read (" + there + ")", "Check the disk.");
+            return Diagnosis.warning(subject, "cannot read the free space (" + there + ")", "Check the disk.");
         }
     }
 
@@ -325,7 +322,7 @@ public final class Doctor {
                         "memory",
                         seen,
                         String.format(
-                                Locale.ROOT, "A testbed with the stack wants up to %.0f GiB.", COMFORTABLE_MEMORY));
+                                Locale.ROOT, "A testbed with the stack needs up to %.0f GiB.", COMFORTABLE_MEMORY));
     }
 
     private Diagnosis ports(boolean engine) {
@@ -337,11 +334,11 @@ public final class Doctor {
         }
         String all = String.join(", ", ports.stream().map(String::valueOf).toList());
         return taken.isEmpty()
-                ? Diagnosis.ok("ports", all + " are free, or a testbed's")
+                ? Diagnosis.ok("ports", all + " are free or used by a testbed")
                 : Diagnosis.warning(
                         "ports",
-                        "in use by something else: " + String.join(", ", taken),
-                        "A new testbed takes the next free ones, and ./chaos up says which.");
+                        "in use by another program: " + String.join(", ", taken),
+                        "A new testbed uses the next free ports, and ./chaos up prints them.");
     }
 
     private boolean publishedByUs(int port) {

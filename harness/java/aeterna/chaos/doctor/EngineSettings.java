@@ -45,39 +45,39 @@ final class EngineSettings {
     }
 
     private Diagnosis privileges(boolean podman) {
-        String subject = "containers' privileges";
+        String subject = "container privileges";
         if (new CapabilityBound(host).allowsSysResource()) {
-            return Diagnosis.ok(subject, "all capabilities are there");
+            return Diagnosis.ok(subject, "all capabilities are available");
         }
         if (podman) {
             return Diagnosis.warning(
                     subject,
-                    "this machine withholds CAP_SYS_RESOURCE, so Podman can give containers no higher limits than its own",
-                    "If they end with \"error setting rlimit\", write default_ulimits = [\"nofile=N:N\", \"nproc=32768:32768\"]"
-                            + " below [containers] in containers.conf, N being what ulimit -Hn says, and start Podman's"
-                            + " service again.");
+                    "this host lacks CAP_SYS_RESOURCE, so Podman cannot give containers higher limits than its own",
+                    "If containers fail with \"error setting rlimit\", add default_ulimits = [\"nofile=N:N\", "
+                            + "\"nproc=32768:32768\"] under [containers] in containers.conf, where N is the output of ulimit -Hn. "
+                            + "Then restart the Podman service.");
         }
         String runtime = engine ? docker("info", "--format", "{{.DefaultRuntime}}") : "";
         if (runtime.equals(EngineSetup.RUNTIME)) {
-            return Diagnosis.ok(subject, "without CAP_SYS_RESOURCE, by the runtime " + runtime);
+            return Diagnosis.ok(subject, "without CAP_SYS_RESOURCE, using the runtime " + runtime);
         }
         if (engine) {
             return Diagnosis.missing(
                     subject,
-                    "this machine withholds CAP_SYS_RESOURCE and the engine's runtime asks for it",
-                    "Stop the engine and run ./chaos doctor as root: it starts one with the runtime "
+                    "this host lacks CAP_SYS_RESOURCE, which Docker's runtime requests",
+                    "Stop Docker and run ./chaos doctor as root. It starts Docker with the runtime "
                             + EngineSetup.RUNTIME + ".");
         }
         return Diagnosis.missing(
                         subject,
-                        "this machine withholds CAP_SYS_RESOURCE",
-                        "The engine needs the runtime images/offline/node/" + EngineSetup.RUNTIME + ".")
+                        "this host lacks CAP_SYS_RESOURCE",
+                        "Configure Docker with the runtime images/offline/node/" + EngineSetup.RUNTIME + ".")
                 .fixedBy(new Fix.StartEngine());
     }
 
     /** Nodes get their images from a registry on the engine's machine, to which Docker speaks plain HTTP without being told. */
     private Diagnosis registryInside() {
-        String subject = "registries of Podman";
+        String subject = "Podman registries";
         var texts = new ArrayList<String>();
         host.read("/etc/containers/registries.conf").ifPresent(texts::add);
         try (var more = Files.newDirectoryStream(host.file("/etc/containers/registries.conf.d"), "*.conf")) {
@@ -87,34 +87,34 @@ final class EngineSettings {
             // The one file may say it too.
         }
         return texts.stream().anyMatch(text -> PLAIN_REGISTRY.matcher(text).find())
-                ? Diagnosis.ok(subject, "127.0.0.1 without encryption")
+                ? Diagnosis.ok(subject, "127.0.0.1 is allowed without TLS")
                 : Diagnosis.missing(
                         subject,
-                        "it is not told that those at 127.0.0.1 have no encryption, as the testbed's has none",
-                        "Write these three lines into /etc/containers/registries.conf.d/aeterna-chaos.conf and start Podman's"
-                                + " service again: [[registry]], location = \"127.0.0.1\", insecure = true.");
+                        "127.0.0.1 is not configured as an insecure registry, but the testbed's registry has no TLS",
+                        "Add these three lines to /etc/containers/registries.conf.d/aeterna-chaos.conf and restart the Podman"
+                                + " service: [[registry]], location = \"127.0.0.1\", insecure = true.");
     }
 
     /** Each node's kubelet needs control groups of its own, and Podman's service heeds no request for them. */
     private Diagnosis ownGroups() {
-        String subject = "control groups of Podman";
+        String subject = "Podman cgroups";
         return Files.exists(host.file("/sys/fs/cgroup/cgroup.controllers"))
-                ? Diagnosis.ok(subject, "each container has its own")
+                ? Diagnosis.ok(subject, "each container has its own cgroup")
                 : Diagnosis.missing(
                         subject,
-                        "with version 1 its service gives containers none of their own, and nodes do not start",
-                        "Start the machine with version 2 (systemd.unified_cgroup_hierarchy=1), or use Docker.");
+                        "with cgroup v1, the Podman service does not give each container its own cgroup, so nodes do not start",
+                        "Boot the host with cgroup v2 (systemd.unified_cgroup_hierarchy=1), or use Docker.");
     }
 
     private Diagnosis userlandProxy() {
         String subject = "userland-proxy";
         if (!engine) {
-            return Diagnosis.warning(subject, "unknown, as no engine answers", "");
+            return Diagnosis.warning(subject, "unknown, because Docker does not respond", "");
         }
-        String why = "It accepts connections to ports on which no pod listens; set \"userland-proxy\": false in"
-                + " daemon.json.";
+        String why = "The proxy accepts connections to ports on which no pod listens. Set \"userland-proxy\": false in "
+                + "daemon.json.";
         if (!here) {
-            return Diagnosis.warning(subject, "unknown, as the engine runs elsewhere", why);
+            return Diagnosis.warning(subject, "unknown, because Docker runs on another host", why);
         }
         String commandLine = dockerdCommandLine();
         for (String source : List.of(commandLine, host.read(EngineSetup.CONFIG).orElse(""))) {
@@ -126,8 +126,8 @@ final class EngineSettings {
             }
         }
         return commandLine.isEmpty()
-                ? Diagnosis.warning(subject, "unknown, as the engine runs elsewhere", why)
-                : Diagnosis.warning(subject, "on, as nothing switches it off", why);
+                ? Diagnosis.warning(subject, "unknown, because Docker runs on another host", why)
+                : Diagnosis.warning(subject, "enabled (Docker's default)", why);
     }
 
     /** The arguments of the dockerd of this machine; empty when there is none to see. */

@@ -43,10 +43,10 @@ final class EngineSetup {
 
     void start(Progress progress) {
         if (!host.isRoot()) {
-            throw new Problem("no engine answers, and only root can start one", "Start Docker, or run as root.");
+            throw new Problem("Docker is not running, and only root can start it", "Start Docker, or run as root.");
         }
         if (host.programs().find("dockerd").isEmpty()) {
-            throw new Problem("there is no dockerd on this machine", "Install Docker (on Debian: docker.io).");
+            throw new Problem("dockerd is not installed", "Install Docker (on Debian: docker.io).");
         }
         boolean wrapped = !new CapabilityBound(host).allowsSysResource();
         if (wrapped) {
@@ -75,10 +75,10 @@ final class EngineSetup {
                                         .atMost(Duration.ofSeconds(5)))
                                 .ok());
         if (!answers) {
-            step.failed("it does not answer");
+            step.failed("no response");
             throw new Problem(
-                    "dockerd was started and does not answer" + tail(systemd),
-                    systemd ? "See journalctl -u docker." : "The whole output is in " + log + ".");
+                    "dockerd was started but does not respond" + tail(systemd),
+                    systemd ? "See journalctl -u docker." : "The full output is in " + log + ".");
         }
         step.close();
     }
@@ -94,7 +94,7 @@ final class EngineSetup {
                 : host.read(LOG).orElse("").lines().toList();
         return lines.isEmpty()
                 ? ""
-                : "; its last lines:\n    "
+                : "; last lines of its output:\n    "
                         + String.join("\n    ", lines.subList(Math.max(0, lines.size() - TOLD_LINES), lines.size()));
     }
 
@@ -128,10 +128,10 @@ final class EngineSetup {
                 if (json.readTree(before) instanceof ObjectNode found) {
                     config = found;
                 } else {
-                    throw new Problem(file + " is no JSON object", "Mend it or move it away.");
+                    throw new Problem(file + " is not a JSON object", "Fix or remove the file.");
                 }
             } catch (JacksonException malformed) {
-                throw new Problem(file + ": " + malformed.getOriginalMessage(), "Mend it or move it away.", malformed);
+                throw new Problem(file + ": " + malformed.getOriginalMessage(), "Fix or remove the file.", malformed);
             }
         }
         ObjectNode unchanged = config.deepCopy();
@@ -147,8 +147,8 @@ final class EngineSetup {
             String runtime = config.path("default-runtime").asString(RUNTIME);
             if (!runtime.equals(RUNTIME)) {
                 throw new Problem(
-                        file + " makes '" + runtime + "' the default runtime, and this machine needs " + RUNTIME,
-                        "Change \"default-runtime\" there by hand.");
+                        file + " sets the default runtime to '" + runtime + "', but this host needs " + RUNTIME,
+                        "Change \"default-runtime\" in that file.");
             }
             config.put("default-runtime", RUNTIME);
         }

@@ -139,7 +139,7 @@ public final class Headroom {
         try {
             double free = Files.getFileStore(root).getUsableSpace() / GIB;
             if (free < needed) {
-                throw tooLittle("disk", free, "free in the engine's " + root, needed, what, upstream);
+                throw tooLittle("disk", free, "free in Docker's " + root, needed, what, upstream);
             }
         } catch (IOException unreadable) {
             throw new Problem(
@@ -155,14 +155,15 @@ public final class Headroom {
         return new Problem(
                 String.format(
                         Locale.ROOT,
-                        "there is too little %s for %s: %.1f GiB are %s, %.1f GiB are needed (%s)",
+                        "not enough %s for %s: %.1f GiB are %s, %.1f GiB are needed (%s)",
                         of,
                         what,
                         there,
                         where,
                         needed,
-                        ours ? "as measured by ./chaos bench" : "as estimated for upstream's images"),
-                "Free some, or take a smaller topology (--topology two-zones)"
-                        + (ours ? "" : " or our smaller images (--images offline)") + ". Nothing was started.");
+                        ours ? "as measured by ./chaos bench" : "as estimated for upstream images"),
+                "Free some, or use a smaller topology (--topology two-zones)"
+                        + (ours ? "" : " or the smaller substitute images (--images offline)")
+                        + ". Nothing was started.");
     }
 }

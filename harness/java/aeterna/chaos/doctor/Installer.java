@@ -111,10 +111,10 @@ public final class Installer {
             if (exitCode != 0) {
                 step.failed("exit code " + exitCode);
                 throw new Problem(
-                        "'" + command + "' ended with exit code " + exitCode
-                                + (exitCode == Programs.NOT_FOUND ? " (not found)" : "") + "; its last lines:\n    "
-                                + String.join("\n    ", tail),
-                        "Check the network and /etc/apt/sources.list, or install them by hand and use --no-install.");
+                        "'" + command + "' exited with code " + exitCode
+                                + (exitCode == Programs.NOT_FOUND ? " (not found)" : "")
+                                + "; last lines of its output:\n    " + String.join("\n    ", tail),
+                        "Check the network and /etc/apt/sources.list, or install the packages manually and use --no-install.");
             }
         }
         step.close();

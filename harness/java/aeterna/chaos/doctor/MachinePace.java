@@ -53,15 +53,16 @@ public final class MachinePace {
         if (fastest.compareTo(USUAL.multipliedBy(TOO_SLOW)) > 0) {
             reasons.add(String.format(
                     Locale.ROOT,
-                    "a processor takes %d ms for what usually takes %d",
+                    "a CPU benchmark took %d ms instead of the usual %d ms",
                     fastest.toMillis(),
                     USUAL.toMillis()));
         }
         return reasons.isEmpty()
                 ? Optional.empty()
-                : Optional.of("this machine is too slow or too busy for verdicts in seconds, and many may be VOID: "
-                        + String.join("; ", reasons)
-                        + ". End other programs, give it more processors, or take fewer nodes (--topology two-zones).");
+                : Optional.of(
+                        "this host is too slow or too busy to measure recovery times, so many verdicts may be VOID: "
+                                + String.join("; ", reasons)
+                                + ". Stop other programs, add CPUs, or use fewer nodes (--topology two-zones).");
     }
 
     private void busy(List<String> reasons) throws InterruptedException {
@@ -75,11 +76,11 @@ public final class MachinePace {
             }
             var idle = now.share(before, ProcessorTimes::idle);
             if (idle < LEAST_IDLE) {
-                reasons.add(percent(idle) + " of its processor time is free" + measured());
+                reasons.add(percent(idle) + " of its CPU time is idle" + measured());
             }
             var stolen = now.share(before, ProcessorTimes::stolen);
             if (stolen > MOST_STOLEN) {
-                reasons.add("its own host gives " + percent(stolen) + " of it to others" + measured());
+                reasons.add("its CPU steal time is " + percent(stolen) + measured());
             }
         } catch (IOException none) {
             // A system without these counts: how fast it works says enough.

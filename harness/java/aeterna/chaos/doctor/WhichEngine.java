@@ -52,8 +52,8 @@ final class WhichEngine {
         if (version.isEmpty()) {
             var silent = Diagnosis.missing(
                     SUBJECT,
-                    "does not answer at " + engine,
-                    "Start it, or join the group docker if it runs and you may not use it.");
+                    "no response at " + engine,
+                    "Start Docker. If it is running and access is denied, add your user to the docker group.");
             // One that was named is not the one that could be started here.
             return engine.namedBy().isEmpty() ? silent.fixedBy(new Fix.StartEngine()) : silent;
         }
@@ -62,17 +62,16 @@ final class WhichEngine {
         if (other.isPresent()) {
             return Diagnosis.missing(
                     SUBJECT,
-                    seen + ", but Testcontainers is told to use " + other.get(),
-                    "Testbeds would be made there, without the images. Remove tc.host and docker.host from"
-                            + " ~/.testcontainers.properties.");
+                    seen + ", but Testcontainers is configured to use " + other.get(),
+                    "Testbeds would be created on that daemon, which lacks the images. Remove tc.host and docker.host "
+                            + "from ~/.testcontainers.properties.");
         }
         return engine.elsewhere()
                 ? Diagnosis.warning(
                         SUBJECT,
                         seen,
                         "Testbeds run on " + engine.host()
-                                + " and publish their ports to its whole network; memory, disk"
-                                + " and ports there are not looked at.")
+                                + " and publish their ports on all of its interfaces. Memory, disk and ports on that host are not checked.")
                 : Diagnosis.ok(SUBJECT, seen);
     }
 

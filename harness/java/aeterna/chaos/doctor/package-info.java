@@ -1,5 +1,2 @@
-/**
- * What this machine needs for the harness: looked at, and on Debian installed. Knows {@code model}, {@code time},
- * {@code process} and {@code image}.
- */
+/** Checks that the host meets the harness's requirements, and installs missing software on Debian. */
 package aeterna.chaos.doctor;

@@ -54,7 +54,7 @@ record ProxyServer(Proxy proxy, Optional<String> login) {
 
     private static Problem unreadable(String variable, String part) {
         return new Problem(
-                "the variable " + variable + " names no proxy: " + part + " in it cannot be read",
+                "the variable " + variable + " is not a valid proxy URL: " + part + " cannot be parsed",
                 "Write http://HOST:PORT, or http://USER:PASSWORD@HOST:PORT.");
     }
 

@@ -88,7 +88,7 @@ public final class ProxyVariables extends ProxySelector {
         return String.join(
                 ", ",
                 byScheme.entrySet().stream()
-                        .map(server -> server.getKey() + " by " + server.getValue())
+                        .map(server -> server.getKey() + " via " + server.getValue())
                         .toList());
     }
 }

@@ -1,2 +1,2 @@
-/** The way to other machines than the testbed's: by the proxies that this one names. Knows {@code model}. */
+/** HTTP proxy selection: downloads follow the host's proxy variables, and connections to the testbed bypass them. */
 package aeterna.chaos.download;

@@ -122,7 +122,7 @@ public record BuildCache(Path folder) {
     private Problem unusable(IOException failed) {
         return new Problem(
                 "the build cache " + folder + " cannot be used: " + failed,
-                "Make it writable, or name another place in the variable XDG_CACHE_HOME.",
+                "Make it writable, or set XDG_CACHE_HOME to another directory.",
                 failed);
     }
 }

@@ -133,12 +133,12 @@ final class Builder {
             if (recipe.debootstrap().isPresent() && !Files.exists(rootfs(recipe))) {
                 if (!root) {
                     throw new Problem(
-                            "the image " + recipe.name() + " is made by debootstrap, which only root may run",
-                            "Upstream's images need no root: ./chaos doctor says why they are not used. To build ours,"
-                                    + " run ./chaos images as root once.");
+                            "the image " + recipe.name() + " is built with debootstrap, which requires root",
+                            "Upstream images do not require root, and ./chaos doctor shows why they are not used. To build the "
+                                    + "substitutes, run ./chaos images as root once.");
                 }
                 requireProgram("debootstrap", "apt-get install debootstrap");
-                space.need(cache.folder(), 1, "the Debian tree");
+                space.need(cache.folder(), 1, "the Debian root filesystem");
             }
             if (!recipe.wheels().isEmpty() && !Files.exists(cache.part(wheelsPart(recipe)))) {
                 requireProgram("python3", "apt-get install python3-pip");
@@ -163,8 +163,8 @@ final class Builder {
     private void requireProgram(String program, String installing) {
         if (programs.find(program).isEmpty()) {
             throw new Problem(
-                    "there is no " + program + " on this machine",
-                    "Install it (on Debian: " + installing + "); ./chaos doctor does it as root.");
+                    program + " is not installed",
+                    "Install it (on Debian: " + installing + "), or run ./chaos doctor as root.");
         }
     }
 
@@ -189,7 +189,7 @@ final class Builder {
         try {
             Files.createDirectories(packages);
         } catch (IOException failed) {
-            throw new Problem("the folder " + packages + " cannot be made", "Make its parent writable.", failed);
+            throw new Problem("the directory " + packages + " cannot be created", "Make its parent writable.", failed);
         }
         try (var step = new LoggedStep(
                 programs,
@@ -231,7 +231,7 @@ final class Builder {
                     .ifPresent(
                             file -> tar.add("--exclude-from=" + recipe.folder().resolve(file)));
             tar.addAll(List.of("-cf", draft.resolve("rootfs.tar").toString(), "."));
-            step.step().at(0, 0, "packing the tree");
+            step.step().at(0, 0, "packing the root filesystem");
             step.run(Invocation.of(tar), (line, shown) -> shown.at(0, 0, line));
             step.run(Invocation.of("rm", "-rf", "--one-file-system", files.toString()), (line, shown) -> {});
         }
@@ -283,7 +283,7 @@ final class Builder {
         try (var step = new LoggedStep(
                 programs,
                 progress,
-                "image " + recipe.name() + ": putting it together",
+                "image " + recipe.name() + ": assembling",
                 usual,
                 cache.log(recipe.name() + "-docker"))) {
             if (recipe.debootstrap().isPresent()) {
@@ -335,7 +335,7 @@ final class Builder {
                 exitCode = step.tryRun(Invocation.of(command), logReader);
             }
             if (exitCode != 0) {
-                throw step.failure("'docker build' ended with exit code " + exitCode);
+                throw step.failure("'docker build' exited with code " + exitCode);
             }
             cache.draft("context-" + recipe.name());
         }
@@ -379,7 +379,7 @@ final class Builder {
         } catch (IOException failed) {
             throw new Problem(
                     "the build context " + context + " cannot be written: " + failed.getMessage(),
-                    "Check the disk that the cache is on.",
+                    "Check the disk that holds the cache.",
                     failed);
         }
         return context;

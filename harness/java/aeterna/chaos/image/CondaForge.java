@@ -36,7 +36,7 @@ record CondaForge(Map<String, String> environment, Retries retries) {
                 .orElse(CHANNELS);
         var channel = HttpUrl.parse(channels.strip().replaceAll("/+$", "") + "/conda-forge/");
         if (channel == null) {
-            return Optional.of("CONDA_CHANNEL_ALIAS is no address of a server");
+            return Optional.of("CONDA_CHANNEL_ALIAS is not a valid URL");
         }
         var client = new ProxyVariables(environment)
                 .client()
@@ -50,7 +50,7 @@ record CondaForge(Map<String, String> environment, Retries retries) {
                         client, channel.newBuilder().addPathSegments(one.path()).build(), file));
                 try (var content = Files.newInputStream(file)) {
                     if (!DigestUtils.sha256Hex(content).equals(one.sha256())) {
-                        return Optional.of(one.file() + " holds something else there than its SHA-256 says");
+                        return Optional.of(one.file() + " does not match its SHA-256 checksum");
                     }
                 }
             }
@@ -66,7 +66,7 @@ record CondaForge(Map<String, String> environment, Retries retries) {
         try (var answer =
                 client.newCall(new Request.Builder().url(from).build()).execute()) {
             if (!answer.isSuccessful()) {
-                throw new IOException(from.redact() + " answers " + answer.code());
+                throw new IOException(from.redact() + " returned HTTP " + answer.code());
             }
             Files.copy(answer.body().byteStream(), file, StandardCopyOption.REPLACE_EXISTING);
             return file;

@@ -67,7 +67,7 @@ final class DiskSpace {
                 throw new Problem(
                         String.format(
                                 Locale.ROOT,
-                                "the disk is too full: %.1f GiB are free and %.1f GiB needed (%s)",
+                                "not enough disk space: %.1f GiB are free and %.1f GiB needed (%s)",
                                 free / GIB,
                                 needed / GIB,
                                 onDisk.stream()

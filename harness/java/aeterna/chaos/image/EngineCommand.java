@@ -75,8 +75,8 @@ final class EngineCommand {
         command.addAll(List.of(arguments));
         if (programs.find("docker").isEmpty()) {
             throw new Problem(
-                    "there is no docker command on this machine",
-                    "Install Docker (on Debian: apt-get install docker.io); ./chaos doctor does it as root.");
+                    "the docker command is not installed",
+                    "Install Docker (on Debian: apt-get install docker.io), or run ./chaos doctor as root.");
         }
         Output answer = programs.capture(Invocation.of(command).atMost(PATIENCE));
         if (answer.ok()) {
@@ -85,12 +85,12 @@ final class EngineCommand {
         String why = answer.err().lines().reduce((first, last) -> last).orElse("exit code " + answer.exitCode());
         if (answer.err().contains("permission denied")) {
             throw new Problem(
-                    "you may not use the container engine: " + why,
-                    "Join the group docker (usermod -aG docker $USER, then log in again), or run as root.");
+                    "access to Docker was denied: " + why,
+                    "Add your user to the docker group (usermod -aG docker $USER, then log in again), or run as root.");
         }
         throw new Problem(
-                "the container engine does not answer: " + why,
-                "Start it (systemctl start docker, or Docker Desktop); ./chaos doctor starts one as root.");
+                "Docker does not respond: " + why,
+                "Start Docker (systemctl start docker, or Docker Desktop), or run ./chaos doctor as root.");
     }
 
     /** What the engine calls the image; the default registry and its default folder are left out. */

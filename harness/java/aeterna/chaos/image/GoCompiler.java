@@ -55,7 +55,8 @@ record GoCompiler(Programs programs, BuildCache cache, GoToolchain toolchain, Co
                 go.with(List.of("list", "-m", "-f", "{{.Dir}}", module)).in(pinning));
         if (!folder.ok() || folder.out().isBlank()) {
             throw new Problem(
-                    "the Go module " + module + " cannot be had: " + (fetched.err() + " " + folder.err()).strip(),
+                    "the Go module " + module + " cannot be downloaded: "
+                            + (fetched.err() + " " + folder.err()).strip(),
                     "Check the network or the variable GOPROXY.");
         }
         return Path.of(folder.out().strip());
@@ -76,8 +77,8 @@ record GoCompiler(Programs programs, BuildCache cache, GoToolchain toolchain, Co
             missing = condaForge.fetch(packages, draft);
         }
         missing.ifPresentOrElse(
-                why -> progress.tell("image " + recipe.name() + ": " + binary.output()
-                        + " is compiled here, as conda-forge's cannot be had: " + why),
+                why -> progress.tell("image " + recipe.name() + ": compiling " + binary.output()
+                        + " locally, because the conda-forge build is unavailable: " + why),
                 () -> cache.keep(draft, part));
         return missing.isEmpty();
     }

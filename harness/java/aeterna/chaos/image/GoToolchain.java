@@ -76,9 +76,9 @@ public final class GoToolchain {
     Go require() {
         return find().orElseThrow(() -> new Problem(
                 installed()
-                        .map(version -> "the Go on this machine, " + version + ", is too old: " + OLDEST + " is needed")
-                        .orElse("there is no Go on this machine: " + OLDEST + " or newer is needed"),
-                "Install a current Go; on Debian ./chaos doctor does it as root."));
+                        .map(version -> "the installed Go, " + version + ", is too old: " + OLDEST + " is needed")
+                        .orElse("Go is not installed: " + OLDEST + " or newer is needed"),
+                "Install a current Go. On Debian, you can run ./chaos doctor as root."));
     }
 
     /** The version of the Go on the PATH, however old. */
@@ -111,7 +111,7 @@ public final class GoToolchain {
             step.failed(answer.err());
             throw new Problem(
                     "go mod download " + module + " failed: " + answer.err(),
-                    "Check the network or the variable GOPROXY, or install a current Go by hand.");
+                    "Check the network or the variable GOPROXY, or install a current Go manually.");
         }
         // Modules are unpacked without executable bits.
         Path root = fetchedCommand().getParent().getParent();
@@ -127,7 +127,7 @@ public final class GoToolchain {
             step.failed(failed.getMessage());
             throw new Problem(
                     "the fetched Go toolchain in " + root + " is not usable: " + failed.getMessage(),
-                    "Remove that folder and run again.",
+                    "Remove that directory and run the command again.",
                     failed);
         }
         step.close();

@@ -21,8 +21,7 @@ public enum ImageMode {
                 .filter(mode -> mode.toString().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new Problem(
-                        "there is no image mode '" + name + "'",
-                        Nearest.remedy(name, List.of("auto", "real", "offline"))));
+                        "unknown image mode '" + name + "'", Nearest.remedy(name, List.of("auto", "real", "offline"))));
     }
 
     @Override

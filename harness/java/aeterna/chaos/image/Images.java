@@ -143,8 +143,8 @@ public final class Images {
                 if (mode == ImageMode.REAL && recipe.real().isPresent()) {
                     throw new Problem(
                             "the image " + recipe.real().get() + " (" + name
-                                    + ") is neither in the engine nor can it be pulled",
-                            "Load it (docker load), or let ours be built: --images auto or --images offline.");
+                                    + ") is not available locally and cannot be pulled",
+                            "Load it with docker load, or build a substitute with --images auto or --images offline.");
                 }
                 missing.add(name);
             }
@@ -156,8 +156,8 @@ public final class Images {
         for (String name : names) {
             if (!images.containsKey(name)) {
                 throw new Problem(
-                        "the image " + name + " was there and is gone again",
-                        "Something else removes images from the engine; stop it and run again.");
+                        "the image " + name + " was removed during this command",
+                        "Another program removes images from Docker. Stop it and run the command again.");
             }
         }
         return images;
@@ -219,7 +219,7 @@ public final class Images {
                                 () -> registries.answers(host),
                                 asking -> new Thread(asking, "registry " + host).start())));
         return answers.keySet().stream()
-                .filter(host -> OtherThreads.result(answers.get(host)::get, "asking the registries was interrupted"))
+                .filter(host -> OtherThreads.result(answers.get(host)::get, "the registry check was interrupted"))
                 .collect(Collectors.toSet());
     }
 
@@ -288,9 +288,10 @@ public final class Images {
         if (exitCode != 0) {
             step.failed(last[0]);
             throw new Problem(
-                    source + " cannot be pulled, although its registry answers: " + last[0],
-                    "Run it again later. Against a rate limit, use `docker login`, or name a mirror of Docker Hub in"
-                            + " TESTCONTAINERS_HUB_IMAGE_NAME_PREFIX. To build the images here instead, use --images offline.");
+                    source + " cannot be pulled, although its registry is reachable: " + last[0],
+                    "Try again later. If the pull was rate-limited, use `docker login`, or set "
+                            + "TESTCONTAINERS_HUB_IMAGE_NAME_PREFIX to a Docker Hub mirror. To build the images locally instead, "
+                            + "use --images offline.");
         }
         if (!source.equals(reference)) {
             engineCommand.name(source, reference);

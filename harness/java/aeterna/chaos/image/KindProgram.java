@@ -50,7 +50,7 @@ public final class KindProgram {
                             version.group(1),
                             Integer.parseInt(version.group(2)) > 0
                                     || Integer.parseInt(version.group(3)) >= OLDEST_MINOR)
-                    : new Installed(program, "of no version that it says", false);
+                    : new Installed(program, "of an unknown version", false);
         });
     }
 
@@ -61,7 +61,7 @@ public final class KindProgram {
             return installed.map(one -> one.version() + ", " + one.program());
         }
         var without = installed
-                .map(one -> "the one on the PATH is " + one.version() + ", older than " + OLDEST)
+                .map(one -> "kind on the PATH is " + one.version() + ", older than " + OLDEST)
                 .orElse("not on the PATH");
         return Optional.of(without + ": --provider kind builds it").filter(built -> toolchain.obtainable());
     }
@@ -81,12 +81,12 @@ public final class KindProgram {
         if (images.have(wanted).isEmpty() && !toolchain.obtainable()) {
             throw new Problem(
                     installed
-                                    .map(one -> "the program kind on the PATH is " + one.version() + ", and " + OLDEST
+                                    .map(one -> "kind on the PATH is " + one.version() + ", but " + OLDEST
                                             + " or newer is needed")
-                                    .orElse("there is no program kind on the PATH")
-                            + "; nor is there a Go to build it with",
+                                    .orElse("kind is not on the PATH")
+                            + "; Go is not available to build it",
                     "Install a current kind, or Go " + GoToolchain.OLDEST
-                            + " or newer, which ./chaos doctor does on Debian as root. --provider k3s needs neither.");
+                            + " or newer. On Debian, ./chaos doctor installs Go when run as root. --provider k3s needs neither.");
         }
         return images.file(images.ensure(wanted, progress).get(RECIPE), "/kind");
     }

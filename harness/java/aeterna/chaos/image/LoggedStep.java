@@ -53,7 +53,7 @@ final class LoggedStep implements AutoCloseable {
         } catch (IOException unwritable) {
             throw new Problem(
                     "the log file " + log + " cannot be written: " + unwritable.getMessage(),
-                    "Make its folder writable.",
+                    "Make its directory writable.",
                     unwritable);
         }
         step = progress.begin(what, expected);
@@ -67,7 +67,7 @@ final class LoggedStep implements AutoCloseable {
     void run(Invocation invocation, LogReader logReader) {
         int exitCode = tryRun(invocation, logReader);
         if (exitCode != 0) {
-            throw failure("'" + invocation.program() + "' ended with exit code " + exitCode);
+            throw failure("'" + invocation.program() + "' exited with code " + exitCode);
         }
     }
 
@@ -92,7 +92,7 @@ final class LoggedStep implements AutoCloseable {
             throw problem;
         } catch (RuntimeException interrupted) {
             failed = true;
-            step.failed("interrupted; what is finished is kept");
+            step.failed("interrupted; completed steps are cached");
             throw interrupted;
         }
     }
@@ -108,15 +108,16 @@ final class LoggedStep implements AutoCloseable {
     Problem failure(String why) {
         failed = true;
         step.failed(why);
-        String remedy = "The whole output is in " + log + ". ";
+        String remedy = "The full output is in " + log + ". ";
         synchronized (tail) {
             remedy += unplugged
-                    ? "It looks as if the packages' registry cannot be reached: check the network or the proxy and run"
-                            + " again; what is finished is kept."
-                    : "Mend that and run again; what is finished is kept.";
+                    ? "The package registry seems to be unreachable. Check the network or proxy and run the command again. "
+                            + "Completed steps are cached."
+                    : "Fix the error and run the command again. Completed steps are cached.";
         }
         List<String> last = tail();
-        String said = last.isEmpty() ? ", without a word" : "; its last lines:\n    " + String.join("\n    ", last);
+        String said =
+                last.isEmpty() ? ", with no output" : "; last lines of its output:\n    " + String.join("\n    ", last);
         return new Problem(what + " failed: " + why + said, remedy);
     }
 

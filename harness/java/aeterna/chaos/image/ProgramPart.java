@@ -50,7 +50,8 @@ public record ProgramPart(List<String> packages, List<String> libraries) {
         for (var library : libraries) {
             var jar = jar(library)
                     .orElseThrow(() -> new Problem(
-                            "the harness runs without its library " + library, "Start it with all its libraries."));
+                            "the library " + library + " is missing from the harness's class path",
+                            "Start the harness with all of its libraries."));
             Files.copy(jar, folder.resolve(jar.getFileName()));
         }
     }
@@ -88,7 +89,7 @@ public record ProgramPart(List<String> packages, List<String> libraries) {
         } catch (IOException unreadable) {
             throw new Problem(
                     "the harness cannot read its own classes in " + place + ": " + unreadable.getMessage(),
-                    "Start it again: something has replaced them.",
+                    "The classes were replaced while the harness was running. Run the command again.",
                     unreadable);
         }
     }

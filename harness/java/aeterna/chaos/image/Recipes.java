@@ -83,7 +83,7 @@ public final class Recipes {
     public Recipe get(String name) {
         Recipe recipe = recipes.get(name);
         if (recipe == null) {
-            throw new Problem("there is no image '" + name + "'", Nearest.remedy(name, recipes.keySet()));
+            throw new Problem("unknown image '" + name + "'", Nearest.remedy(name, recipes.keySet()));
         }
         return recipe;
     }
@@ -140,13 +140,12 @@ public final class Recipes {
         Optional<Recipe> from = file.find("from").map(value -> {
             if (reading.contains(value.text())) {
                 throw value.problem(
-                        "the image starts from itself by way of " + String.join(", ", reading),
-                        "Let one of them start from something else.");
+                        "the image is its own base image, through " + String.join(", ", reading),
+                        "Give one of these images a different base image.");
             }
             if (!files.containsKey(value.text())) {
                 throw value.problem(
-                        "there is no image '" + value.text() + "' to start from",
-                        Nearest.remedy(value.text(), files.keySet()));
+                        "unknown base image '" + value.text() + "'", Nearest.remedy(value.text(), files.keySet()));
             }
             return read(value.text(), folders, files, read, reading);
         });
@@ -159,18 +158,21 @@ public final class Recipes {
         Optional<Debootstrap> debootstrap = file.find("debootstrap").map(value -> debootstrap(folder, value));
         boolean dockerfile = Files.isRegularFile(folder.resolve("Dockerfile"));
         if (debootstrap.isEmpty() && !dockerfile) {
-            throw file.problem("there is no Dockerfile beside it", "Add " + folder.resolve("Dockerfile") + ".");
+            throw file.problem("the recipe has no Dockerfile", "Add " + folder.resolve("Dockerfile") + ".");
         }
         if (debootstrap.isPresent() && (dockerfile || from.isPresent())) {
             throw file.get("debootstrap")
-                    .problem("a Debian tree is the whole image", "Remove 'debootstrap', or the Dockerfile and 'from'.");
+                    .problem(
+                            "a debootstrap recipe cannot have other build steps",
+                            "Remove 'debootstrap', or the Dockerfile and 'from'.");
         }
         var go = new ArrayList<GoBinary>();
         file.find("go").ifPresent(list -> list.list().forEach(item -> go.add(goBinary(folder, item))));
         var files = new ArrayList<ModuleFile>();
         file.find("files").ifPresent(list -> {
             if (go.isEmpty()) {
-                throw list.problem("there is no program whose go.mod pins their module", "Add one under 'go'.");
+                throw list.problem(
+                        "no program has a go.mod that pins the module of these files", "Add one under 'go'.");
             }
             list.list().forEach(item -> files.add(moduleFile(item)));
         });
@@ -209,11 +211,11 @@ public final class Recipes {
     private static String reference(Yaml value) {
         if (!IMAGE_REFERENCE.matcher(value.text()).matches()) {
             throw value.problem(
-                    "'" + value.text() + "' is no pinned image",
+                    "the image '" + value.text() + "' is not pinned",
                     "Write it with its tag or digest, such as rancher/k3s:v1.34.4-k3s1.");
         }
         if (value.text().endsWith(":latest")) {
-            throw value.problem("'" + value.text() + "' means another image tomorrow", "Pin a version.");
+            throw value.problem("the image '" + value.text() + "' has a mutable tag", "Pin a version.");
         }
         return value.text();
     }
@@ -236,8 +238,8 @@ public final class Recipes {
         if (!Files.isRegularFile(folder.resolve(module).resolve("go.mod"))) {
             throw item.get("module")
                     .problem(
-                            "'" + module + "' holds no go.mod",
-                            "Name the folder of a Go module, as seen from " + folder + ".");
+                            "'" + module + "' contains no go.mod",
+                            "Specify the directory of a Go module, relative to " + folder + ".");
         }
         return new GoBinary(
                 module,
@@ -277,7 +279,8 @@ public final class Recipes {
         Path path = folder.resolve(value.text()).normalize();
         if (!path.startsWith(folder.normalize()) || !Files.exists(path)) {
             throw value.problem(
-                    "'" + value.text() + "' is not in the recipe's folder", "Name a file or folder in " + folder + ".");
+                    "'" + value.text() + "' is not in the recipe's directory",
+                    "Specify a file or directory in " + folder + ".");
         }
         return value.text();
     }
@@ -285,7 +288,7 @@ public final class Recipes {
     private static Duration duration(Yaml value) {
         if (!DURATION.matcher(value.text()).matches()) {
             throw value.problem(
-                    "'" + value.text() + "' is no duration", "Write seconds or minutes, such as 40s or 5m30s.");
+                    "invalid duration '" + value.text() + "'", "Write seconds or minutes, such as 40s or 5m30s.");
         }
         return Duration.parse("PT" + value.text());
     }

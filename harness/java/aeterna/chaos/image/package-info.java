@@ -1,5 +1,5 @@
 /**
- * Container images without a registry: recipes read, upstream images looked for, offline ones built once and kept.
- * Knows {@code model}, {@code time}, {@code yaml} and {@code process}.
+ * Provides container images: reads recipes, pulls upstream images when they are reachable, and otherwise builds and caches
+ * substitutes.
  */
 package aeterna.chaos.image;

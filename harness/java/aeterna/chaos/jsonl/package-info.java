@@ -1,2 +1,2 @@
-/** Append-only files of records, one JSON object a line, that survive being torn at any byte. */
+/** Append-only JSON Lines files that remain readable if a write is cut off at any byte. */
 package aeterna.chaos.jsonl;

@@ -65,8 +65,8 @@ public record EngineAddress(URI uri, Optional<Path> certificates, String namedBy
             return at(USUAL, "", Optional.empty(), environment);
         }
         throw new Problem(
-                "docker knows no engine: "
-                        + context.err().lines().reduce((first, last) -> last).orElse("it says nothing"),
+                "the docker CLI cannot resolve its context: "
+                        + context.err().lines().reduce((first, last) -> last).orElse("no error message"),
                 "See docker context ls, and the variable DOCKER_CONTEXT.");
     }
 
@@ -114,9 +114,9 @@ public record EngineAddress(URI uri, Optional<Path> certificates, String namedBy
             // Told below, as what is well written and leads nowhere.
         }
         throw new Problem(
-                "the engine at " + address + " (" + namedBy + ") is one that only the docker command can reach",
-                "Name it in DOCKER_HOST as unix:///SOCKET or tcp://HOST:PORT: a HOST with an underscore by its"
-                        + " address, a SOCKET with a blank by a link without one.");
+                "the Docker daemon at " + address + " (" + namedBy + ") is reachable only through the docker CLI",
+                "Set DOCKER_HOST to unix:///SOCKET or tcp://HOST:PORT. If HOST contains an underscore, use its IP "
+                        + "address. If SOCKET contains a space, use a symbolic link without one.");
     }
 
     /** Whether its containers run on another machine than this one, as far as its address tells. */

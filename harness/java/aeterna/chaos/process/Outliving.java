@@ -43,7 +43,7 @@ public final class Outliving implements AutoCloseable {
         } catch (IOException notStarted) {
             throw new Problem(
                     command.get(0) + " could not be started: " + notStarted.getMessage(),
-                    "See that it is there, and that " + log + " can be written.",
+                    "Check that the program exists and that " + log + " is writable.",
                     notStarted);
         }
     }

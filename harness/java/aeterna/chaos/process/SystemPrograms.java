@@ -83,8 +83,8 @@ public final class SystemPrograms implements Programs {
     private Process start(Invocation invocation, boolean merged) {
         Path program = find(invocation.program())
                 .orElseThrow(() -> new Problem(
-                        "the program '" + invocation.program() + "' is not on this machine's PATH",
-                        "Install it; ./chaos doctor says how."));
+                        "the program '" + invocation.program() + "' is not on the PATH",
+                        "Install it. ./chaos doctor shows how."));
         var command = new ArrayList<>(invocation.command());
         command.set(0, program.toString());
         var builder = new ProcessBuilder(command).redirectErrorStream(merged);
@@ -98,7 +98,7 @@ public final class SystemPrograms implements Programs {
         } catch (IOException notStarted) {
             throw new Problem(
                     "'" + invocation + "' could not be started: " + notStarted.getMessage(),
-                    "Check that the program is whole and that its folder is there.",
+                    "Check that the program is installed correctly and that its working directory exists.",
                     notStarted);
         }
     }
@@ -109,15 +109,16 @@ public final class SystemPrograms implements Programs {
                 Duration patience = invocation.patience().get();
                 if (!process.waitFor(patience.toNanos(), TimeUnit.NANOSECONDS)) {
                     throw new Problem(
-                            "'" + invocation + "' has not ended within " + DurationText.of(patience),
-                            "Run it by hand to see what it waits for.");
+                            "'" + invocation + "' did not finish within " + DurationText.of(patience),
+                            "Run it manually to see where it hangs.");
                 }
             }
             return process.waitFor();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw (CancellationException) new CancellationException("'" + invocation + "' was ended before it was done")
-                    .initCause(interrupted);
+            throw (CancellationException)
+                    new CancellationException("'" + invocation + "' was stopped before it finished")
+                            .initCause(interrupted);
         } finally {
             if (process.isAlive()) {
                 end(process);

@@ -1,2 +1,2 @@
-/** Other programs of this machine, run, read and ended. Knows {@code model} and {@code time}. */
+/** Starts external programs, captures their output and stops them. */
 package aeterna.chaos.process;

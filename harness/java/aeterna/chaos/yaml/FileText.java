@@ -26,11 +26,11 @@ final class FileText {
                 throw Malformed.bytes(file.toString(), bytes, otherwise);
             }
         } catch (NoSuchFileException missing) {
-            throw new Problem(file + " does not exist", "Check the name and the folder.", missing);
+            throw new Problem(file + " does not exist", "Check the path.", missing);
         } catch (IOException unreadable) {
             throw new Problem(
                     file + " cannot be read: " + unreadable.getMessage(),
-                    "It must be a UTF-8 text file that you may read.",
+                    "It must be a readable UTF-8 text file.",
                     unreadable);
         }
     }

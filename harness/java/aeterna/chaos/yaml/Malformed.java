@@ -20,21 +20,21 @@ final class Malformed {
     private static final List<Slip> SLIPS = List.of(
             new Slip(
                     Pattern.compile("^\\s*```"),
-                    "this line is Markdown's, not YAML's",
-                    "Delete it, and the one that closes the block."),
+                    "this line is a Markdown code fence, not YAML",
+                    "Delete the opening and closing fences."),
             new Slip(
                     Pattern.compile("\u00A0"),
-                    "a no-break space is in this line, as in texts copied from a web page",
-                    "Type a blank in its place."),
+                    "this line contains a no-break space, which is common in text copied from a web page",
+                    "Replace it with a regular space."),
             new Slip(
                     Pattern.compile("^\\s*(//|/\\*)"),
-                    "neither JSON nor YAML has comments of this form",
+                    "JSON and YAML do not support this comment syntax",
                     "Begin the comment with #."),
-            new Slip(Pattern.compile("^ *\t"), "a tab indents this line", "Write blanks in its place."),
+            new Slip(Pattern.compile("^ *\t"), "this line is indented with a tab", "Indent with spaces."),
             new Slip(
                     Pattern.compile("\\{\\{"),
-                    "a template is to be filled here before it is YAML",
-                    "Write the value in place of {{ … }}."));
+                    "this line contains an unrendered template expression",
+                    "Replace {{ … }} with its value."));
 
     private Malformed() {}
 
@@ -62,7 +62,7 @@ final class Malformed {
                                                         .map(mark -> " (column " + (mark.getColumn() + 1) + ")")
                                                         .orElse("")
                                         : refused.getMessage()),
-                        "It is not well-formed YAML; mend that line.",
+                        "The YAML is not well-formed. Fix that line.",
                         refused));
     }
 
@@ -74,7 +74,6 @@ final class Malformed {
                         .filter(place -> bytes[place] == '\n')
                         .count()
                 + 1;
-        return new Problem(
-                file + ":" + line + ": a letter here is not stored as UTF-8", "Save the file as UTF-8.", refused);
+        return new Problem(file + ":" + line + ": this line is not valid UTF-8", "Save the file as UTF-8.", refused);
     }
 }

@@ -43,14 +43,14 @@ final class Parser {
         } catch (YamlEngineException malformed) {
             throw Malformed.text(file, label.equals(NodePlace.MADE) ? 0 : NodePlace.above(label), text, malformed);
         } catch (StackOverflowError tooDeep) {
-            throw new Problem(file + " has values thousands of levels deep", "Write it with fewer brackets.", tooDeep);
+            throw new Problem(file + " is nested thousands of levels deep", "Reduce the nesting.", tooDeep);
         }
     }
 
     private static void requireFinite(String file, Node root) {
         if (values(root, new IdentityHashMap<>()) > MOST_VALUES) {
             throw new Problem(
-                    file + ": its aliases make more than " + MOST_VALUES + " values of a few",
+                    file + ": its aliases expand to more than " + MOST_VALUES + " values",
                     "Write the values out, or use fewer aliases (*name).");
         }
     }

@@ -68,7 +68,7 @@ public final class Yaml {
     public static Yaml parse(String file, String text) {
         var roots = roots(file, 0, text);
         if (roots.isEmpty()) {
-            throw new Problem(file + " is empty", "Write the document into it.");
+            throw new Problem(file + " is empty", "Add a YAML document to it.");
         }
         return roots.get(0);
     }
@@ -95,7 +95,7 @@ public final class Yaml {
 
     /** The roots of all documents that a program makes of this value; whatever stands in them has this value's place. */
     public List<Yaml> makes(String text) {
-        return Parser.roots("what is made of " + place(), NodePlace.MADE, text).stream()
+        return Parser.roots("the rendered form of " + place(), NodePlace.MADE, text).stream()
                 .map(root -> new Yaml(file, root, Optional.of(this)))
                 .toList();
     }
@@ -149,7 +149,7 @@ public final class Yaml {
     /** The documents that are written in this text, with their own lines in the file. */
     public List<Yaml> documents() {
         if (!(node instanceof ScalarNode scalar)) {
-            throw problem("a text is expected here", "Write | before it, and the lines themselves indented below.");
+            throw problem("a string is expected here", "Use a block scalar: write |, and indent the lines below it.");
         }
         // The lines of a block begin below the sign that opens it.
         var below = Set.of(ScalarStyle.LITERAL, ScalarStyle.FOLDED).contains(scalar.getScalarStyle()) ? 1 : 0;
@@ -322,7 +322,7 @@ public final class Yaml {
         for (NodeTuple tuple : mapping.getValue()) {
             var key = with(tuple.getKeyNode());
             if (tuples.put(key.text(), tuple) != null) {
-                throw key.problem("the key '" + key.text() + "' stands twice", "Keep one of them.");
+                throw key.problem("duplicate key '" + key.text() + "'", "Keep one of them.");
             }
         }
         // What other mappings lend: their entries count where this one, or an earlier of them, has none of its own.
@@ -372,7 +372,7 @@ public final class Yaml {
             // Told below: the same words serve for no number and for one out of range.
         }
         throw problem(
-                "'" + text + "' is not a whole number from " + least + " to " + most,
+                "'" + text + "' is not an integer from " + least + " to " + most,
                 "Write a number from " + least + " to " + most + ".");
     }
 
@@ -390,8 +390,9 @@ public final class Yaml {
         keys().forEach(key -> {
             if (!known.contains(key.text())) {
                 throw key.problem(
-                        "the key '" + key.text() + "' is not known here",
-                        "Known are " + String.join(", ", known.stream().sorted().toList()) + ".");
+                        "unknown key '" + key.text() + "'",
+                        "Valid keys: "
+                                + String.join(", ", known.stream().sorted().toList()) + ".");
             }
         });
         return this;

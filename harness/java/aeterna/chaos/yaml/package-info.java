@@ -1,5 +1,2 @@
-/**
- * YAML files that people write, read with line numbers, so that an error says what was wrong, where, and what to do.
- * Knows {@code model} alone.
- */
+/** Reads user-written YAML with line numbers, so that each error gives the problem, its location and a fix. */
 package aeterna.chaos.yaml;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The launcher, with a project of one class that says what it was started with: in settings that people have. */
+/** The launcher, under common host settings, with a one-class project that prints how it was started. */
 class LauncherTest {
     private static final String MAIN = """
         package aeterna.chaos.cli;
@@ -48,7 +48,13 @@ class LauncherTest {
     private static Path made(String name) throws IOException {
         var project = folder.resolve(name);
         var source = Files.createDirectories(project.resolve("harness/java/aeterna/chaos/cli"));
-        for (var empty : List.of("harness/deprecated/java", "harness/resources", "scenarios/java", "target/launch")) {
+        for (var empty : List.of(
+                "harness/deprecated/java",
+                "harness/resources",
+                "scenarios/java",
+                "bench/java",
+                "bench/resources",
+                "target/launch")) {
             Files.createDirectories(project.resolve(empty));
         }
         Files.writeString(source.resolve("Main.java"), MAIN);
@@ -111,8 +117,25 @@ class LauncherTest {
     }
 
     @Test
+    void theLauncherPrintsHelpForItsOwnCommands() throws Exception {
+        for (var command : List.of("test", "package", "kubectl", "version")) {
+            assertThat(run(Map.of(), "help", command)).startsWith("Usage: ./chaos " + command);
+        }
+        for (var command : List.of("test", "package", "version")) {
+            assertThat(run(Map.of(), command, "--help")).isEqualTo(run(Map.of(), "help", command));
+        }
+    }
+
+    @Test
+    void helpForOtherCommandsIsPassedToTheHarness() throws Exception {
+        assertThat(run(Map.of(), "help")).contains("arguments help\n");
+        assertThat(run(Map.of(), "help", "run")).contains("arguments help|run\n");
+        assertThat(run(Map.of(), "run", "--help")).contains("arguments run|--help\n");
+    }
+
+    @Test
     void aColonInTheFoldersNameIsNamed() throws Exception {
-        assertThat(run(made("a:b"), Map.of(), "list")).contains("a:b has a colon in its name");
+        assertThat(run(made("a:b"), Map.of(), "list")).contains("a:b contains a colon");
     }
 
     @Test
@@ -129,15 +152,21 @@ class LauncherTest {
         var runtime = Map.of("JAVA_HOME", folder.resolve("runtime").toString());
         var bin = unpacked.resolve("bin");
 
-        assertThat(run(bin, runtime, "list")).contains("is not whole: there is no lib/web.jar");
+        assertThat(run(bin, runtime, "list")).contains("bench/aeterna-chaos-1.2-bench.jar is missing");
+        Files.copy(
+                unpacked.resolve("lib/aeterna-chaos-1.2.jar"),
+                Files.createDirectory(unpacked.resolve("bench")).resolve("aeterna-chaos-1.2-bench.jar"));
+        assertThat(run(bin, runtime, "list")).contains("lib/web.jar is missing");
         Files.copy(unpacked.resolve("lib/aeterna-chaos-1.2.jar"), unpacked.resolve("lib/web.jar"));
         assertThat(run(bin, runtime, "--version")).isEqualTo("aeterna-chaos 1.2 abc\n");
+        assertThat(run(bin, runtime, "version")).isEqualTo("aeterna-chaos 1.2 abc\n");
+        assertThat(run(bin, runtime, "version", "now")).contains("unexpected argument 'now'");
         assertThat(run(bin, runtime, "list", "two words"))
                 .contains("arguments list|two words", "log " + folder + "/.cache/aeterna-chaos/launch/list.log");
-        assertThat(run(bin, runtime, "test")).contains("works on the project's sources");
+        assertThat(run(bin, runtime, "test")).contains("needs the project's sources");
         try (var entries = Files.list(unpacked)) {
             assertThat(entries.map(Path::getFileName).map(Path::toString))
-                    .containsExactlyInAnyOrder("bin", "lib", "version");
+                    .containsExactlyInAnyOrder("bench", "bin", "lib", "version");
         }
 
         program("../old/bin/java", "echo 'openjdk version \"1.8.0_402\"' >&2");

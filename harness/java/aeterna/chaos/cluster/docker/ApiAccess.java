@@ -59,8 +59,8 @@ final class ApiAccess implements AutoCloseable {
                 .file(server, distribution.kubeconfig())
                 .orElseThrow(() -> new Problem(
                         "the testbed's control plane has no " + distribution.kubeconfig()
-                                + " yet: its API has never served",
-                        "Make the testbed anew with `./chaos up`."))
+                                + ": its API server never started",
+                        "Recreate the testbed with `./chaos up`."))
                 .replaceFirst("server: https://\\S+", "server: https://" + address);
     }
 
@@ -81,7 +81,7 @@ final class ApiAccess implements AutoCloseable {
         } catch (IOException unwritable) {
             throw new Problem(
                     "the kubeconfig " + file + " cannot be written: " + unwritable.getMessage(),
-                    "Make that folder writable and not full.",
+                    "Check that the directory is writable and the disk is not full.",
                     unwritable);
         }
     }

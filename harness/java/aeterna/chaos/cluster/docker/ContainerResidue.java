@@ -34,8 +34,8 @@ final class ContainerResidue implements NodeResidue {
                         container.getLabels().get(Labels.NODE)));
         if (nodeByPid.isEmpty()) {
             throw new Problem(
-                    "no node of testbed " + testbed + " runs, so none can be looked into",
-                    "`./chaos up` makes the testbed anew.");
+                    "cannot inspect the testbed " + testbed + ": none of its nodes is running",
+                    "Recreate the testbed with `./chaos up`.");
         }
         var arguments = Stream.concat(
                 Stream.of("traces"),

@@ -98,9 +98,9 @@ final class DockerEngine {
 
     private static Problem silent(EngineAddress wanted, Exception cause) {
         return new Problem(
-                "no Docker engine answers at " + wanted,
-                "Start it (on Debian as root `./chaos doctor` does), or name another one in DOCKER_HOST. If it runs,"
-                        + " then tc.host or docker.host in ~/.testcontainers.properties leads elsewhere: remove it there.",
+                "cannot connect to Docker at " + wanted,
+                "Start Docker (`./chaos doctor` does this as root on Debian), or set DOCKER_HOST. If Docker is "
+                        + "running, remove tc.host and docker.host from ~/.testcontainers.properties.",
                 cause);
     }
 
@@ -130,7 +130,7 @@ final class DockerEngine {
     /** The ports that running containers of any kind have on this machine. */
     Set<Integer> publishedPorts() {
         return ask(
-                "list the ports of its containers",
+                "list the published ports",
                 () -> client().listContainersCmd().exec().stream()
                         // Some engines say nothing where others have an empty list.
                         .flatMap(container -> Stream.ofNullable(container.getPorts()))
@@ -148,7 +148,7 @@ final class DockerEngine {
     /** A container by its exact name, with or without our labels. */
     Optional<Container> named(String name) {
         return ask(
-                "look for the container " + name,
+                "find the container " + name,
                 () ->
                         client()
                                 .listContainersCmd()
@@ -176,7 +176,7 @@ final class DockerEngine {
     /** Whether it is Podman, which answers as Docker does and gives out addresses in its own way. */
     boolean isPodman() {
         return ask(
-                "say what it is",
+                "report its components",
                 () -> Stream.ofNullable(client().versionCmd().exec().getComponents())
                         .flatMap(List::stream)
                         .anyMatch(component -> component.getName().startsWith("Podman")));
@@ -185,13 +185,13 @@ final class DockerEngine {
     /** The version of its machine's control groups. */
     String groupsVersion() {
         return ask(
-                "describe itself",
+                "report its system information",
                 () -> String.valueOf(client().infoCmd().exec().getCGroupVersion()));
     }
 
     /** Whether the engine has the image. */
     boolean has(String image) {
-        return ask("look for the image " + image, () -> {
+        return ask("find the image " + image, () -> {
             try {
                 client().inspectImageCmd(image).exec();
                 return true;
@@ -224,7 +224,7 @@ final class DockerEngine {
 
     /** Gives a container that is off an address in its network, for this start and all that follow. */
     void giveAddress(String id, String network, String address) {
-        ask("give container " + id + " the address " + address, () -> {
+        ask("assign container " + id + " the address " + address, () -> {
             client().disconnectFromNetworkCmd()
                     .withNetworkId(network)
                     .withContainerId(id)
@@ -269,7 +269,7 @@ final class DockerEngine {
             archive.write(bytes);
             archive.closeArchiveEntry();
         } catch (IOException impossible) {
-            throw new UncheckedIOException("memory does not fail", impossible);
+            throw new UncheckedIOException("writing to an in-memory buffer failed", impossible);
         }
         ask(
                 "write " + path + " into container " + id,
@@ -304,7 +304,7 @@ final class DockerEngine {
 
     /** What a running container uses, with everything below it in the control group tree: a node's pods are its own. */
     Usage usage(String id) {
-        return ask("measure container " + id, () -> {
+        return ask("read the statistics of container " + id, () -> {
             var first = new CompletableFuture<Statistics>();
             try (var stats = client().statsCmd(id).withNoStream(true).exec(new ResultCallback.Adapter<Statistics>() {
                 @Override
@@ -316,8 +316,8 @@ final class DockerEngine {
                 var statistics = first.getNow(null);
                 if (statistics == null) {
                     throw new Problem(
-                            "Docker gave no statistics of container " + id,
-                            "See whether it runs with `./chaos status`.");
+                            "Docker returned no statistics for container " + id,
+                            "Check that it is running with `./chaos status`.");
                 }
                 var memory = statistics.getMemoryStats();
                 // Control groups v1 and v2 name it differently; the kernel drops such pages at need.
@@ -331,7 +331,8 @@ final class DockerEngine {
                         Duration.ofNanos(statistics.getCpuStats().getCpuUsage().getTotalUsage()),
                         memory.getUsage() - droppable);
             } catch (IOException unclosable) {
-                throw new Problem("the statistics stream of " + id + " broke", "Run it again.", unclosable);
+                throw new Problem(
+                        "the statistics stream of container " + id + " failed", "Run the command again.", unclosable);
             }
         });
     }
@@ -342,18 +343,19 @@ final class DockerEngine {
             return engineRequest.answer();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw new Problem("interrupted while about to " + what, "Run the command again.", stopped);
+            throw new Problem("interrupted while trying to " + what, "Run the command again.", stopped);
         } catch (DockerException refused) {
             throw new Problem(
-                    "Docker refused to " + what + ": " + refused.getMessage().strip(),
-                    "If that says nothing to you, `./chaos doctor` looks at the engine.",
+                    "Docker failed to " + what + ": " + refused.getMessage().strip(),
+                    "Run `./chaos doctor` to check Docker.",
                     refused);
         } catch (Problem known) {
             throw known;
         } catch (RuntimeException gone) {
             throw new Problem(
-                    "Docker did not answer when asked to " + what + ": " + ExceptionUtils.getRootCauseMessage(gone),
-                    "See whether the engine still runs: `docker info`, `./chaos doctor`.",
+                    "Docker did not respond to the request to " + what + ": "
+                            + ExceptionUtils.getRootCauseMessage(gone),
+                    "Check that Docker is running with `docker info` or `./chaos doctor`.",
                     gone);
         }
     }

@@ -210,12 +210,12 @@ final class DockerMachines implements Machines {
 
     private List<Container> workers(Collection<String> nodes) {
         if (nodes.isEmpty()) {
-            throw new Problem("no node is named", "Name at least one worker of the testbed.");
+            throw new Problem("no node was specified", "Specify at least one worker node of the testbed.");
         }
         if (nodes.contains(topology.controlPlane().name())) {
             throw new Problem(
-                    topology.controlPlane().name() + " is the control plane, which is never broken as a machine",
-                    "Name workers only.");
+                    topology.controlPlane().name() + " is the control plane, which node faults cannot target",
+                    "Specify only worker nodes.");
         }
         var containers = own.byName();
         return new TreeSet<>(nodes)
@@ -229,7 +229,7 @@ final class DockerMachines implements Machines {
         var acts = containers.stream()
                 .map(container -> CompletableFuture.runAsync(
                         () -> DockerEngine.ask(
-                                "act on "
+                                "change the state of "
                                         + Stream.of(container.getNames())
                                                 .findFirst()
                                                 .orElse("?"),
@@ -246,7 +246,10 @@ final class DockerMachines implements Machines {
             } catch (CompletionException broken) {
                 failed = broken.getCause() instanceof Problem problem
                         ? problem
-                        : new Problem("a machine could not be acted on", "Look at `./chaos status`.", broken);
+                        : new Problem(
+                                "an operation on a node container failed",
+                                "Check the nodes with `./chaos status`.",
+                                broken);
             }
         }
         if (failed != null) {

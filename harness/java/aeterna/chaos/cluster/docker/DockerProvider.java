@@ -56,8 +56,8 @@ public final class DockerProvider implements Provider {
                 .filter(blueprint -> blueprint.distribution().name().equals(provider))
                 .findFirst()
                 .orElseThrow(() -> new Problem(
-                        "this version of the harness knows no provider '" + provider + "'",
-                        "Use the version that made the testbed, or remove it with `./chaos down`."));
+                        "this version of the harness does not support the provider '" + provider + "'",
+                        "Use the version that created the testbed, or remove the testbed with `./chaos down`."));
     }
 
     /** Which provider made a node. */
@@ -140,7 +140,7 @@ public final class DockerProvider implements Provider {
                 if (warm.isPresent()) {
                     return warm.get();
                 }
-                otherwise = Optional.of("it did not become whole again");
+                otherwise = Optional.of("it did not become healthy again");
             }
             var step = progress.begin(
                     "removing the old testbed " + request.name() + ": " + otherwise.get(), Duration.ZERO);
@@ -155,7 +155,7 @@ public final class DockerProvider implements Provider {
     private Optional<String> whyNotReusable(TestbedRequest request, List<Container> there) {
         var other = controlPlane(there).map(this::provider).filter(made -> !made.equals(request.provider()));
         if (other.isPresent()) {
-            return Optional.of("it was made by " + other.get());
+            return Optional.of("it was created by " + other.get());
         }
         var blueprint = blueprint(request.provider());
         var nodes = new TreeSet<String>();
@@ -165,7 +165,7 @@ public final class DockerProvider implements Provider {
                 .forEach(nodes::add);
         for (Node node : request.topology().nodes()) {
             if (!nodes.contains(node.name())) {
-                return Optional.of("it was half made, " + node.name() + " is missing");
+                return Optional.of("it is incomplete, " + node.name() + " is missing");
             }
         }
         var digest = RequestLabel.digest(request, blueprint.fingerprint());
@@ -174,7 +174,7 @@ public final class DockerProvider implements Provider {
                 .allMatch(container -> digest.equals(container.getLabels().get(Labels.REQUEST))
                         && DockerEngine.madeOf(blueprint.nodeImages(), container));
         if (!same) {
-            return Optional.of("it was made to another topology, other node timers or of other images");
+            return Optional.of("it was created with a different topology, node timers or images");
         }
         boolean serving = controlPlane(there)
                         .filter(server -> server.getState().equals("running"))
@@ -183,13 +183,13 @@ public final class DockerProvider implements Provider {
                         .anyMatch(container -> container.getState().equals("running")
                                 && "registry".equals(container.getLabels().get(Labels.ROLE)));
         if (!serving) {
-            return Optional.of("its control plane or its registry does not run");
+            return Optional.of("its control plane or registry is not running");
         }
         boolean complete = controlPlane(there)
                 .filter(server ->
                         dockerEngine.file(server.getId(), Identity.FILE).isPresent())
                 .isPresent();
-        return complete ? Optional.empty() : Optional.of("it was half made: its making was interrupted");
+        return complete ? Optional.empty() : Optional.of("it is incomplete, its creation was interrupted");
     }
 
     /** The warm testbed, healed; empty when it is beyond that. */
@@ -200,7 +200,8 @@ public final class DockerProvider implements Provider {
                 .filter(machine -> !machine.whole())
                 .toList();
         if (!broken.isEmpty()) {
-            var step = progress.begin("healing what an earlier run left broken: " + names(broken), NewTestbed.HEAL);
+            var step = progress.begin(
+                    "repairing nodes that an earlier run left broken: " + names(broken), NewTestbed.HEAL);
             Healing.of(testbed.machines()).heal();
             step.close();
         }
@@ -229,8 +230,8 @@ public final class DockerProvider implements Provider {
             var making = new NewTestbed(testbedParts, placed, progress, time, () -> down(request.name()));
             return making.make(() -> find(request.name())
                     .orElseThrow(() -> new Problem(
-                            "the testbed " + request.name() + " vanished while it was made",
-                            "See whether something else removes containers, then run it again.")));
+                            "the testbed " + request.name() + " disappeared while it was being created",
+                            "Check whether another program removes containers, then run the command again.")));
         }
     }
 
@@ -243,15 +244,15 @@ public final class DockerProvider implements Provider {
     public Prospect prospect(TestbedRequest request) {
         var there = dockerEngine.containers(request.name());
         if (there.isEmpty()) {
-            return new Prospect(onFreePorts(request.topology()), false, "would be made");
+            return new Prospect(onFreePorts(request.topology()), false, "would be created");
         }
         return whyNotReusable(request, there)
-                .map(why -> new Prospect(request.topology(), true, "would be made anew, as " + why))
+                .map(why -> new Prospect(request.topology(), true, "would be recreated because " + why))
                 .orElseGet(() -> new Prospect(
                         RequestLabel.topology(
                                 controlPlane(there).orElseThrow().getLabels().get(Labels.TOPOLOGY)),
                         true,
-                        "is there, and would be used again"));
+                        "exists and would be reused"));
     }
 
     @Override

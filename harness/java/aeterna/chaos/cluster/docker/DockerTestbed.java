@@ -81,8 +81,8 @@ record DockerTestbed(
     @Override
     public void demandOurs() {
         var known = identity.orElseThrow(() -> new Problem(
-                "the testbed " + name + " is half made: its making was interrupted",
-                "Make it anew with `./chaos up`."));
+                "the testbed " + name + " is incomplete: its creation was interrupted",
+                "Recreate it with `./chaos up`."));
         known.demandSame(cluster(), machines.all(), topology);
         new VisiblePods(cluster(), podProcesses).demand();
     }

@@ -44,8 +44,9 @@ record Identity(String cluster, SortedMap<String, String> containers, SortedMap<
             return JsonMapper.shared().readValue(text, Identity.class);
         } catch (JacksonException malformed) {
             throw new Problem(
-                    "what the testbed's control plane says of itself (" + FILE + ") is not what the harness wrote",
-                    "Make the testbed anew with `./chaos down` and `./chaos up`.",
+                    "the identity file on the testbed's control plane (" + FILE
+                            + ") is not in the format that the harness writes",
+                    "Recreate the testbed with `./chaos down` and `./chaos up`.",
                     malformed);
         }
     }
@@ -64,26 +65,26 @@ record Identity(String cluster, SortedMap<String, String> containers, SortedMap<
         var uid = connected.uid();
         if (!uid.equals(cluster)) {
             throw new Problem(
-                    "the API server that answers is not this testbed's: its kube-system has the uid " + uid + ", not "
-                            + cluster,
-                    "Nothing was touched. See who listens on the API's port; `./chaos down` and `./chaos up` make the"
-                            + " testbed anew.");
+                    "the API server belongs to a different cluster: its kube-system namespace has the UID " + uid
+                            + ", not " + cluster,
+                    "Nothing was changed. Check which process listens on the API server's port, or recreate the testbed "
+                            + "with `./chaos down` and `./chaos up`.");
         }
         Map<String, String> addresses = machines.stream().collect(Collectors.toMap(Machine::node, Machine::address));
         Map<String, NodeStatus> nodes =
                 connected.nodes().stream().collect(Collectors.toMap(NodeStatus::name, Function.identity()));
         if (!nodes.keySet().equals(addresses.keySet())) {
             throw new Problem(
-                    "the cluster's nodes are " + new TreeMap<>(nodes).keySet() + ", the testbed's machines "
-                            + new TreeMap<>(addresses).keySet(),
-                    "Nothing was touched. `./chaos down` and `./chaos up` make the testbed anew.");
+                    "the cluster's nodes are " + new TreeMap<>(nodes).keySet()
+                            + ", but the testbed's node containers are " + new TreeMap<>(addresses).keySet(),
+                    "Nothing was changed. Recreate the testbed with `./chaos down` and `./chaos up`.");
         }
         nodes.forEach((name, node) -> {
             if (!node.address().equals(addresses.get(name))) {
                 throw new Problem(
-                        "the cluster has " + name + " at " + node.address() + ", its machine is at "
-                                + addresses.get(name),
-                        "Nothing was touched. `./chaos down` and `./chaos up` make the testbed anew.");
+                        "the node " + name + " has the address " + node.address()
+                                + " in the cluster, but its container has " + addresses.get(name),
+                        "Nothing was changed. Recreate the testbed with `./chaos down` and `./chaos up`.");
             }
         });
         for (var node : topology.workers()) {
@@ -91,9 +92,10 @@ record Identity(String cluster, SortedMap<String, String> containers, SortedMap<
             var labelled = nodes.get(node.name()).labels().getOrDefault(Zone.LABEL, "none");
             if (!labelled.equals(zone)) {
                 throw new Problem(
-                        "the cluster has " + node.name() + " in the zone " + labelled + ", the topology in " + zone,
-                        "Nothing was touched. Put its label right: ./chaos kubectl label --overwrite node "
-                                + node.name() + " " + Zone.LABEL + "=" + zone);
+                        "the node " + node.name() + " is labelled with the zone " + labelled
+                                + ", but the topology specifies " + zone,
+                        "Nothing was changed. Fix the label: ./chaos kubectl label --overwrite node " + node.name()
+                                + " " + Zone.LABEL + "=" + zone);
             }
         }
     }

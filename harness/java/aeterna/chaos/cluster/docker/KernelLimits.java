@@ -35,9 +35,9 @@ record KernelLimits(Function<Stream<String>, List<JsonNode>> netops) {
             // Upstream's nodes manage without: k3s writes a rule for which the kernel loads it, and kind's network has
             // no bridge.
             throw new Problem(
-                    "the kernel of the engine's machine lacks br_netfilter, so pods would not reach Services on their own node;"
-                            + " loading it failed: " + report.get("why").asString(),
-                    "Load it there: sudo modprobe br_netfilter");
+                    "the Docker host lacks the kernel module br_netfilter, which pods need to reach Services on their own"
+                            + " node; loading it failed: " + report.get("why").asString(),
+                    "Load it on the Docker host: sudo modprobe br_netfilter");
         }
     }
 
@@ -50,9 +50,9 @@ record KernelLimits(Function<Stream<String>, List<JsonNode>> netops) {
                 low.stream().filter(limit -> !limit.get("raised").asBoolean()).toList();
         if (!stay.isEmpty()) {
             throw new Problem(
-                    "the kernel of the engine's machine has too little for the nodes: "
+                    "kernel limits on the Docker host are too low for the nodes: "
                             + stay.stream().map(KernelLimits::inWords).collect(Collectors.joining("; ")),
-                    "Raise it there: sudo sysctl -w "
+                    "Raise them on the Docker host: sudo sysctl -w "
                             + stay.stream()
                                     .map(limit -> limit.get("setting").asString() + "="
                                             + limit.get("least").asLong())

@@ -79,8 +79,8 @@ final class Netops implements AutoCloseable {
     /** The full id of a node's container. */
     static String container(Map<String, String> nodes, String node) {
         return Optional.ofNullable(nodes.get(node))
-                .orElseThrow(() -> new Problem(
-                        "there is no node " + node + " in the testbed", "See what is there with `./chaos status`."));
+                .orElseThrow(
+                        () -> new Problem("the testbed has no node " + node, "List the nodes with `./chaos status`."));
     }
 
     /** The program's options that name all of these containers. */
@@ -159,7 +159,7 @@ final class Netops implements AutoCloseable {
                 .filter(container ->
                         Labels.RESIDENT.equals(container.getLabels().get(Labels.ROLE)))
                 .findFirst()
-                .ifPresent(helper -> DockerEngine.ask("thaw what is frozen", () -> {
+                .ifPresent(helper -> DockerEngine.ask("thaw frozen processes", () -> {
                     var exec = dockerEngine
                             .client()
                             .execCreateCmd(helper.getId())
@@ -209,7 +209,7 @@ final class Netops implements AutoCloseable {
     private void removeOurs(Container old) {
         if (!testbed.equals(old.getLabels().get(Labels.TESTBED))) {
             throw new Problem(
-                    "the container " + testbed + "-" + Labels.RESIDENT + " is none of ours",
+                    "the container " + testbed + "-" + Labels.RESIDENT + " was not created by this harness",
                     "Remove or rename it, or choose another name for the testbed.");
         }
         dockerEngine.remove(old.getId());

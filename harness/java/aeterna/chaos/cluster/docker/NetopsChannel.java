@@ -73,7 +73,7 @@ final class NetopsChannel extends ResultCallback.Adapter<Frame> {
             running.ended().get(patience.toMillis(), TimeUnit.MILLISECONDS);
             return lines;
         } catch (TimeoutException hung) {
-            throw unanswered("netops " + command.get(0) + " gave no answer within " + patience.toSeconds() + " s");
+            throw unanswered("netops " + command.get(0) + " timed out after " + patience.toSeconds() + " s");
         } catch (ExecutionException failed) {
             throw failed.getCause() instanceof Problem problem ? problem : unanswered(failed.getMessage());
         } finally {
@@ -145,7 +145,7 @@ final class NetopsChannel extends ResultCallback.Adapter<Frame> {
             asked.ended().complete(null);
         } else {
             asked.ended()
-                    .completeExceptionally(unanswered("netops " + asked.what() + " ended with "
+                    .completeExceptionally(unanswered("netops " + asked.what() + " exited with code "
                             + answer.get("code").asInt() + ": "
                             + answer.path("trouble").asString("")));
         }
@@ -169,12 +169,12 @@ final class NetopsChannel extends ResultCallback.Adapter<Frame> {
         questions.end();
         pending.values()
                 .forEach(asked -> asked.ended()
-                        .completeExceptionally(unanswered("the helper that was to carry out netops " + asked.what()
-                                + " is gone: " + String.join("", trouble).strip())));
+                        .completeExceptionally(unanswered("the helper process exited before it completed netops "
+                                + asked.what() + ": " + String.join("", trouble).strip())));
     }
 
     private static Problem unanswered(String what) {
-        return new Problem(what, "See whether the testbed's containers run with `./chaos status`.");
+        return new Problem(what, "Check that the testbed's containers are running with `./chaos status`.");
     }
 
     /** Ends the process. */

@@ -128,7 +128,7 @@ final class NewTestbed {
     }
 
     private void removeHalfMade() {
-        var step = progress.begin("removing the half-made testbed " + request.name(), Duration.ZERO);
+        var step = progress.begin("removing the incomplete testbed " + request.name(), Duration.ZERO);
         try {
             remove.run();
         } catch (Problem busy) {
@@ -140,7 +140,7 @@ final class NewTestbed {
             remove.run();
             step.close();
         } catch (Problem stays) {
-            step.failed("`./chaos down` removes what is left");
+            step.failed("run `./chaos down` to remove the rest");
             throw stays;
         }
     }
@@ -157,7 +157,7 @@ final class NewTestbed {
     private static void refuseIfContainersWouldNotStay() {
         if (!TestcontainersConfiguration.getInstance().environmentSupportsReuse()) {
             throw new Problem(
-                    "Testcontainers would remove the testbed together with this process",
+                    "Testcontainers would remove the testbed when this process exits",
                     "Set TESTCONTAINERS_REUSE_ENABLE=true in the environment, as ./chaos and mvn do.");
         }
     }
@@ -166,9 +166,8 @@ final class NewTestbed {
     static void demandOwnGroups(boolean podman, String version) {
         if (podman && version.equals("1")) {
             throw new Problem(
-                    "Podman's service gives containers no control groups of their own where they are of version 1,"
-                            + " and nodes need them",
-                    "Start its machine with version 2 (systemd.unified_cgroup_hierarchy=1), or use Docker.");
+                    "with cgroup v1, the Podman service does not give each container its own cgroup, which nodes require",
+                    "Boot the host with cgroup v2 (systemd.unified_cgroup_hierarchy=1), or use Docker.");
         }
     }
 
@@ -176,18 +175,18 @@ final class NewTestbed {
         var kinds = testbedParts.engine().labelled(KindNodes.CLUSTER, request.name());
         if (request.provider().equals(KindNodes.PROVIDER) && !kinds.isEmpty()) {
             throw new Problem(
-                    "kind has a cluster " + request.name() + " that this harness did not make",
-                    "Nothing was touched. Choose another name with --name, or remove that cluster yourself if it is not"
-                            + " needed (kind delete cluster --name " + request.name() + ").");
+                    "a kind cluster named " + request.name() + " already exists and was not created by this harness",
+                    "Nothing was changed. Choose another name with --name, or delete that cluster if you no longer need "
+                            + "it (kind delete cluster --name " + request.name() + ").");
         }
         var names = Stream.concat(
                 request.topology().nodes().stream().map(node -> NodeContainer.name(request.name(), node.name())),
                 Stream.of(RegistryMirror.containerName(request.name())));
         names.forEach(name -> testbedParts.engine().named(name).ifPresent(foreign -> {
             throw new Problem(
-                    "a container named " + name + " exists that this harness did not make (image " + foreign.getImage()
-                            + ")",
-                    "Remove it yourself if it is not needed (docker rm -f " + name
+                    "a container named " + name + " already exists and was not created by this harness (image "
+                            + foreign.getImage() + ")",
+                    "Remove it if you no longer need it (docker rm -f " + name
                             + "), or choose another name with --name.");
         }));
     }
@@ -260,17 +259,18 @@ final class NewTestbed {
                 .orElse("");
         var message = ExceptionUtils.getRootCauseMessage(failed).strip();
         var remedy = message.contains("no space left")
-                ? "Free some disk space (docker system df shows what images take) and run it again."
+                ? "Free some disk space (see docker system df) and run the command again."
                 : message.contains("port is already allocated") || message.contains("address already in use")
-                        ? "A program has taken that port just now. Run it again: another one is chosen then."
-                        : "Run `./chaos doctor`; if it finds nothing, run it again with --debug.";
+                        ? "Another program has just taken that port. Run the command again to use a different port."
+                        : "Run `./chaos doctor`. If it finds no problem, run the command again with --debug.";
         return new Problem("the testbed's containers did not start: " + message + log, remedy, failed);
     }
 
     /** Empty for a container that is gone by now: what failed is told all the same. */
     private String lastWords(String server) {
         try {
-            return "; the control plane's log ends:\n" + testbedParts.engine().logTail(server, 15);
+            return "; last lines of the control plane's log:\n"
+                    + testbedParts.engine().logTail(server, 15);
         } catch (Problem gone) {
             return "";
         }
@@ -301,18 +301,18 @@ final class NewTestbed {
             } catch (DockerException refused) {
                 if (!String.valueOf(refused.getMessage()).contains("overlaps")) {
                     throw new Problem(
-                            "Docker refused the network " + request.name() + ": "
+                            "Docker failed to create the network " + request.name() + ": "
                                     + String.valueOf(refused.getMessage()).strip(),
-                            "If a network of that name exists that this harness did not make, remove it yourself or"
-                                    + " choose another name with --name.",
+                            "If a network with that name already exists and was not created by this harness, remove it or choose "
+                                    + "another name with --name.",
                             refused);
                 }
                 last = refused;
             }
         }
         throw new Problem(
-                "no free network: " + SUBNETS.get(0) + ".0/24 to " + SUBNETS.get(SUBNETS.size() - 1)
-                        + ".0/24 all overlap with networks of this machine",
+                "no free subnet: " + SUBNETS.get(0) + ".0/24 to " + SUBNETS.get(SUBNETS.size() - 1)
+                        + ".0/24 all overlap with networks on this host",
                 "Remove unused Docker networks (docker network ls).",
                 last);
     }
@@ -346,10 +346,10 @@ final class NewTestbed {
                 .filter(node -> !ready.contains(node))
                 .toList();
         return new Problem(
-                "not Ready within " + NODES.toSeconds() + " s: " + String.join(", ", missing) + "; the log of "
-                        + missing.get(0) + " ends:\n"
+                "nodes not Ready within " + NODES.toSeconds() + " s: " + String.join(", ", missing)
+                        + "; last lines of the log of " + missing.get(0) + ":\n"
                         + testbedParts.engine().logTail(NodeContainer.name(request.name(), missing.get(0)), 15),
-                "If memory or CPU is short, end other programs; then run `./chaos up` again.");
+                "If memory or CPU is low, stop other programs. Then run `./chaos up` again.");
     }
 
     private void awaitAddOns(Testbed testbed) {
@@ -372,7 +372,7 @@ final class NewTestbed {
             step.failed("not Ready within " + ADD_ONS.toSeconds() + " s");
             throw new Problem(
                     "add-ons not Ready within " + ADD_ONS.toSeconds() + " s: " + String.join(", ", waiting),
-                    "Images that cannot be pulled are the usual cause; `./chaos images` builds what is missing.");
+                    "The usual cause is an image that cannot be pulled. Run `./chaos images` to build missing images.");
         }
         step.close();
     }

@@ -130,7 +130,7 @@ final class NodeTraffic implements Traffic {
             means.add("netem");
         }
         if (!hasNetem() && !how.latency().isZero()) {
-            means.add("a delayer behind NFQUEUE");
+            means.add("a userspace delay queue (NFQUEUE)");
         }
         if (!hasNetem() && how.lossPercent() > 0) {
             means.add("random drops in the packet filter");
@@ -151,7 +151,7 @@ final class NodeTraffic implements Traffic {
 
     private static Map<Place, List<Flow>> byPlace(Collection<Flow> flows) {
         if (flows.isEmpty()) {
-            throw new Problem("no traffic is named", "Name two sides that are not the same.");
+            throw new Problem("no traffic was selected", "Specify two different sides.");
         }
         return flows.stream().collect(Collectors.groupingBy(Flow::at, LinkedHashMap::new, Collectors.toList()));
     }

@@ -98,7 +98,7 @@ final class OwnNodes {
                     : NodeContainer.name(testbed, node);
             if (!container.name().equals(expected)) {
                 throw foreign("the container " + container.name() + " carries the labels of " + node + " of testbed "
-                        + testbed + ", whose name would be " + expected);
+                        + testbed + ", but is not named " + expected);
             }
             if (topology.nodes().stream().map(Node::name).noneMatch(node::equals)) {
                 throw foreign("the container " + container.name() + " carries the labels of testbed " + testbed
@@ -107,21 +107,21 @@ final class OwnNodes {
             identity.ifPresent(known -> demandSameId(known, node, container));
         }
         if (requests.size() > 1) {
-            throw foreign("the containers of testbed " + testbed + " were not made together: their labels "
-                    + Labels.REQUEST + " are " + requests);
+            throw foreign("the containers of testbed " + testbed + " were not created together: their " + Labels.REQUEST
+                    + " labels are " + requests);
         }
         for (Node node : topology.nodes()) {
             if (!byName.containsKey(node.name())) {
                 throw new Problem(
-                        "the container of " + node.name() + " is gone from testbed " + testbed,
-                        "Make the testbed anew with `./chaos down` and `./chaos up`.");
+                        "the container of " + node.name() + " is missing from testbed " + testbed,
+                        "Recreate the testbed with `./chaos down` and `./chaos up`.");
             }
         }
     }
 
     private static void demandSameId(Identity known, String node, FoundNodes container) {
         if (!container.id().equals(known.containers().get(node))) {
-            throw foreign("the container " + container.name() + " is not the one that this harness made: its id is "
+            throw foreign("the container " + container.name() + " is not the one that this harness created: its ID is "
                     + shortened(container.id()) + ", not "
                     + shortened(known.containers().getOrDefault(node, "none")));
         }
@@ -134,6 +134,7 @@ final class OwnNodes {
     private static Problem foreign(String what) {
         return new Problem(
                 what,
-                "Nothing was touched. Remove what is not the harness's own, or the whole testbed with `./chaos down`.");
+                "Nothing was changed. Remove the containers that the harness did not create, or remove the testbed "
+                        + "with `./chaos down`.");
     }
 }

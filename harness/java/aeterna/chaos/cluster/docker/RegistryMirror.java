@@ -86,10 +86,9 @@ final class RegistryMirror {
         time.eventually(START, () -> status("/v2/") == 200 || !isRunning());
         if (status("/v2/") != 200) {
             throw new Problem(
-                    "the registry inside "
-                            + (isRunning() ? "did not answer within " + START.toMinutes() + " min" : "ended")
-                            + "; its log ends:\n"
-                            + dockerEngine.logTail(container, 10),
+                    "the testbed's registry "
+                            + (isRunning() ? "did not respond within " + START.toMinutes() + " min" : "ended")
+                            + "; last lines of its log:\n" + dockerEngine.logTail(container, 10),
                     "Run `./chaos down` and `./chaos up` again.");
         }
     }
@@ -109,10 +108,10 @@ final class RegistryMirror {
     }
 
     private void push(Image image, Reference path, Progress progress) {
-        var step = progress.begin("registry: taking in " + image.reference(), Duration.ofSeconds(5));
+        var step = progress.begin("registry: pushing " + image.reference(), Duration.ofSeconds(5));
         // The engine pushes, and has the registry on its own machine.
         var repository = "127.0.0.1:" + hostPort() + "/" + path.repository();
-        DockerEngine.ask("push " + image.reference() + " into the registry inside", () -> {
+        DockerEngine.ask("push " + image.reference() + " to the testbed's registry", () -> {
             dockerEngine
                     .client()
                     .tagImageCmd(image.reference(), repository, path.tag())
@@ -142,9 +141,9 @@ final class RegistryMirror {
     static Problem refusedPush(String image, DockerClientException refused) {
         var why = String.valueOf(refused.getMessage()).strip();
         return new Problem(
-                "the engine could not push " + image + " into the registry inside: " + why,
+                "Docker could not push " + image + " to the testbed's registry: " + why,
                 why.contains("HTTP response to HTTPS client")
-                        ? "Podman must be told that registries on its own machine have no encryption: see `./chaos doctor`."
+                        ? "Configure Podman to allow insecure registries on 127.0.0.1. `./chaos doctor` shows how."
                         : "Run `./chaos down` and `./chaos up` again.",
                 refused);
     }
@@ -158,7 +157,7 @@ final class RegistryMirror {
                 .get(ExposedPort.tcp(PORT));
         if (bindings == null || bindings.length == 0) {
             throw new Problem(
-                    "the registry inside (" + container + ") does not run",
+                    "the testbed's registry (" + container + ") is not running",
                     "Run `./chaos down` and `./chaos up` again.");
         }
         // Published at every address, it may have another number for IPv6.
@@ -180,7 +179,7 @@ final class RegistryMirror {
             return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw new Problem("interrupted while asking the registry inside", "Run the command again.", stopped);
+            throw new Problem("interrupted while querying the testbed's registry", "Run the command again.", stopped);
         } catch (IOException noAnswer) {
             return 0;
         }

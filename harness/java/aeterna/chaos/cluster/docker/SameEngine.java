@@ -26,7 +26,7 @@ public final class SameEngine extends DockerClientProviderStrategy {
 
     @Override
     public String getDescription() {
-        return "the engine of the docker command";
+        return "the Docker daemon that the docker CLI uses";
     }
 
     @Override

@@ -42,8 +42,8 @@ public final class TestbedLock implements Provider.Reservation {
                 channel.close();
                 throw new Problem(
                         "another run is using the testbed " + testbed + " (process " + holder.pid()
-                                + (holder.undoing() ? ", which undoes what a killed run left)" : ")"),
-                        "Wait until it has ended, or end that process.");
+                                + (holder.undoing() ? ", which is rolling back the faults of a killed run)" : ")"),
+                        "Wait for that process to finish, or stop it.");
             }
             channel.truncate(0);
             channel.write(
@@ -56,7 +56,7 @@ public final class TestbedLock implements Provider.Reservation {
         } catch (IOException unwritable) {
             throw new Problem(
                     "the lock file " + file + " cannot be written: " + unwritable.getMessage(),
-                    "Make that folder writable and not full.",
+                    "Check that the directory is writable and the disk is not full.",
                     unwritable);
         }
     }

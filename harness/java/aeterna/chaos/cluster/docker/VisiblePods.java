@@ -32,10 +32,10 @@ record VisiblePods(Cluster cluster, PodProcesses podProcesses) {
         }
         if (!ready.isEmpty()) {
             throw new Problem(
-                    "Kubernetes calls pods Ready of which their machines' control groups have no process: "
+                    "these pods are Ready, but have no process in their nodes' cgroups: "
                             + ready.stream().limit(3).map(Place::toString).collect(Collectors.joining(", ")),
-                    "The engine gives containers no control groups of their own (./chaos doctor names its version);"
-                            + " `./chaos down` and `./chaos up` make the testbed anew.");
+                    "The container runtime does not give each container its own cgroup (./chaos doctor shows its "
+                            + "version). Recreate the testbed with `./chaos down` and `./chaos up`.");
         }
     }
 

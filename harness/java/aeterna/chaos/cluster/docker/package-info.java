@@ -1,5 +1,5 @@
 /**
- * Testbeds whose nodes are Docker containers, of any Kubernetes distribution: making, finding and removing them,
- * and power over their machines. A distribution adds {@link aeterna.chaos.cluster.docker.Distribution}.
+ * Testbeds whose nodes are Docker containers. Creates, finds and removes them, and injects node-level faults. Each Kubernetes
+ * distribution implements {@link aeterna.chaos.cluster.docker.Distribution}.
  */
 package aeterna.chaos.cluster.docker;

@@ -48,7 +48,7 @@ record AbruptKill(ForeignApi api, PodStatus victim) {
             var gone = time.eventually(ChaosMesh.REMOVAL, () -> !mesh.left().contains(object.id()));
             throw new Problem(
                     "Chaos Mesh did not kill " + String.join(", ", spared.keySet()) + " of " + victim.id()
-                            + "; it says " + word,
+                            + "; it reports " + word,
                     gone ? ChaosMesh.demands(victim) : ChaosMesh.cure(List.of(object.id())));
         }
     }
@@ -64,7 +64,8 @@ record AbruptKill(ForeignApi api, PodStatus victim) {
             }
         }
         if (running.isEmpty()) {
-            throw new Problem("no container of " + victim.id() + " runs", "Run it again once the stack is steady.");
+            throw new Problem(
+                    victim.id() + " has no running container", "Run the command again when the stack is steady.");
         }
         return running;
     }

@@ -49,14 +49,14 @@ public record ChaosMesh(ForeignApi api) {
         var jobs = api.access().runs(Mark.NAMESPACE);
         if (jobs.size() != 1) {
             throw new Problem(
-                    "the fault cannot be bound to its run: there are " + jobs.size() + " Jobs of runs in "
-                            + Mark.NAMESPACE,
-                    "`./chaos heal --context " + api.context() + "` removes what earlier runs have left.");
+                    "cannot identify the Job of this run: found " + jobs.size() + " run Jobs in " + Mark.NAMESPACE,
+                    "Run `./chaos heal --context " + api.context() + "` to remove the leftovers of earlier runs.");
         }
         return api.cluster()
                 .manifest("batch/v1", "Job", Mark.NAMESPACE, jobs.get(0))
                 .orElseThrow(() -> new Problem(
-                        "the Job " + jobs.get(0) + " of the run's clients is gone", "Nothing was hit. Run it again."));
+                        "the Job " + jobs.get(0) + " that runs the clients no longer exists",
+                        "No fault was injected. Run the command again."));
     }
 
     /** Has it take an object back, if it is there; does not wait until it has. */
@@ -124,22 +124,21 @@ public record ChaosMesh(ForeignApi api) {
         if (!time.eventually(REMOVAL, () -> left().isEmpty())) {
             var hanging = left();
             throw new Problem(
-                    "Chaos Mesh has not let go of " + String.join(", ", hanging) + " within " + Words.of(REMOVAL),
+                    "Chaos Mesh did not finish removing " + String.join(", ", hanging) + " within " + Words.of(REMOVAL),
                     cure(hanging));
         }
     }
 
     /** What its owner must have seen to, so that it can hit a pod. */
     static String demands(PodStatus victim) {
-        return "Its owner sees to it that it may hit the namespace " + victim.namespace()
-                + ", and that its daemon runs on " + victim.node()
-                + " and is told the socket of the container runtime.";
+        return "Ask the cluster owner to check that Chaos Mesh may target the namespace " + victim.namespace()
+                + ", and that chaos-daemon runs on " + victim.node() + " with the correct container runtime socket.";
     }
 
     /** What to do about objects that hang. Their finalizers could be removed by force, which would leave the fault. */
     static String cure(List<String> hanging) {
-        return "See why with kubectl describe -n " + Mark.NAMESPACE + " " + String.join(" ", hanging)
-                + ". It lets go once its daemon answers on the victim's node, or the victim's owner has deleted that"
-                + " pod; leave its finalizer as it is.";
+        return "Find the cause with kubectl describe -n " + Mark.NAMESPACE + " " + String.join(" ", hanging)
+                + ". Removal completes when chaos-daemon responds on the target pod's node, or when the pod's owner "
+                + "deletes the pod. Do not remove the finalizer.";
     }
 }

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
  * objections are told at once; nothing is changed by it.
  */
 public final class Conditions {
-    private static final String ASK = "Its owner grants it: `./chaos rbac` prints what to apply.";
+    private static final String ASK = "Ask the cluster owner to apply the manifest that `./chaos rbac` prints.";
 
     /** What the client library puts around them is of no use to an owner. */
     private static final Pattern SERVERS_WORDS =
@@ -38,12 +38,12 @@ public final class Conditions {
         this.scope = scope;
         rules = new OwnersRules(api, scope.namespace());
         checks.put("allowed", this::allowed);
-        checks.put("rights", this::rights);
+        checks.put("permissions", this::rights);
         if (scope.removals().stream().anyMatch(Removal::byChaosMesh)) {
             checks.put("Chaos Mesh", this::chaosMesh);
         }
-        checks.put("own namespace", this::ownNamespace);
-        checks.put("victims", this::victims);
+        checks.put("client namespace", this::ownNamespace);
+        checks.put("targets", this::victims);
         checks.put("admission", this::admission);
         checks.put("steady", this::steady);
         checks.put("other runs", this::otherRuns);
@@ -63,9 +63,10 @@ public final class Conditions {
         var unmet = look().stream().filter(one -> !one.met()).toList();
         if (!unmet.isEmpty()) {
             throw new Problem(
-                    "nothing is hit in the cluster of the context " + api.context() + ":\n"
+                    "the cluster of the context " + api.context()
+                            + " does not meet the preconditions, so no fault is injected:\n"
                             + unmet.stream().map(one -> "  " + one).collect(Collectors.joining("\n")),
-                    "`./chaos doctor` with the same --context and --stack looks again.");
+                    "To check again, run `./chaos doctor` with the same --context and --stack.");
         }
     }
 
@@ -77,7 +78,7 @@ public final class Conditions {
         } catch (RuntimeException refused) {
             return Condition.unmet(
                     subject,
-                    "cannot be seen: "
+                    "cannot be checked: "
                             + SERVERS_WORDS.matcher(Words.of(refused)).replaceFirst("$1"),
                     ASK);
         }
@@ -92,16 +93,16 @@ public final class Conditions {
 
     private Condition allowed() {
         rules.demandAllowed();
-        return Condition.met("allowed", "pods of the namespace " + scope.namespace() + " may be hit");
+        return Condition.met("allowed", "faults may target pods in the namespace " + scope.namespace());
     }
 
     private Condition rights() {
         var needed = Permissions.of(scope);
         var lacking = needed.stream().filter(one -> !api.access().permits(one)).toList();
         return lacking.isEmpty()
-                ? Condition.met("rights", "all " + needed.size() + " that a run needs")
+                ? Condition.met("permissions", "all " + needed.size() + " required permissions are granted")
                 : Condition.unmet(
-                        "rights",
+                        "permissions",
                         "not allowed to "
                                 + lacking.stream().map(Object::toString).collect(Collectors.joining(", ")),
                         ASK);
@@ -112,37 +113,35 @@ public final class Conditions {
         if (!mesh.installed()) {
             return Condition.unmet(
                     "Chaos Mesh",
-                    "the cluster does not have it, and what was chosen needs it",
-                    "Its owner installs it; or name other losses.");
+                    "not installed, but the selected faults require it",
+                    "Ask the cluster owner to install it, or select other faults.");
         }
         var left = mesh.left();
         return left.isEmpty()
-                ? Condition.met("Chaos Mesh", "it is there")
-                : Condition.unmet(
-                        "Chaos Mesh", "it still has " + String.join(", ", left) + " of a run", ChaosMesh.cure(left));
+                ? Condition.met("Chaos Mesh", "installed")
+                : Condition.unmet("Chaos Mesh", "an earlier run left " + String.join(", ", left), ChaosMesh.cure(left));
     }
 
     private Condition ownNamespace() {
         return api.access().labels(Mark.NAMESPACE).isPresent()
-                ? Condition.met("own namespace", Mark.NAMESPACE + " is there")
-                : Condition.unmet("own namespace", "there is no namespace " + Mark.NAMESPACE, ASK);
+                ? Condition.met("client namespace", Mark.NAMESPACE + " exists")
+                : Condition.unmet("client namespace", "the namespace " + Mark.NAMESPACE + " does not exist", ASK);
     }
 
     private Condition victims() {
         var victims = replaceable();
         return victims.isEmpty()
                 ? Condition.unmet(
-                        "victims",
-                        "no pod of the namespace " + scope.namespace() + " is Ready and would be replaced",
-                        "Only pods of Deployments, StatefulSets and the like are hit.")
+                        "targets",
+                        "the namespace " + scope.namespace() + " has no Ready pod that a controller would replace",
+                        "Faults target only pods of controllers such as Deployments and StatefulSets.")
                 : Condition.met(
-                        "victims",
+                        "targets",
                         victims.size() + " pods of "
                                 + victims.stream()
                                         .map(PodStatus::controller)
                                         .distinct()
-                                        .count()
-                                + " workloads; of each one at a time, or a third");
+                                        .count() + " workloads; at most one pod or a third of each workload at a time");
     }
 
     private List<PodStatus> replaceable() {
@@ -180,7 +179,7 @@ public final class Conditions {
                 : Condition.unmet(
                         "admission",
                         String.join("; ", objections),
-                        "Give the user the right, or ask who looks after that policy.");
+                        "Grant the user the permission, or contact the owner of the admission policy.");
     }
 
     /** What would be said to the objects by which Chaos Mesh is told; that it is not there is a condition of its own. */
@@ -210,8 +209,8 @@ public final class Conditions {
                 .map(node -> "its node " + node + " is being drained or not Ready")
                 .forEach(unsteady::add);
         return unsteady.isEmpty()
-                ? Condition.met("steady", "every workload is whole, and no node of theirs is drained")
-                : Condition.unmet("steady", String.join("; ", unsteady), "Wait until that is over.");
+                ? Condition.met("steady", "all workloads are fully available, and none of their nodes is being drained")
+                : Condition.unmet("steady", String.join("; ", unsteady), "Wait until the workloads are steady.");
     }
 
     private Condition otherRuns() {
@@ -220,8 +219,8 @@ public final class Conditions {
                 ? Condition.met("other runs", "none")
                 : Condition.unmet(
                         "other runs",
-                        "there is " + String.join(", ", runs),
-                        "Wait for the end of that run; `./chaos heal --context " + api.context()
-                                + "` removes what a run has left.");
+                        "found " + String.join(", ", runs),
+                        "Wait for that run to finish, or remove its leftovers with `./chaos heal --context "
+                                + api.context() + "`.");
     }
 }

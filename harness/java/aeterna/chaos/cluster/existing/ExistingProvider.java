@@ -54,7 +54,7 @@ public record ExistingProvider(
     @Override
     public Testbed up(TestbedRequest request, Progress progress) {
         var api = connect.get();
-        try (var step = progress.begin("cluster of the context " + api.context() + ": its conditions", USUALLY)) {
+        try (var step = progress.begin("context " + api.context() + ": checking preconditions", USUALLY)) {
             try {
                 conditions.apply(api).demand();
             } catch (RuntimeException unmet) {
@@ -68,11 +68,11 @@ public record ExistingProvider(
 
     @Override
     public Prospect prospect(TestbedRequest request) {
-        return new Prospect(request.topology(), true, "would stay as it is");
+        return new Prospect(request.topology(), true, "would be used unchanged");
     }
 
     @Override
     public Optional<String> down(String testbed) {
-        throw new Problem("that cluster is not the harness's own, so it is not removed", "Nothing was touched.");
+        throw new Problem("the harness does not remove an existing cluster", "Nothing was changed.");
     }
 }

@@ -94,8 +94,8 @@ public final class ExistingTestbed implements Testbed {
     @Override
     public String address(int nodePort) {
         throw new Problem(
-                "no port of the cluster of the context " + name() + " is published to this machine",
-                "What is asked of it must come from pods inside it.");
+                "the cluster of the context " + name() + " publishes no port on this host",
+                "Send requests from pods inside the cluster.");
     }
 
     @Override
@@ -109,8 +109,9 @@ public final class ExistingTestbed implements Testbed {
         var now = guarded.uid();
         if (!now.equals(uid)) {
             throw new Problem(
-                    "the context " + api.context() + " leads to another cluster now (" + now + ", not " + uid + ")",
-                    "Nothing was touched there. Run it again if that is the one you mean.");
+                    "the context " + api.context() + " now points to a different cluster (" + now + ", not " + uid
+                            + ")",
+                    "Nothing was changed in that cluster. If it is the intended cluster, run the command again.");
         }
         rules.demandAllowed();
     }
@@ -138,8 +139,8 @@ public final class ExistingTestbed implements Testbed {
     @Override
     public Prober prober() {
         return inside.orElseThrow(() -> new Problem(
-                "no clients work inside the cluster of the context " + name(),
-                "Have the stack's own clients work: .under(stack.clients())."));
+                "no clients are running in the cluster of the context " + name(),
+                "Run the experiment with the stack's clients: .under(stack.clients())."));
     }
 
     /** What Kubernetes does by itself needs no trial. */
@@ -149,15 +150,15 @@ public final class ExistingTestbed implements Testbed {
         if (removals.stream().noneMatch(Removal::byChaosMesh)) {
             return;
         }
-        try (var step = progress.begin("Chaos Mesh, tried on the clients' own pods", MeshTrial.USUALLY)) {
+        try (var step = progress.begin("testing Chaos Mesh on the client pods", MeshTrial.USUALLY)) {
             try {
                 new MeshTrial(api, prober(), time).carryOut(removals);
             } catch (Problem failed) {
                 step.failed("see below");
                 throw new Problem(
-                        "nothing is hit in the cluster of the context " + name()
-                                + ", as Chaos Mesh fails on the harness's own pods:\n  " + failed.getMessage(),
-                        failed.remedy() + " Or name losses that do without it.",
+                        "no fault is injected in the cluster of the context " + name()
+                                + ", because Chaos Mesh failed on the harness's client pods:\n  " + failed.getMessage(),
+                        failed.remedy() + " Alternatively, select faults that do not need Chaos Mesh.",
                         failed);
             }
         }

@@ -41,7 +41,7 @@ record FewAtOnce(Object port, Semaphore turns) implements InvocationHandler {
             turns.acquire();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw new Problem("interrupted before the cluster was asked", "Run it again.", stopped);
+            throw new Problem("interrupted before the API request was sent", "Run the command again.", stopped);
         }
     }
 }

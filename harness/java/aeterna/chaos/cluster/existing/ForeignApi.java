@@ -37,8 +37,8 @@ public record ForeignApi(String context, Path kubeconfig, Cluster cluster, Acces
             throw known;
         } catch (RuntimeException refused) {
             throw new Problem(
-                    "the cluster of the context " + context + " does not answer as it should: " + Words.of(refused),
-                    "`./chaos doctor --context " + context + "` with your --stack says what lacks.",
+                    "a request to the cluster of the context " + context + " failed: " + Words.of(refused),
+                    "Run `./chaos doctor --context " + context + "` with your --stack to see what is missing.",
                     refused);
         }
     }

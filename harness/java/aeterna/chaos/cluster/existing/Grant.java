@@ -25,9 +25,9 @@ public record Grant(String user, Scope scope) {
     public String manifest() {
         var documents = new ArrayList<>(
                 List.of("""
-            # For runs on the namespace %1$s. The owner applies this, and allows the namespace to be hit:
+            # RBAC for runs on the namespace %1$s. The cluster owner applies this manifest, and allows faults in the namespace:
             #   kubectl label namespace %1$s %2$s=true
-            # Without that label no pod is taken away any more. All that runs ever make is in the namespace %3$s.
+            # Remove that label to stop further faults. Runs create Kubernetes objects only in the namespace %3$s.
             apiVersion: v1
             kind: Namespace
             metadata:

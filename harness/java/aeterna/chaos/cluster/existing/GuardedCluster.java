@@ -53,13 +53,13 @@ public final class GuardedCluster implements Cluster {
 
     private Problem refused(String what) {
         return new Problem(
-                "the cluster of the context " + context + " is not the harness's own: it does not " + what + " there",
-                "Try that on a testbed that `./chaos up` makes.");
+                "the context " + context + " is an existing cluster: the harness does not " + what + " there",
+                "Use a testbed created by `./chaos up` instead.");
     }
 
     private String seen(String namespace) {
         if (!namespace.equals(rules.namespace()) && !namespace.equals(Mark.NAMESPACE)) {
-            throw refused("look into the namespace " + namespace);
+            throw refused("read the namespace " + namespace);
         }
         return namespace;
     }
@@ -69,7 +69,7 @@ public final class GuardedCluster implements Cluster {
     @Override
     public void deletePod(String namespace, String pod, String uid, Optional<Duration> grace) {
         if (grace.isPresent()) {
-            throw refused("delete pods without their own time to end");
+            throw refused("override the grace period of pods");
         }
         rules.victim(namespace, pod, uid).ifPresent(victim -> {
             demandFew(victim);
@@ -85,7 +85,8 @@ public final class GuardedCluster implements Cluster {
      */
     void killPod(PodStatus victim, Timekeeper time) throws InterruptedException {
         var there = rules.victim(victim.namespace(), victim.name(), victim.uid())
-                .orElseThrow(() -> new Problem(victim.id() + " is gone", "Run it again once the stack is steady."));
+                .orElseThrow(() -> new Problem(
+                        victim.id() + " no longer exists", "Run the command again when the stack is steady."));
         demandFew(there);
         new AbruptKill(api, there).carryOut(time);
         // What the kubelet has started again meanwhile has its own time to end: the pod's name must not run twice.
@@ -94,7 +95,8 @@ public final class GuardedCluster implements Cluster {
 
     private void demandFew(PodStatus victim) {
         rules.tooMany(victim).ifPresent(why -> {
-            throw new Problem(victim.id() + " is not deleted: " + why, "Run it again once the stack is whole.");
+            throw new Problem(
+                    victim.id() + " was not deleted: " + why, "Run the command again when the stack is healthy.");
         });
     }
 
@@ -150,7 +152,7 @@ public final class GuardedCluster implements Cluster {
     @Override
     public String httpGet(String namespace, String pod, int port, String path) {
         if (!namespace.equals(Mark.NAMESPACE)) {
-            throw refused("ask pods of others");
+            throw refused("proxy requests to pods that it does not own");
         }
         return cluster.httpGet(namespace, pod, port, path);
     }
@@ -159,7 +161,7 @@ public final class GuardedCluster implements Cluster {
 
     @Override
     public void restart(String namespace, String deployment) {
-        throw refused("roll out workloads anew");
+        throw refused("restart workloads");
     }
 
     @Override
@@ -174,7 +176,7 @@ public final class GuardedCluster implements Cluster {
 
     @Override
     public void deleteClaim(String namespace, String claim, String uid) {
-        throw refused("delete claims on volumes");
+        throw refused("delete PersistentVolumeClaims");
     }
 
     @Override
@@ -283,7 +285,7 @@ public final class GuardedCluster implements Cluster {
 
     @Override
     public List<String> unavailableApis() {
-        throw refused("ask which APIs are served");
+        throw refused("query API availability");
     }
 
     /** Pods that were taken away are replaced, and nothing else is ever changed. */

@@ -66,7 +66,7 @@ record MeshObject(String kind, String name, PodStatus victim, String action, Dur
                     case ISOLATE -> cutOff(name, victim);
                     case DELAY -> degrade(name, victim, Degradation.LATE_POD);
                     case DROP -> degrade(name, victim, Degradation.LOSSY_POD);
-                    default -> throw new IllegalArgumentException(how + " is not done by Chaos Mesh");
+                    default -> throw new IllegalArgumentException("Chaos Mesh does not support " + how);
                 };
         return object.manifest("none", "");
     }

@@ -37,14 +37,14 @@ record MeshTraffic(ForeignApi api, Cluster guarded, OwnersRules rules) implement
         }
         if (mesh.left().stream().anyMatch(object -> object.startsWith(ChaosMesh.NETWORK))) {
             throw new Problem(
-                    "the network of another pod is still not whole",
-                    "`./chaos heal --context " + api.context() + "` mends it.");
+                    "a network fault is still active on another pod",
+                    "Run `./chaos heal --context " + api.context() + "` to remove it.");
         }
         var victim = victim(flows.iterator().next().at().podUid());
         rules.tooMany(victim).ifPresent(why -> {
             throw new Problem(
-                    "the network of " + victim.id() + " is left alone: " + why,
-                    "Run it again once the stack is whole.");
+                    "no network fault was injected into " + victim.id() + ": " + why,
+                    "Run the command again when the stack is healthy.");
         });
         mesh.make(what.apply(victim));
     }
@@ -55,8 +55,8 @@ record MeshTraffic(ForeignApi api, Cluster guarded, OwnersRules rules) implement
                 .findFirst()
                 .flatMap(pod -> rules.victim(pod.namespace(), pod.name(), uid))
                 .orElseThrow(() -> new Problem(
-                        "the pod is not in the namespace " + rules.namespace() + " any more",
-                        "Run it again once the stack is steady."));
+                        "the pod no longer exists in the namespace " + rules.namespace(),
+                        "Run the command again when the stack is steady."));
     }
 
     private static String name(String tag) {
@@ -81,8 +81,7 @@ record MeshTraffic(ForeignApi api, Cluster guarded, OwnersRules rules) implement
 
     private Problem refused() {
         return new Problem(
-                "in the cluster of the context " + api.context()
-                        + " packets are only dropped, lost or delayed around a single pod",
-                "Try that on a testbed that `./chaos up` makes.");
+                "the context " + api.context() + " is an existing cluster: network faults can target only a single pod",
+                "Use a testbed created by `./chaos up` instead.");
     }
 }

@@ -57,16 +57,16 @@ record MeshTrial(ForeignApi api, Prober prober, Timekeeper time) {
         var pods = clients();
         if (pods.size() < 2) {
             throw new Problem(
-                    "of the clients' pods " + pods.size() + " are ready, and one has to see what becomes of the other",
+                    "ready client pods: " + pods.size() + "; two are required, so that one can observe the other",
                     "See kubectl get pods -n " + Mark.NAMESPACE + ".");
         }
         var victim = pods.get(0);
         var usual = quickest(victim, pods)
                 .orElseThrow(() -> new Problem(
-                        "the clients' pods do not reach each other, so they cannot see what becomes of " + victim.id(),
-                        "Network policies must let them connect within " + Mark.NAMESPACE + "."));
+                        "the client pods cannot reach each other, so they cannot observe " + victim.id(),
+                        "NetworkPolicies must allow connections within the namespace " + Mark.NAMESPACE + "."));
         if (removals.contains(Removal.ISOLATE)) {
-            hit(MeshObject.cutOff(name(), victim), "cut off", pods, Optional::isEmpty);
+            hit(MeshObject.cutOff(name(), victim), "isolate", pods, Optional::isEmpty);
         }
         if (removals.contains(Removal.DELAY) || removals.contains(Removal.DROP)) {
             // Both are the same part of the kernel, and a delay is seen at once.
@@ -113,10 +113,10 @@ record MeshTrial(ForeignApi api, Prober prober, Timekeeper time) {
         if (!landed || !healed) {
             throw new Problem(
                     landed
-                            ? "it did " + what + " " + victim.id() + ", and has not taken that back"
-                            : "it did not " + what + " " + victim.id() + "; it says " + word,
+                            ? "it did " + what + " " + victim.id() + ", but did not remove the fault"
+                            : "it did not " + what + " " + victim.id() + "; it reports " + word,
                     healed
-                            ? ChaosMesh.demands(victim) + " The kernel there has iptables, ipset and netem."
+                            ? ChaosMesh.demands(victim) + " The node's kernel must support iptables, ipset and netem."
                             : ChaosMesh.cure(List.of(object.id())));
         }
     }
@@ -164,7 +164,7 @@ record MeshTrial(ForeignApi api, Prober prober, Timekeeper time) {
             new AbruptKill(
                             api,
                             running.orElseThrow(() -> new Problem(
-                                    "the pod of the Job " + name + " does not start",
+                                    "the pod of the Job " + name + " did not start",
                                     "See kubectl get events -n " + Mark.NAMESPACE + ".")))
                     .carryOut(time);
         } finally {

@@ -25,18 +25,18 @@ record OwnersRules(ForeignApi api, String namespace) {
     void demandAllowed() {
         if (namespace.startsWith("kube-") || namespace.equals(Mark.NAMESPACE)) {
             throw new Problem(
-                    "the namespace " + namespace + " is never hit, whatever its labels say",
-                    "The stack's file names the namespace: name another one.");
+                    "faults never target the namespace " + namespace + ", regardless of its labels",
+                    "Specify another namespace in the stack file.");
         }
         var labels = api.access()
                 .labels(namespace)
                 .orElseThrow(() -> new Problem(
-                        "there is no namespace " + namespace,
-                        "The stack's file names it: name the one that is there."));
+                        "the namespace " + namespace + " does not exist",
+                        "Specify an existing namespace in the stack file."));
         if (!"true".equals(labels.get(ALLOWED))) {
             throw new Problem(
                     "the namespace " + namespace + " has no label " + ALLOWED + "=true",
-                    "Its owner allows it: kubectl label namespace " + namespace + " " + ALLOWED + "=true.");
+                    "Ask its owner to allow faults: kubectl label namespace " + namespace + " " + ALLOWED + "=true.");
         }
     }
 
@@ -53,15 +53,16 @@ record OwnersRules(ForeignApi api, String namespace) {
     Optional<PodStatus> victim(String where, String pod, String uid, Supplier<Optional<PodStatus>> look) {
         if (!where.equals(namespace)) {
             throw new Problem(
-                    where + "/" + pod + " is not in the namespace " + namespace + ", the only one that may be hit",
-                    "Nothing was touched.");
+                    where + "/" + pod + " is outside the namespace " + namespace
+                            + ", the only one that faults may target",
+                    "Nothing was changed.");
         }
         demandAllowed();
         var victim = look.get().filter(there -> there.uid().equals(uid)).filter(OwnersRules::alive);
         if (victim.filter(there -> !there.replaced()).isPresent()) {
             throw new Problem(
-                    where + "/" + pod + " would not be replaced on another node, so it is left alone",
-                    "Aim at a pod of a Deployment or StatefulSet.");
+                    where + "/" + pod + " cannot be a target, because it would not be replaced on another node",
+                    "Target a pod of a Deployment or StatefulSet.");
         }
         return victim;
     }
@@ -86,8 +87,8 @@ record OwnersRules(ForeignApi api, String namespace) {
         var most = Math.max(1, wanted / OF);
         return wanted - left <= most
                 ? Optional.empty()
-                : Optional.of("without " + victim.name() + " " + (wanted - left) + " of " + wanted + " pods of "
-                        + victim.controller() + " would be missing, and " + most + " may be");
+                : Optional.of("without " + victim.name() + ", " + (wanted - left) + " of " + wanted + " pods of "
+                        + victim.controller() + " would be unavailable, and the limit is " + most);
     }
 
     private static String kind(PodStatus pod) {

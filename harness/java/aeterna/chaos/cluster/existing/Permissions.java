@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** All that the harness does in a cluster that is not its own, as the rights that it needs for that. */
 public final class Permissions {
-    private static final String WHOLE = "whether the stack is whole";
+    private static final String WHOLE = "checking the stack's health";
 
     private Permissions() {}
 
@@ -20,18 +20,19 @@ public final class Permissions {
         var stack = scope.namespace();
         var own = Mark.NAMESPACE;
         return Stream.of(
-                        named("", "namespaces", "kube-system", "which cluster it is", "get"),
+                        named("", "namespaces", "kube-system", "identifying the cluster", "get"),
                         all("", "nodes", "zones", "list"),
-                        named(stack, "namespaces", stack, "the owner's label", "get"),
+                        named(stack, "namespaces", stack, "reading the opt-in label", "get"),
                         all(stack, "pods", WHOLE, "get", "list", "watch"),
                         all(stack, "deployments.apps", WHOLE, "list"),
                         all(stack, "statefulsets.apps", WHOLE, "list"),
-                        all(stack, "services", "where clients go", "get"),
-                        all(stack, "endpoints", "when a pod gets requests again", "list", "watch"),
-                        all(stack, "leases.coordination.k8s.io", "who leads", "get", "list", "watch"),
-                        all(stack, "events", "the report", "list"),
+                        all(stack, "services", "resolving client addresses", "get"),
+                        all(stack, "endpoints", "observing when a pod receives traffic again", "list", "watch"),
+                        all(stack, "leases.coordination.k8s.io", "finding leaders", "get", "list", "watch"),
+                        all(stack, "events", "listing events in the report", "list"),
                         scope.secrets().stream()
-                                .flatMap(secret -> named(stack, "secrets", secret, "the clients' logins", "get")),
+                                .flatMap(
+                                        secret -> named(stack, "secrets", secret, "reading client credentials", "get")),
                         all(stack, "pods", "killing pods", scope.removals().contains(Removal.KILL), "delete"),
                         all(
                                 stack,
@@ -40,12 +41,12 @@ public final class Permissions {
                                 scope.removals().contains(Removal.EVICT),
                                 "create"),
                         ofChaosMesh(scope.removals(), stack),
-                        named(own, "namespaces", own, "whether it is there", "get"),
-                        all(own, "jobs.batch", "the clients' pods", "get", "list", "create", "patch", "delete"),
-                        all(own, "secrets", "what the clients shall do", "create", "patch"),
-                        all(own, "pods", "the clients' pods", "list"),
-                        all(own, "pods/proxy", "what the clients saw", "get"),
-                        all(own, "events", "why a client's pod does not start", "list"))
+                        named(own, "namespaces", own, "checking that the namespace exists", "get"),
+                        all(own, "jobs.batch", "running the client pods", "get", "list", "create", "patch", "delete"),
+                        all(own, "secrets", "configuring the clients", "create", "patch"),
+                        all(own, "pods", "running the client pods", "list"),
+                        all(own, "pods/proxy", "reading client results", "get"),
+                        all(own, "events", "diagnosing client pods that do not start", "list"))
                 .flatMap(some -> some)
                 .toList();
     }
@@ -62,11 +63,16 @@ public final class Permissions {
             return what.isEmpty()
                     ? Stream.of()
                     : Stream.of(
-                                    all(namespace, "pods", "how containers ended", kind.equals(ChaosMesh.KILLS), "get"),
+                                    all(
+                                            namespace,
+                                            "pods",
+                                            "reading container exit codes",
+                                            kind.equals(ChaosMesh.KILLS),
+                                            "get"),
                                     all(
                                             Mark.NAMESPACE,
                                             "pods",
-                                            "how a container ends that is killed for a trial",
+                                            "reading the exit code of a test container",
                                             kind.equals(ChaosMesh.KILLS),
                                             "get"),
                                     all(namespace, objects, what, "create"),

@@ -29,11 +29,11 @@ public record Scope(String namespace, Set<String> secrets, Set<Removal> removals
         /** Deleted once Chaos Mesh has killed its processes. */
         KILL_ABRUPTLY("kill-pod-abruptly", ChaosMesh.KILLS, "killing pods abruptly"),
         /** Left where it is, and cut off by Chaos Mesh. */
-        ISOLATE("isolate-pod", ChaosMesh.NETWORK, "cutting pods off"),
+        ISOLATE("isolate-pod", ChaosMesh.NETWORK, "isolating pods"),
         /** Left where it is, and what it sends delayed by Chaos Mesh. */
-        DELAY("latency", ChaosMesh.NETWORK, "delaying what pods send"),
+        DELAY("latency", ChaosMesh.NETWORK, "injecting network latency"),
         /** Left where it is, and some of what it sends dropped by Chaos Mesh. */
-        DROP("loss", ChaosMesh.NETWORK, "losing some of what pods send");
+        DROP("loss", ChaosMesh.NETWORK, "injecting packet loss");
 
         private final String losses;
         private final String kind;

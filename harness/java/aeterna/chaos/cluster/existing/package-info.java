@@ -1,4 +1,5 @@
 /**
- * Clusters that belong to others: what their owners must have allowed, and a Kubernetes API that refuses all else before it is sent.
+ * Existing clusters. Checks the preconditions that the cluster owner must meet, and rejects any Kubernetes API request outside the
+ * allowed scope before it is sent.
  */
 package aeterna.chaos.cluster.existing;

@@ -22,11 +22,11 @@ final class ServerStart extends AbstractWaitStrategy {
                 return;
             } catch (ContainerLaunchException notYet) {
                 if (!waitStrategyTarget.isRunning()) {
-                    throw new ContainerLaunchException("the control plane ended");
+                    throw new ContainerLaunchException("the control plane exited");
                 }
             }
         }
-        throw new ContainerLaunchException("the control plane does not serve after "
+        throw new ContainerLaunchException("the control plane is not ready after "
                 + BETWEEN.multipliedBy(LOOKS).toMinutes() + " min");
     }
 }

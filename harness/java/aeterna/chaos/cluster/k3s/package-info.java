@@ -1,2 +1,2 @@
-/** k3s as the distribution of testbeds in Docker: its node's options and files, and where it keeps its kubeconfig. */
+/** The k3s distribution for Docker testbeds: node options, node files and the location of the kubeconfig. */
 package aeterna.chaos.cluster.k3s;

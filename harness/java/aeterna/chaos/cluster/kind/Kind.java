@@ -82,8 +82,8 @@ public final class Kind implements Distribution {
             }
         } catch (IOException unwritable) {
             throw new Problem(
-                    "what kind is told cannot be written into " + state + ": " + unwritable.getMessage(),
-                    "Make that folder writable and not full.",
+                    "the kind configuration cannot be written to " + state + ": " + unwritable.getMessage(),
+                    "Check that the directory is writable and the disk is not full.",
                     unwritable);
         }
         complete(
@@ -117,8 +117,8 @@ public final class Kind implements Distribution {
         }
         if (exitCode != 0) {
             throw new Problem(
-                    "kind did not make the cluster " + testbed + ": " + KindSteps.trouble(said),
-                    "Run `./chaos doctor`; if it finds nothing, see whether kind makes a cluster by itself.");
+                    "kind failed to create the cluster " + testbed + ": " + KindSteps.trouble(said),
+                    "Run `./chaos doctor`. If it finds no problem, check whether kind can create a cluster on its own.");
         }
     }
 
@@ -168,8 +168,8 @@ public final class Kind implements Distribution {
         var output = programs.capture(invocation.atMost(ANSWER));
         if (!output.ok()) {
             throw new Problem(
-                    "the nodes that kind made cannot be completed: " + output.err(),
-                    "Run `./chaos up --provider kind` again; if it fails again, with --debug.");
+                    "the nodes that kind created could not be configured: " + output.err(),
+                    "Run `./chaos up --provider kind` again. If it still fails, add --debug.");
         }
     }
 }

@@ -1,2 +1,2 @@
-/** kind as the maker of testbeds in Docker: what it is told, and what its nodes still need when it has made them. */
+/** The kind distribution for Docker testbeds: generates the kind configuration and finishes setting up the nodes. */
 package aeterna.chaos.cluster.kind;

@@ -54,6 +54,6 @@ final class Informers {
     }
 
     static String broken(String what, Throwable failed) {
-        return "the watch on " + what + " broke: " + failed.getMessage();
+        return "the watch on " + what + " failed: " + failed.getMessage();
     }
 }

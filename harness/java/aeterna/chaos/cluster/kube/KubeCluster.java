@@ -339,7 +339,7 @@ public final class KubeCluster implements Cluster {
             throw new Problem(
                     "pod " + pod + " did not answer " + path + " on port " + port + ": "
                             + Words.of(ExceptionUtils.getRootCause(refused)),
-                    "Look at the pod with `./chaos status`.",
+                    "Check the pod with `./chaos status`.",
                     refused);
         }
     }
@@ -350,8 +350,8 @@ public final class KubeCluster implements Cluster {
         deleted.delete();
         if (!time.eventually(Duration.ofMinutes(2), () -> deleted.get() == null)) {
             throw new Problem(
-                    "namespace " + namespace + " was not gone after 2 minutes",
-                    "Look at what is left in it with `./chaos kubectl -n " + namespace + " get all`.");
+                    "namespace " + namespace + " was not deleted within 2 minutes",
+                    "List its remaining resources with `./chaos kubectl -n " + namespace + " get all`.");
         }
     }
 
@@ -359,7 +359,7 @@ public final class KubeCluster implements Cluster {
     static Problem refusal(String what, KubernetesClientException refused) {
         return new Problem(
                 "the cluster refused to " + what + ": " + Deletion.said(refused),
-                "Look at the API server with `./chaos status`.",
+                "Check the API server with `./chaos status`.",
                 refused);
     }
 

@@ -64,8 +64,8 @@ public record KubeContext(String name, List<Path> files, Map<String, String> env
         var there = files.stream().filter(Files::exists).toList();
         if (there.isEmpty()) {
             throw new Problem(
-                    "there is no kubeconfig " + list(files),
-                    "Log in to the cluster first, or say in KUBECONFIG where the file is.");
+                    "no kubeconfig found at " + list(files),
+                    "Log in to the cluster first, or set KUBECONFIG to the file's path.");
         }
         try {
             return new KubeCluster(client(read(there), CONNECT, REQUEST), time);
@@ -73,7 +73,7 @@ public record KubeContext(String name, List<Path> files, Map<String, String> env
             throw new Problem(
                     "the context '" + name + "' cannot be read from " + list(there) + ": "
                             + Words.of(ExceptionUtils.getRootCause(unreadable)),
-                    "See that `kubectl --context " + name + " get pods` works.",
+                    "Check that `kubectl --context " + name + " get pods` works.",
                     unreadable);
         }
     }
@@ -89,14 +89,14 @@ public record KubeContext(String name, List<Path> files, Map<String, String> env
                 .map(NamedContext::getName)
                 .toList();
         if (!known.contains(name)) {
-            throw new Problem("there is no context '" + name + "' in " + list(files), Nearest.remedy(name, known));
+            throw new Problem("unknown context '" + name + "' in " + list(files), Nearest.remedy(name, known));
         }
         var config = Config.empty();
         KubeConfigUtils.merge(config, name, parsed);
         demandEntry("cluster", config.getFileWithCluster());
         demandEntry("user", config.getFileWithAuthInfo());
         if (!name.equals(config.getCurrentContext().getName())) {
-            throw new Problem("the context '" + name + "' was not taken", "Nothing was touched.");
+            throw new Problem("the context '" + name + "' could not be selected", "Nothing was changed.");
         }
         if (config.getHttpProxy() == null && config.getHttpsProxy() == null) {
             config.setHttpProxy(variable("HTTP_PROXY"));
@@ -121,8 +121,8 @@ public record KubeContext(String name, List<Path> files, Map<String, String> env
     private void demandEntry(String what, File found) {
         if (found == null) {
             throw new Problem(
-                    "the context '" + name + "' names a " + what + " that is not in " + list(files),
-                    "Log in to the cluster again, or name all kubeconfig files in KUBECONFIG.");
+                    "the context '" + name + "' refers to a " + what + " that is not in " + list(files),
+                    "Log in to the cluster again, or list all kubeconfig files in KUBECONFIG.");
         }
     }
 

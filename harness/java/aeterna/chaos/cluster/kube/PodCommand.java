@@ -30,16 +30,16 @@ record PodCommand(KubernetesClient client, Duration patience) {
                 return out.toString(StandardCharsets.UTF_8);
             }
             throw new Problem(
-                    String.join(" ", command) + " in pod " + pod + " ended with " + code + ": "
+                    String.join(" ", command) + " in pod " + pod + " exited with code " + code + ": "
                             + err.toString(StandardCharsets.UTF_8).strip(),
-                    "Look at the pod's log.");
+                    "Check the pod's log.");
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw new Problem("interrupted while running a command in pod " + pod, "Run it again.", stopped);
+            throw new Problem("interrupted while running a command in pod " + pod, "Run the command again.", stopped);
         } catch (ExecutionException | TimeoutException failed) {
             throw new Problem(
                     String.join(" ", command) + " in pod " + pod + " did not finish: " + failed,
-                    "See whether its node runs with `./chaos status`.",
+                    "Check that its node is running with `./chaos status`.",
                     failed);
         }
     }

@@ -69,8 +69,8 @@ record PodLogs(KubernetesClient client) {
                 .toList();
         followed.forEach(watch -> watch.onClose().thenAccept(broken -> {
             if (broken != null) {
-                sink.accept(
-                        ("\n(the log broke off here: " + Words.of(broken) + ")\n").getBytes(StandardCharsets.UTF_8));
+                sink.accept(("\n(the log stream failed here: " + Words.of(broken) + ")\n")
+                        .getBytes(StandardCharsets.UTF_8));
             }
         }));
         return () -> followed.forEach(LogWatch::close);

@@ -78,8 +78,7 @@ record ServerSideApply(KubernetesClient client) {
                 found.addAll(
                         isUnknown(refused)
                                 ? List.of(new Refusal(
-                                        "kind",
-                                        "there is no kind " + object.getKind() + " of " + object.getApiVersion()))
+                                        "kind", "unknown kind " + object.getKind() + " in " + object.getApiVersion()))
                                 : lasting(refused));
             }
         }
@@ -98,7 +97,7 @@ record ServerSideApply(KubernetesClient client) {
         var unknown = UNKNOWN_FIELD.matcher(said);
         if (unknown.find()) {
             var field = Optional.ofNullable(unknown.group("path")).orElse(unknown.group("quoted"));
-            return List.of(new Refusal(field, "there is no field " + field));
+            return List.of(new Refusal(field, "unknown field " + field));
         }
         // The server's own failures and its silence are for whoever applies in earnest, and tries again.
         if (refused.getCode() >= 500
@@ -126,7 +125,7 @@ record ServerSideApply(KubernetesClient client) {
                 throw new Problem(
                         "the cluster refused " + object.getKind() + " "
                                 + object.getMetadata().getName() + ": " + Deletion.said(refused),
-                        "Mend the manifest, or look at the API server with `./chaos status`.",
+                        "Fix the manifest, or check the API server with `./chaos status`.",
                         refused);
             }
         }
@@ -138,8 +137,8 @@ record ServerSideApply(KubernetesClient client) {
                     .items();
         } catch (KubernetesClientException | IllegalArgumentException malformed) {
             throw new Problem(
-                    "Kubernetes cannot read a manifest: " + Words.of(ExceptionUtils.getRootCause(malformed)),
-                    "Mend the manifest, or the value of the profile that fills it.",
+                    "invalid Kubernetes manifest: " + Words.of(ExceptionUtils.getRootCause(malformed)),
+                    "Fix the manifest, or the profile value that it uses.",
                     malformed);
         }
     }

@@ -62,7 +62,7 @@ final class WatchedPods implements PodView {
         listener.gone(PodReader.status(pod));
         if (missed) {
             listener.missed(
-                    "the API server did not tell when " + pod.getMetadata().getName() + " went");
+                    "the API server did not report when " + pod.getMetadata().getName() + " was deleted");
         }
     }
 

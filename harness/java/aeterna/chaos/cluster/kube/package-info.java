@@ -1,2 +1,2 @@
-/** The Kubernetes API through fabric8; the only package that knows its client. */
+/** Kubernetes API access. This is the only package that uses the fabric8 client. */
 package aeterna.chaos.cluster.kube;
