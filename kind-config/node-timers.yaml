@@ -1,26 +1,26 @@
-# How fast Kubernetes notices that a node is gone. Choose with --timers (or -Dchaos.timers); tuned unless told otherwise.
+# How quickly Kubernetes detects a failed node. Select a set with --timers (or -Dchaos.timers). The default is tuned.
 #
-# A node that falls silent stays in the Services until its lease is older than node-monitor-grace-period; that, not any
-# database's election, decides how long clients are sent to it.
+# Pods on an unreachable node stay in Service endpoints until the node's lease is older than node-monitor-grace-period. That period, not
+# a database's leader election, determines how long clients are routed to the node.
 
 stock:
-  # Kubernetes' own defaults (1.34): lease renewed every 10 s, NotReady after 50 s, pods evicted 300 s later.
-  # A silent node was measured NotReady after 47 s: the page's 30 s are out of reach.
+  # Kubernetes 1.34 defaults: the lease is renewed every 10 s, the node is NotReady after 50 s, and pods are evicted 300 s later. The
+  # measured detection time is 47 s, so the 30 s recovery time in Aeterna's HA requirements cannot be met.
   controllerManager: {}
   apiServer: {}
   kubelet: {}
 
 tuned:
-  # Silent node NotReady within about 12 s, which leaves the rest of 30 s to elections and reconnects.
+  # An unreachable node is NotReady within about 12 s. That leaves the rest of the 30 s for elections and reconnects.
   controllerManager:
-    node-monitor-period: 1s            # how often leases are looked at
-    node-monitor-grace-period: 10s     # three missed renewals and a little: one lost packet must not evict a node
-    # A zone's nodes fall silent together, and are taken as gone one after the other: every 10 s as it comes, which a failover waits for.
-    node-eviction-rate: 10             # nodes a second
+    node-monitor-period: 1s            # how often node leases are checked
+    node-monitor-grace-period: 10s     # just over three missed renewals, so that one lost packet does not cause evictions
+    # The nodes of a zone fail together, but by default eviction starts on only one node every 10 s, which delays failovers.
+    node-eviction-rate: 10             # nodes per second
   apiServer:
-    # Replacement pods elsewhere: evicted 20 s after NotReady instead of 300 s, unless a pod says otherwise.
+    # Pods are evicted 20 s after NotReady instead of 300 s, unless they set their own tolerations.
     default-not-ready-toleration-seconds: 20
     default-unreachable-toleration-seconds: 20
   kubelet:
-    nodeLeaseDurationSeconds: 12       # the kubelet renews at a quarter of it: every 3 s
+    nodeLeaseDurationSeconds: 12       # the kubelet renews the lease after a quarter of this time: every 3 s
     nodeStatusUpdateFrequency: 4s      # conditions are computed and compared every 4 s

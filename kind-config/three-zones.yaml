@@ -1,14 +1,14 @@
-# One control plane outside every zone and six workers, two in each of three zones.
-# The second of each zone is for the databases, and goes first when processors are short.
-# In kind's own format, read by every provider. Node names: node-0 is the control plane, node-1 … node-6 the workers in this order.
+# One control plane node outside all zones, and two workers in each of three zones.
+# The second worker of each zone is for databases, and is omitted first on hosts with few CPUs.
+# All providers read this kind configuration. node-0 is the control plane, and node-1 … node-6 are the workers in this order.
 kind: Cluster
 apiVersion: kind.x-k8s.io/v1alpha4
 networking:
   apiServerAddress: 127.0.0.1
   apiServerPort: 6443
 nodes:
-  # Where clients enter: the NodePorts of the stack's components are published on 127.0.0.1, each on the same port. extraPortMappings of
-  # this node choose another one: - {hostPort: 8080, containerPort: 30080}
+  # Clients connect through this node. Each NodePort of the stack is published on the same port of 127.0.0.1. To use another host port,
+  # add extraPortMappings to this node: - {hostPort: 8080, containerPort: 30080}
   - role: control-plane
   - role: worker
     labels: {topology.kubernetes.io/region: local, topology.kubernetes.io/zone: zone-a}

@@ -3,7 +3,7 @@ kind: Namespace
 metadata:
   name: aeterna
   annotations:
-    # How it was deployed last, for whoever looks later.
+    # Records how the stack was last deployed.
     aeterna.chaos/profile: "${profile.name}"
     aeterna.chaos/upstream: "${stack.upstream}"
     aeterna.chaos/left-out: "${stack.leftOut}"

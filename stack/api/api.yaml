@@ -4,7 +4,7 @@ metadata:
   name: aeterna
   namespace: aeterna
   annotations:
-    aeterna.chaos/no-restart: a planted delay is felt by the next replica that starts, and must not make the others start
+    aeterna.chaos/no-restart: a planted delay must affect only the next replica that starts, without restarting the others
   labels:
     app.kubernetes.io/name: aeterna
     app.kubernetes.io/instance: aeterna
@@ -20,7 +20,7 @@ metadata:
     app.kubernetes.io/name: aeterna
     app.kubernetes.io/instance: aeterna
 spec:
-  # Never fewer than all of them during an update; the spread below leaves room for one more.
+  # All replicas stay available during a rollout. The spread constraints below leave room for one surge pod.
   strategy:
     rollingUpdate:
       maxUnavailable: 0
@@ -35,14 +35,14 @@ spec:
         app.kubernetes.io/name: aeterna
         app.kubernetes.io/instance: aeterna
     spec:
-      # The drain delay, the longest request, and a little.
+      # Covers the drain delay and the longest request, with a margin.
       terminationGracePeriodSeconds: 20
       automountServiceAccountToken: false
       securityContext:
         runAsUser: 10001
         runAsNonRoot: true
-      # Spread over nodes and over zones, in a way that can still be kept when a zone is gone: Honor leaves lost and cordoned nodes
-      # out of the count, where they would otherwise be empty domains that forbid a second pod anywhere else.
+      # Spreads replicas over nodes and zones. Honor excludes failed and cordoned nodes from the skew. They would otherwise count as
+      # empty domains and block scheduling during a zone outage.
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
@@ -61,8 +61,8 @@ spec:
             matchLabels:
               app.kubernetes.io/name: aeterna
       affinity:
-        # Near the database ("Cross-AZ Traffic Policy"), if the spread above leaves a choice. Only the primary answers: with the page's
-        # label, which standbys and poolers carry as well, every zone would be near.
+        # Prefers the primary's zone ("Cross-AZ Traffic Policy") if the spread allows it. The label in the HA requirements also matches
+        # standbys and poolers, so it would match every zone.
         podAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:
             - weight: 100
@@ -126,7 +126,7 @@ spec:
                 secretKeyRef:
                   name: aeterna-postgres-app
                   key: password
-            # Memories: in the database and in the vector store, and for a while in the cache.
+            # Memories are stored in PostgreSQL and Qdrant, and cached temporarily.
             - name: QD_HOST
               value: aeterna-qdrant
             - name: QD_COLLECTION
@@ -141,7 +141,7 @@ spec:
                   name: aeterna
                   key: start-delay
           resources:
-            # What the autoscaler's percentages are of.
+            # The HorizontalPodAutoscaler's targets are percentages of these requests.
             requests:
               cpu: ${api.cpu}
               memory: ${api.memory}
@@ -154,8 +154,8 @@ spec:
             periodSeconds: 1
             timeoutSeconds: 2
             failureThreshold: 60
-          # /health, as the real chart probes, and not /ready: the database is shared, and when it is away for a moment, /ready would
-          # take all replicas out of the Service at once and put them back a probe period after the database came back.
+          # Probes /health, as the upstream chart does. All replicas share the database, so with /ready a brief database outage would
+          # remove all of them from the Service until one probe period after it ends.
           readinessProbe:
             httpGet:
               path: /health
@@ -180,8 +180,8 @@ spec:
               mountPath: /etc/remembered
               readOnly: true
       volumes:
-        # Nobody reads these files. A kubelet forgets a Secret that only an environment names after five minutes; it could not start the
-        # container again while the Kubernetes API is away.
+        # These files are never read. The kubelet drops a Secret from its cache after five minutes if only environment variables use it.
+        # It could then not restart the container while the API server is unreachable.
         - name: remembered
           projected:
             sources:

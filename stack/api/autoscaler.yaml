@@ -1,4 +1,4 @@
-# How many replicas there are is the autoscaler's to say: the Deployment does not, or each apply would take that back.
+# The HorizontalPodAutoscaler owns the replica count. The Deployment omits it, because every apply would otherwise reset it.
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler
 metadata:

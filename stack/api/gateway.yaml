@@ -1,6 +1,6 @@
-# Where clients from outside come in. It stands for the load balancer in front of the cluster: it runs on the control-plane node,
-# which is in no zone and which no fault on zones or workers touches, and passes TCP connections on one to one, so that whatever
-# happens to the API is felt by the client unchanged. Its pods carry the label that the page's network policy lets in.
+# The entry point for external clients, in place of a cloud load balancer. It runs on the control plane node, which faults never target.
+# It forwards TCP connections one to one, so clients see API failures unchanged. Its pods have the label that the NetworkPolicy in the
+# HA requirements allows.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -53,7 +53,7 @@ spec:
               containerPort: 8081
           resources:
             requests:
-              cpu: 200m                      # all clients pass here: on a full machine it must not be the outage
+              cpu: 200m                      # all clients pass through the gateway, so it must not stall on a busy host
               memory: 16Mi
           readinessProbe:
             httpGet:
@@ -76,7 +76,7 @@ metadata:
     app.kubernetes.io/name: aeterna-gateway
 spec:
   type: NodePort
-  # Local: the gateway is on the node whose port is published; a second hop could only take it elsewhere.
+  # Local: the gateway runs on the node whose port is published, so no second hop is needed.
   externalTrafficPolicy: Local
   selector:
     app.kubernetes.io/name: aeterna-gateway

@@ -1,5 +1,5 @@
-# The page's policy ("Network Policies"). Differs: the API listens on 8080, and with the page's 8000 nobody would be let in; and who
-# measures it must reach its metrics. What no rule names is refused, by any node whose network enforces policies.
+# The policy from the HA requirements ("Network Policies"), with two changes. It allows port 8080, on which the API listens, instead of
+# 8000. It also lets Prometheus scrape metrics. All other traffic is rejected if the network plugin enforces policies.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

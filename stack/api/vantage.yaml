@@ -1,5 +1,5 @@
-# Where each zone's own clients stand: one pod in every zone, which the page's network policy lets in. The harness asks from inside
-# their networks; the pods themselves do nothing but be there (the gateway's program, of which nothing here is a client).
+# One pod per zone, allowed by the NetworkPolicy, as the source of that zone's client traffic. The harness sends requests from the pods'
+# network namespaces. The pods run the gateway binary only to stay alive.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -8,7 +8,7 @@ metadata:
   labels:
     app.kubernetes.io/name: aeterna-vantage
   annotations:
-    # For the audit of manifests: nothing that could be lost.
+    # Tells the manifest audit that this workload is not under test.
     aeterna.chaos/instrument: "true"
 spec:
   replicas: 3
@@ -33,7 +33,7 @@ spec:
           labelSelector:
             matchLabels:
               app.kubernetes.io/name: aeterna-vantage
-      # It waits for its node: a zone's client does not move to another zone when its own fails.
+      # The pod waits for its node, because a zone's client must not move to another zone.
       tolerations:
         - key: node.kubernetes.io/not-ready
           operator: Exists

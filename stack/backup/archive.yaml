@@ -1,5 +1,5 @@
-# Barman takes half a second of CPU time to start, and a failover waits for it a dozen times. These two programs keep it loaded in the plugin's
-# sidecar. The Cluster mounts them (projectedVolumeTemplate), and the ObjectStore puts them on the sidecar's PATH.
+# Barman needs 0.5 s of CPU time to start, and a failover waits for about a dozen calls. These two programs keep it loaded in the
+# plugin's sidecar. The Cluster mounts them (projectedVolumeTemplate), and the ObjectStore puts them on the sidecar's PATH.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -9,7 +9,7 @@ data:
   client.py: ${file:resident/client.py}
   server.py: ${file:resident/server.py}
 ---
-# Where the database's WAL and base backups go. The Cluster names it under spec.plugins.
+# The destination of WAL files and base backups. The Cluster refers to it in spec.plugins.
 apiVersion: barmancloud.cnpg.io/v1
 kind: ObjectStore
 metadata:
@@ -36,14 +36,14 @@ spec:
       immediateCheckpoint: true
   instanceSidecarConfiguration:
     env:
-      # Once: what waits for the object store is the archiver, a backup or a standby's recovery, and all of them try again.
+      # No retries in the S3 client: the archiver, backups and standby recovery all retry on their own.
       - name: AWS_MAX_ATTEMPTS
         value: "1"
-      # The resident Barman's client first, then the directories of upstream's image and of ours.
+      # The resident Barman client comes first, then the directories of the upstream image and of the offline image.
       - name: PATH
         value: /projected/barman:/venv/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
-    # A failover waits for this program several times: for the old primary's last WAL, and for what a standby must ask the archive before it
-    # may lead. With a request of 10m, on a full node, each time took 2 to 7 s instead of 1.
+    # A failover waits for this sidecar several times: to archive the old primary's last WAL, and for the standby's archive queries
+    # before promotion. With a CPU request of 10m, each call takes 2 to 7 s on a busy node instead of 1 s.
     resources:
       requests:
         cpu: 200m
@@ -55,9 +55,9 @@ metadata:
   name: aeterna-postgres
   namespace: aeterna
 spec:
-  # CloudNativePG reads a field for seconds first. In UTC.
+  # CloudNativePG's schedule starts with a seconds field. Times are UTC.
   schedule: "0 ${backup.schedule}"
-  # Without a first one, no time can be restored until tomorrow.
+  # Takes a first backup immediately. Otherwise no restore would be possible until the next day.
   immediate: true
   cluster:
     name: aeterna-postgres

@@ -1,5 +1,5 @@
-# The object store. It stands for the one that a region's provider runs: it is on the control-plane node, which is in no zone and
-# which no fault on zones or workers touches, so that the loss of a zone does not take the backups along.
+# The object store, in place of a cloud provider's regional store. It runs on the control plane node, which faults never target, so
+# backups survive a zone outage.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
@@ -22,7 +22,7 @@ metadata:
     app.kubernetes.io/name: aeterna-s3
 spec:
   replicas: 1
-  # Two on one folder would not know of each other.
+  # Two instances must not share the data directory.
   strategy:
     type: Recreate
   selector:

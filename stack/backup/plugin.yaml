@@ -1,6 +1,5 @@
-# The Barman Cloud plugin of CloudNativePG. The operator asks it what to add to an instance's pod: a container beside PostgreSQL that hands
-# WAL and base backups to the object store and fetches them again. It must be in the operator's namespace. Upstream's manifest has
-# cert-manager make its certificates; here one is written down.
+# CloudNativePG's Barman Cloud plugin. It adds a sidecar to each PostgreSQL pod, which uploads and downloads WAL files and base backups.
+# It must run in the operator's namespace. The upstream manifest gets certificates from cert-manager; this one uses a fixed certificate.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -47,7 +46,7 @@ subjects:
     name: plugin-barman-cloud
     namespace: cnpg-system
 ---
-# By it, operator and plugin know each other. Like the passwords of this disposable testbed it guards nothing. It is valid until 2120.
+# The certificate for mutual TLS between operator and plugin, valid until 2120. Like the testbed's passwords, it is public.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -87,7 +86,7 @@ metadata:
 spec:
   selector:
     app: barman-cloud
-  # The operator speaks with the one on its own node: one that a lost node took along costs each failover two waits of 5 s.
+  # The operator prefers the nearby replica. A connection to a replica on a failed node adds two 5 s timeouts to a failover.
   trafficDistribution: PreferClose
   ports:
     - port: 9090
@@ -101,9 +100,9 @@ metadata:
   labels:
     app: barman-cloud
 spec:
-  # Without an answer from it, the operator does nothing for the database, not even a failover.
+  # While the plugin does not respond, the operator does not reconcile the database or fail over.
   replicas: ${backup.pluginReplicas}
-  # There is no third place for one more.
+  # No surge: a third replica could not be scheduled.
   strategy:
     rollingUpdate: {maxSurge: 0, maxUnavailable: 1}
   selector:
@@ -115,12 +114,12 @@ spec:
         app: barman-cloud
     spec:
       serviceAccountName: plugin-barman-cloud
-      # One beside each operator.
+      # One replica runs next to each operator replica.
       affinity:
         podAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - topologyKey: kubernetes.io/hostname
-              namespaces: [cnpg-system]   # the operator's, whose pods are in its own manifest
+              namespaces: [cnpg-system]   # the operator's namespace; its pods are defined in its own manifest
               labelSelector:
                 matchLabels:
                   app.kubernetes.io/name: cloudnative-pg
@@ -165,7 +164,7 @@ spec:
               port: 9090
             periodSeconds: 1
             timeoutSeconds: 5
-          # The operator's connections go elsewhere first.
+          # Gives the operator time to move its connections to the other replica.
           lifecycle:
             preStop:
               sleep:

@@ -8,7 +8,7 @@ metadata:
 data:
   redis.conf: |
     bind 0.0.0.0
-    # The API cannot send a password; who may connect is the network policy's business.
+    # The API cannot send a password, so access control is left to NetworkPolicies.
     protected-mode no
     dir /data
 
@@ -16,17 +16,17 @@ data:
     appendfsync ${cache.appendFsync}
     save ""
     maxmemory ${cache.maxMemory}
-    # Dragonfly's default as well: a full cache refuses writes. One that evicts would lose acknowledged writes without any fault.
+    # Also Dragonfly's default: a full cache rejects writes. Eviction would lose acknowledged writes without any fault.
     maxmemory-policy noeviction
 
-    # A dead peer is noticed in seconds; the default is a minute.
+    # Detects a dead peer within seconds. The default is one minute.
     repl-ping-replica-period 1
     repl-timeout ${cache.replicationTimeoutSeconds}
-    # The default waits 5 s for more replicas to copy at the same time: there are none.
+    # By default, Redis waits 5 s for more replicas to join the sync. There is only one.
     repl-diskless-sync-delay 0
     repl-backlog-size 16mb
     tcp-keepalive 5
-    # Redis would hold writes back at SIGTERM until its replicas have everything. The stand-in must not be safer than Dragonfly.
+    # On SIGTERM, Redis would pause writes until its replicas catch up. The substitute must not be safer than Dragonfly.
     shutdown-timeout 0
 ---
 apiVersion: apps/v1
@@ -38,7 +38,7 @@ metadata:
     app: aeterna-dragonfly
     app.kubernetes.io/name: dragonfly
   annotations:
-    # For the audit of manifests: what the operator says of its pods.
+    # Tells the manifest audit which pod labels the operator sets at run time.
     aeterna.chaos/labels-set-later: role
 spec:
   replicas: ${cache.instances}
@@ -62,7 +62,7 @@ spec:
         runAsNonRoot: true
         fsGroup: 999
         fsGroupChangePolicy: OnRootMismatch
-      # A pod is Ready when it has all data, by the operator's word: an update, a drain or a budget goes on to the other one only then.
+      # The operator marks a pod Ready once it has all data. Rollouts and drains wait for that before they disrupt the other pod.
       readinessGates:
         - conditionType: dragonflydb.io/replication-ready
       topologySpreadConstraints:
@@ -87,7 +87,7 @@ spec:
                     operator: DoesNotExist
                   - key: topology.kubernetes.io/zone
                     operator: Exists
-      # The operator takes a primary on a silent node for a healthy one, as Dragonfly's does, and fails over only when its pod is deleted.
+      # Like Dragonfly's operator, this one treats a primary on an unreachable node as healthy until its pod is deleted.
       tolerations:
         - key: node.kubernetes.io/not-ready
           operator: Exists
@@ -113,15 +113,15 @@ spec:
             requests:
               cpu: 20m
               memory: 32Mi
-          # Finds a new instance ready without waiting for the readiness probe's period.
+          # Detects a started instance without waiting for the readiness probe's period.
           startupProbe:
             exec:
               command: [ready]
             periodSeconds: 1
             timeoutSeconds: 5
             failureThreshold: 120
-          # A frozen process still accepts connections and Redis speaks no HTTP, so it takes an exec probe. The timers are those of
-          # Dragonfly's operator, which replaces a primary whose probe fails, whether it works or not.
+          # An exec probe is needed: a frozen process still accepts TCP connections, and Redis has no HTTP endpoint. The timing matches
+          # Dragonfly's operator, which replaces a primary whose probe fails even if the primary still works.
           readinessProbe:
             exec:
               command: [ready]
@@ -161,7 +161,7 @@ spec:
           requests:
             storage: ${cache.storage}
 ---
-# As Dragonfly's operator makes it.
+# The same PodDisruptionBudget that Dragonfly's operator creates.
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -182,9 +182,9 @@ metadata:
     app: aeterna-dragonfly
 spec:
   type: NodePort
-  # Cluster: no instance runs on the control-plane node, where clients from outside enter.
+  # Cluster: external clients connect through the control plane node, which runs no instance.
   externalTrafficPolicy: Cluster
-  # The operator's label, and nothing else, decides who is behind it.
+  # Only the label that the operator sets selects the primary.
   selector:
     app: aeterna-dragonfly
     role: master
@@ -194,7 +194,7 @@ spec:
       targetPort: redis
       nodePort: 30379
 ---
-# Gives the instances their host names.
+# Gives the instances stable host names.
 apiVersion: v1
 kind: Service
 metadata:

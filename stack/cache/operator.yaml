@@ -64,7 +64,7 @@ spec:
       securityContext:
         runAsUser: 65532
         runAsNonRoot: true
-      # Honor: a zone whose nodes are lost must not count as an empty one, or the last pod could not be placed.
+      # Honor: a failed zone must not count as an empty domain, or the last pod could not be scheduled.
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: topology.kubernetes.io/zone

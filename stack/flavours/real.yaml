@@ -1,15 +1,17 @@
-# The upstream software, component by component: which images, what else has to be applied first, and what it cannot do that scenarios
-# may ask for. A component runs these images when all of them are in the local engine or can be pulled, or when told to
-# (--flavour postgres=real); --image postgres=... takes another image. Else its images are built here: under `built` from upstream's own source,
-# so that only where they come from differs; without it ours take the component's place, and where that needs other manifests,
-# upstream's are in real/<component>/ (in place of those of stack/<component>/), and real/<component>.yaml changes what is shared.
+# The upstream software of each component: its images, the operator manifest to apply first, and the features that it lacks.
+# A component uses these images if all of them are available locally or can be pulled, or if you pass --flavor postgres=real. Override
+# an image with --image postgres=...
+#
+# Otherwise the images are built locally. Images under `built` are built from upstream's source code. Components without `built` use a
+# substitute. If upstream needs different manifests than the substitute, real/<component>/ replaces stack/<component>/, and
+# real/<component>.yaml patches the shared ones.
 postgres:
   images:
-    postgres: ghcr.io/cloudnative-pg/postgresql:18.7-minimal-trixie         # without Barman, which the backup plugin brings
+    postgres: ghcr.io/cloudnative-pg/postgresql:18.7-minimal-trixie         # without Barman, which the backup plugin provides
     postgres-operator: ghcr.io/cloudnative-pg/cloudnative-pg:1.30.2
-  # Recipes in images/, by the same names.
+  # The recipe in images/ for each of the images above.
   built: {postgres: postgresql, postgres-operator: cloudnative-pg}
-  # Another URL or a file: --operator postgres=...
+  # Override with another URL or a file: --operator postgres=...
   operator: https://raw.githubusercontent.com/cloudnative-pg/cloudnative-pg/v1.30.2/releases/cnpg-1.30.2.yaml
 
 pooler:
@@ -17,19 +19,19 @@ pooler:
     pooler: ghcr.io/cloudnative-pg/pgbouncer:1.26.1
   built: {pooler: pgbouncer}
 
-# The Barman Cloud plugin; the object store is any S3.
+# The Barman Cloud plugin. It works with any S3-compatible object store.
 backup:
   images:
-    backup: ghcr.io/cloudnative-pg/plugin-barman-cloud-sidecar:v0.15.0      # beside each PostgreSQL
+    backup: ghcr.io/cloudnative-pg/plugin-barman-cloud-sidecar:v0.15.0      # the sidecar of each PostgreSQL pod
     backup-operator: ghcr.io/cloudnative-pg/plugin-barman-cloud:v0.15.0
   built: {backup: barman-cloud, backup-operator: barman-cloud}
-  # Only the definition of its ObjectStore; the rest is in stack/backup/plugin.yaml.
+  # Only the ObjectStore CRD. The other objects are in stack/backup/plugin.yaml.
   operator: >-
     https://raw.githubusercontent.com/cloudnative-pg/plugin-barman-cloud/v0.15.0/config/crd/bases/barmancloud.cnpg.io_objectstores.yaml
 
 qdrant:
   images:
-    qdrant: docker.io/qdrant/qdrant:v1.19.0-unprivileged                    # the same, as user 1000
+    qdrant: docker.io/qdrant/qdrant:v1.19.0-unprivileged                    # the variant that runs as user 1000
 
 cache:
   images:
@@ -42,10 +44,10 @@ opal:
     opal: docker.io/permitio/opal-server:0.9.9
 
 api:
-  # Only with --flavour api=real: neither --images auto nor --images real chooses it.
-  onlyWhenAsked: a third of the scenarios write memories, which it does not keep
+  # Selected only by --flavor api=real, not by --images auto or --images real.
+  onlyWhenAsked: a third of the scenarios write memories, which this release does not store
   images:
     api: ghcr.io/kikokikok/aeterna:v0.8.0-rc.12
   lacks:
-    memories: at this release the server keeps no memories; writes of tenants go to PostgreSQL
-    acknowledging-instance: the server does not say which instance of PostgreSQL acknowledged; only the pooler's clients can tell
+    memories: this release of the server does not store memories; tenant writes go to PostgreSQL
+    acknowledging-instance: the server does not report which PostgreSQL instance acknowledged a write; only the pooler's clients record it

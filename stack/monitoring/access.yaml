@@ -1,4 +1,4 @@
-# Who may look at what. Both only read.
+# RBAC for Prometheus and kube-state-metrics. Both have read-only access.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -10,11 +10,11 @@ kind: ClusterRole
 metadata:
   name: aeterna-prometheus
 rules:
-  # The kubelets let in whoever may get their metrics.
+  # Authorizes scraping the kubelets' metrics.
   - apiGroups: [""]
     resources: [nodes/metrics]
     verbs: [get]
-  # What there is to ask.
+  # Needed for target discovery.
   - apiGroups: [""]
     resources: [pods, nodes]
     verbs: [list]

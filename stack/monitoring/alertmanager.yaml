@@ -5,7 +5,7 @@ metadata:
   namespace: aeterna
 data:
   alertmanager.yml: |
-    # Whom to wake is not what is tested: that an alert arrives here is.
+    # There are no receivers to notify. Scenarios check only that an alert reaches Alertmanager.
     route:
       receiver: nobody
       group_by: [alertname]
@@ -62,7 +62,7 @@ spec:
         - name: alertmanager
           image: "${image.alertmanager}"
           imagePullPolicy: IfNotPresent
-          # One alone: it has nobody to agree with on who was told.
+          # Clustering is disabled because there is only one replica.
           args: [--config.file=/etc/alertmanager/alertmanager.yml, --storage.path=/alertmanager, --cluster.listen-address=]
           ports:
             - name: http
@@ -107,7 +107,7 @@ metadata:
     app.kubernetes.io/component: monitoring
 spec:
   type: NodePort
-  # Local: the pod is on the node whose port is published.
+  # Local: the pod runs on the node whose port is published.
   externalTrafficPolicy: Local
   selector:
     app.kubernetes.io/name: aeterna-alertmanager

@@ -1,4 +1,4 @@
-# The state of the cluster's objects as metrics.
+# Exposes the state of Kubernetes objects as metrics.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -26,8 +26,7 @@ spec:
         runAsUser: 65534
         runAsGroup: 65534
         runAsNonRoot: true
-      # An instrument, not part of what is tested: on the control plane, which is in no zone and which no fault on zones or workers
-      # touches, it sees every fault and suffers none.
+      # Not under test. It runs on the control plane node, so it observes every fault and is hit by none.
       affinity:
         nodeAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
@@ -49,7 +48,7 @@ spec:
         - name: kube-state-metrics
           image: "${image.kube-state-metrics}"
           imagePullPolicy: IfNotPresent
-          # Only what alerts are made of: everything else would be watched as well.
+          # Watches only the resources that the alerts use.
           args:
             - --port=8080
             - --telemetry-port=8081

@@ -22,7 +22,7 @@ data:
         static_configs:
           - targets: [aeterna-alertmanager:9093]
       - job_name: kube-state-metrics
-        # Its metrics are about others: their namespaces and pods, not its own.
+        # These metrics describe other objects, so keep their namespace and pod labels.
         honor_labels: true
         static_configs:
           - targets: [aeterna-kube-state-metrics:8080]
@@ -48,7 +48,7 @@ data:
           - {source_labels: [__meta_kubernetes_namespace], target_label: namespace}
           - {source_labels: [__meta_kubernetes_pod_name], target_label: pod}
           - {source_labels: [__meta_kubernetes_pod_node_name], target_label: node}
-      # The kubelet knows how full the volumes are. All it serves is a great deal: only that is kept.
+      # The kubelet reports volume usage. Its many other metrics are dropped.
       - job_name: kubelet
         scheme: https
         scrape_interval: ${monitoring.kubeletInterval}
@@ -60,7 +60,7 @@ data:
           - {source_labels: [__meta_kubernetes_node_name], target_label: node}
         metric_relabel_configs:
           - {source_labels: [__name__], regex: "kubelet_volume_stats_.*", action: keep}
-      # What nodes, pods and containers use of processors and memory.
+      # CPU and memory usage of nodes, pods and containers.
       - job_name: kubelet-resource
         scheme: https
         metrics_path: /metrics/resource
@@ -71,7 +71,7 @@ data:
         relabel_configs:
           - {source_labels: [__meta_kubernetes_node_name], target_label: node}
 ---
-# One replica, and its data ends with its pod: what a run needs of it is read while the run lasts.
+# One replica without persistent storage. A run reads the data that it needs before it ends.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -124,7 +124,7 @@ spec:
             - --config.file=/etc/prometheus/prometheus.yml
             - --storage.tsdb.path=/prometheus
             - --storage.tsdb.retention.time=6h
-            # What is scraped in a testbed's life fits into megabytes; the segments' default of 128 MB would be most of the volume.
+            # A testbed produces only megabytes of samples. The default segment size of 128 MB would take most of the volume.
             - --storage.tsdb.wal-segment-size=16MB
           ports:
             - name: http
@@ -155,7 +155,7 @@ spec:
               readOnly: true
             - name: data
               mountPath: /prometheus
-        # Says which pods and nodes there are: Debian's Prometheus cannot ask Kubernetes by itself.
+        # Lists pods and nodes for Prometheus, because Debian's build has no Kubernetes service discovery.
         - name: discovery
           image: "${image.discovery}"
           imagePullPolicy: IfNotPresent
@@ -190,7 +190,7 @@ metadata:
     app.kubernetes.io/component: monitoring
 spec:
   type: NodePort
-  # Local: the pod is on the node whose port is published.
+  # Local: the pod runs on the node whose port is published.
   externalTrafficPolicy: Local
   selector:
     app.kubernetes.io/name: aeterna-prometheus

@@ -1,5 +1,6 @@
-# The page's alerts ("Monitoring for HA Health", "Critical Alerts") in a form that can fire and does what their author meant, and those
-# that the page's other promises need. A metric that no target exports makes an alert that never fires: `./chaos up` refuses such a rule.
+# The alerts from Aeterna's HA requirements ("Monitoring for HA Health", "Critical Alerts"), corrected so that they fire as intended,
+# and additional alerts for the other requirements. `./chaos up` rejects a rule whose metric no target exports, because it could never
+# fire.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -10,37 +11,37 @@ data:
     groups:
       - name: api
         rules:
-          # The page: `kube_deployment_status_replicas_available{deployment="aeterna"} < 2` for 5m. Differs: the page's own minimum is
-          # 3, so 2 is already one too few; a Deployment that is gone or renamed has no series at all, which compares with nothing
-          # and would be silent; and 5m is ten times what the page allows traffic to be away.
+          # HA requirements: `kube_deployment_status_replicas_available{deployment="aeterna"} < 2` for 5m. Changed for three reasons.
+          # The required minimum is 3, so 2 is already too few. A deleted or renamed Deployment has no series, so the alert would not
+          # fire. 5m is ten times the allowed outage.
           - alert: AeternaPodsBelowMinReplicas
             expr: |
               (kube_deployment_status_replicas_available{namespace="aeterna",deployment="aeterna"} or on() vector(0)) < ${api.minReplicas}
             for: ${monitoring.promiseFor}
             labels: {severity: critical, component: api}
             annotations: {summary: "{{ $value }} of at least ${api.minReplicas} API replicas are available"}
-          # Missing on the page ("Horizontal Pod Autoscaling", checklist "HPA enabled and tested"): an autoscaler without metrics
-          # is enabled and scales nothing.
+          # Added for "Horizontal Pod Autoscaling" (checklist: "HPA enabled and tested"). An enabled autoscaler without metrics never
+          # scales.
           - alert: AeternaAutoscalerBlind
             expr: |
               kube_horizontalpodautoscaler_status_condition{namespace="aeterna",condition="ScalingActive",status="true"} == 0
             for: ${monitoring.slowFor}
             labels: {severity: warning, component: api}
-            annotations: {summary: "the autoscaler {{ $labels.horizontalpodautoscaler }} has no metrics to scale by"}
-          # Missing on the page, which has room for 3 pods on 3 nodes and lets the autoscaler ask for 10.
+            annotations: {summary: "the autoscaler {{ $labels.horizontalpodautoscaler }} has no metrics"}
+          # Added because the HA requirements allow only 3 pods on 3 nodes, but let the autoscaler request 10.
           - alert: PodsPending
             expr: |
               kube_pod_status_phase{namespace="aeterna",phase="Pending"} == 1
             for: ${monitoring.slowFor}
             labels: {severity: warning}
-            annotations: {summary: "{{ $labels.pod }} finds no place"}
+            annotations: {summary: "{{ $labels.pod }} cannot be scheduled"}
   postgres.yaml: |
     groups:
       - name: postgres
         rules:
-          # The page: `cnpg_replication_lag_bytes > 1000000`. Differs: no exporter has that metric, so it never fires. What lags in
-          # bytes is told by the primary, per standby; a standby that is not connected lags by nothing there, so it is missed by
-          # number; and one whose receiver died says so itself, its lag in seconds being 0 then.
+          # HA requirements: `cnpg_replication_lag_bytes > 1000000`. Changed because no exporter has that metric. The primary reports
+          # the lag in bytes for each standby. A disconnected standby has no lag series, so the rule also counts the standbys. A standby
+          # whose WAL receiver died reports a lag of 0 s, so the rule also checks the receiver.
           - alert: PostgreSQLNotReplicating
             expr: |
               cnpg_pg_stat_replication_replay_diff_bytes{namespace="aeterna"} > ${monitoring.replicationLagBytes}
@@ -50,47 +51,47 @@ data:
                   or vector(0)) < ${postgres.instances} - 1
             for: ${monitoring.promiseFor}
             labels: {severity: critical, component: postgres}
-            annotations: {summary: "a standby does not keep up, or is not there"}
-          # Missing on the page ("Failover Behavior: promotion within 30 seconds"): fires when that promise is broken.
+            annotations: {summary: "a standby is lagging or missing"}
+          # Added for "Failover Behavior: promotion within 30 seconds". Fires when that promise is broken.
           - alert: PostgreSQLWithoutPrimary
             expr: |
               absent(cnpg_pg_replication_in_recovery{namespace="aeterna"} == 0)
             for: ${monitoring.promiseFor}
             labels: {severity: critical, component: postgres}
-            annotations: {summary: "no instance of PostgreSQL takes writes"}
-          # Missing on the page: a former primary that does not know that it is one.
+            annotations: {summary: "no PostgreSQL instance accepts writes"}
+          # Added to detect split brain: a former primary that still acts as the primary.
           - alert: PostgreSQLTwoPrimaries
             expr: |
               count(cnpg_pg_replication_in_recovery{namespace="aeterna"} == 0) > 1
             for: ${monitoring.soonFor}
             labels: {severity: critical, component: postgres}
-            annotations: {summary: "{{ $value }} instances of PostgreSQL say that they are the primary"}
+            annotations: {summary: "{{ $value }} PostgreSQL instances report that they are the primary"}
           - alert: PostgreSQLInstanceDown
             expr: |
               cnpg_collector_up{namespace="aeterna"} == 0 or up{namespace="aeterna",job="postgres"} == 0
             for: ${monitoring.promiseFor}
             labels: {severity: warning, component: postgres}
-            annotations: {summary: "{{ $labels.pod }} does not answer"}
+            annotations: {summary: "{{ $labels.pod }} does not respond"}
   qdrant.yaml: |
     groups:
       - name: qdrant
         rules:
-          # The page: `qdrant_cluster_peers_total < 3`. Differs: the metric has that prefix only where Qdrant is told so, and counts the peers that
-          # were ever taken in, so that it stays 3 with two of them dead. Who answers is counted instead, and what the others know of
-          # replicas that are behind.
+          # HA requirements: `qdrant_cluster_peers_total < 3`. Changed because the metric has that prefix only if Qdrant is configured
+          # with it, and because it includes dead peers. This rule counts the peers that respond, and the replicas that they report as
+          # behind.
           - alert: QdrantClusterDegraded
             expr: |
               (sum(up{namespace="aeterna",job="qdrant"}) or vector(0)) < ${qdrant.peers}
               or max(qdrant_collection_dead_replicas{namespace="aeterna"}) > 0
             for: ${monitoring.promiseFor}
             labels: {severity: critical, component: qdrant}
-            annotations: {summary: "a peer is away, or a replica is behind"}
+            annotations: {summary: "a peer is down or a replica is lagging"}
   cache.yaml: |
     groups:
       - name: cache
         rules:
-          # Missing on the page ("Dragonfly Cache: primary + replica"). The Service leads to the primary alone: with no pod behind it
-          # nothing is cached, however many instances are Ready.
+          # Added for "Dragonfly Cache: primary + replica". The Service selects only the primary. Without one, the cache is down even if
+          # instances are Ready.
           - alert: CacheWithoutPrimary
             expr: |
               absent(kube_endpointslice_endpoints{namespace="aeterna",endpointslice=~"aeterna-dragonfly-[a-z0-9]{5}",ready="true"})
@@ -107,7 +108,7 @@ data:
     groups:
       - name: opal
         rules:
-          # Missing on the page ("OPAL Authorization Server: minimum 2 for HA").
+          # Added for "OPAL Authorization Server: minimum 2 for HA".
           - alert: OpalServersBelowMinReplicas
             expr: |
               (kube_statefulset_status_replicas_ready{namespace="aeterna",statefulset="aeterna-opal-server"} or on() vector(0)) < ${opal.replicas}
@@ -118,7 +119,7 @@ data:
     groups:
       - name: pooler
         rules:
-          # Missing on the page ("Connection pooling via PgBouncer routes traffic to new primary"): the way there can be lost as well.
+          # Added for "Connection pooling via PgBouncer routes traffic to new primary". The pooler can also fail.
           - alert: PoolerBelowReplicas
             expr: |
               (kube_deployment_status_replicas_available{namespace="aeterna",deployment="aeterna-postgres-pooler-rw"} or on() vector(0)) < ${pooler.replicas}
@@ -129,9 +130,9 @@ data:
     groups:
       - name: storage
         rules:
-          # The page: `rate(kubelet_volume_stats_available_bytes[5m]) < 10000000`. Differs: free bytes say nothing about IOPS. On an idle
-          # volume they do not grow, so it fires; where they fall, rate() sees a counter that began anew, and it is silent. Nothing that Kubernetes exports tells a
-          # throttled disk; the database feels one: how long it waits, on average, until a piece of its log is on disk.
+          # HA requirements: `rate(kubelet_volume_stats_available_bytes[5m]) < 10000000`. Changed because free space is unrelated to
+          # IOPS. That rule fires on an idle volume, and does not fire when free space shrinks, because rate() sees a counter reset.
+          # Kubernetes exports no metric for disk throttling, so this rule uses PostgreSQL's average WAL sync time.
           - alert: StorageIOPSThrottled
             expr: |
               rate(cnpg_wal_sync_milliseconds{namespace="aeterna"}[1m])
@@ -139,9 +140,9 @@ data:
             for: ${monitoring.slowFor}
             labels: {severity: warning, component: postgres}
             annotations: {summary: "{{ $labels.pod }} waits {{ $value }} ms for its disk"}
-          # The other thing that the page's expression may have meant ("Storage capacity vs. usage").
-          # Only for file systems of up to 8 GiB. Where a volume is a directory, as on upstream's k3s and kind, the kubelet reports the
-          # machine's whole disk. A nearly full laptop would then keep the stack from ever being steady.
+          # The other possible intent of the rule in the HA requirements ("Storage capacity vs. usage").
+          # Applies only to file systems of up to 8 GiB. If a volume is a directory, as on upstream k3s and kind, the kubelet reports
+          # the host's entire disk. A nearly full laptop would then keep the stack from becoming steady.
           - alert: StorageAlmostFull
             expr: |
               kubelet_volume_stats_available_bytes{namespace="aeterna"}
@@ -153,16 +154,16 @@ data:
     groups:
       - name: cluster
         rules:
-          # Missing on the page ("Zone Distribution").
+          # Added for "Zone Distribution".
           - alert: NodeNotReady
             expr: |
               kube_node_status_condition{condition="Ready",status="true"} == 0
             for: ${monitoring.soonFor}
             labels: {severity: critical}
-            annotations: {summary: "{{ $labels.node }} is not ready, or nobody hears from it"}
-          # Missing on the page ("Pod Disruption Budgets"). A budget that allows nothing although all its pods are well stops every
-          # drain for ever; one that allows nothing while a node is to be emptied stops that one. CloudNativePG's over the primary alone never
-          # allows anything: its operator makes another instance the primary as soon as the node is cordoned.
+            annotations: {summary: "{{ $labels.node }} is NotReady or unreachable"}
+          # Added for "Pod Disruption Budgets". A PDB that allows no disruption while all its pods are healthy blocks every drain. A PDB
+          # that allows none while a node is cordoned blocks that drain. CloudNativePG's PDB for the primary is excluded: it never
+          # allows a disruption, but the operator switches the primary as soon as its node is cordoned.
           - alert: DrainBlocked
             expr: |
               kube_poddisruptionbudget_status_pod_disruptions_allowed{namespace="aeterna",poddisruptionbudget!="aeterna-postgres-primary"} == 0
@@ -171,11 +172,11 @@ data:
               and kube_poddisruptionbudget_status_expected_pods > 0
             for: ${monitoring.slowFor}
             labels: {severity: warning}
-            annotations: {summary: "the budget {{ $labels.poddisruptionbudget }} allows no pod to be evicted"}
-          # What is not seen raises no alarm by itself.
+            annotations: {summary: "the PodDisruptionBudget {{ $labels.poddisruptionbudget }} allows no eviction"}
+          # The other alerts cannot fire for a target that is not scraped.
           - alert: TargetDown
             expr: |
               up == 0
             for: ${monitoring.slowFor}
             labels: {severity: warning}
-            annotations: {summary: "{{ $labels.job }} {{ $labels.instance }} cannot be asked for its metrics"}
+            annotations: {summary: "{{ $labels.job }} {{ $labels.instance }} cannot be scraped"}

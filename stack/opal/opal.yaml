@@ -1,7 +1,7 @@
-# A module that Python loads before anything else, for two things that OPAL has no settings for. Its driver waits 60 s for a database that
-# accepts a connection or swallows it and never answers: after the loss of the primary's node, whose address is still the Service's for a
-# while, all servers would be deaf to each other for a minute. And whoever listens says nothing himself: of a primary that hangs, whose
-# machine still answers for its connections, he never learns unless he asks.
+# Python loads this module at startup. It changes two behaviours for which OPAL has no settings.
+# 1. The driver waits 60 s for a database that does not respond. After the primary's node fails, the Service still routes to it for a
+# while, so the servers would exchange no updates for a minute.
+# 2. A listening connection sends nothing, so it cannot detect a hung primary whose kernel still acknowledges TCP keepalives.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -13,29 +13,29 @@ data:
     import functools
     import asyncpg
 
-    PATIENCE = 3  # s
+    TIMEOUT = 3  # s
 
     class Listening(asyncpg.Connection):
         watcher = None
 
         async def add_listener(self, channel, callback):
             await super().add_listener(channel, callback)
-            # Connections come back from the pool: one that listened before may still have its watcher.
+            # The pool reuses connections, so this one may already have a watcher.
             if self.watcher is None or self.watcher.done():
                 self.watcher = asyncio.create_task(self.watch())
 
         async def watch(self):
             while self._listeners:
                 try:
-                    await self.execute("select 1", timeout=PATIENCE)
+                    await self.execute("select 1", timeout=TIMEOUT)
                 except asyncpg.InterfaceError:
-                    pass  # busy: whoever keeps it so has a timeout of his own
+                    pass  # the connection is busy, and that operation has its own timeout
                 except Exception:
                     self.terminate()
-                await asyncio.sleep(PATIENCE)
+                await asyncio.sleep(TIMEOUT)
 
     asyncpg.create_pool = functools.partial(
-        asyncpg.create_pool, connection_class=Listening, timeout=PATIENCE, command_timeout=PATIENCE)
+        asyncpg.create_pool, connection_class=Listening, timeout=TIMEOUT, command_timeout=TIMEOUT)
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -67,7 +67,7 @@ spec:
         runAsUser: 1000
         runAsGroup: 1000
         runAsNonRoot: true
-      # Honor: a zone whose nodes are lost must not count as an empty one, or the last pod could not be placed.
+      # Honor: a failed zone must not count as an empty domain, or the last pod could not be scheduled.
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
@@ -129,8 +129,8 @@ spec:
                 secretKeyRef:
                   name: aeterna-postgres-app
                   key: password
-            # Past the pooler: who listens needs a session of his own. The keepalives end one whose primary fell silent; to the
-            # servers, losing the backbone and not noticing is the same as being deaf.
+            # Bypasses the pooler, because LISTEN needs a dedicated session. TCP keepalives close the session if the primary becomes
+            # unreachable. Otherwise the server would silently miss updates.
             - name: OPAL_BROADCAST_URI
               value: "postgres://$(PG_USERNAME):$(PG_PASSWORD)@aeterna-postgres-rw:5432/$(PG_DATABASE)?keepalives_idle=${opal.keepaliveIdle}&keepalives_interval=${opal.keepaliveInterval}&keepalives_count=${opal.keepaliveCount}"
             - name: PYTHONPATH
@@ -139,10 +139,11 @@ spec:
               value: "${opal.reconnectBackoffMax}"
             - name: OPAL_BROADCAST_RESYNC_SETTLE_SECONDS
               value: "${opal.resyncSettle}"
-            # Otherwise what is published while the backbone is away is acknowledged and dropped, but for what clients fetch again anyway.
+            # By default, updates published while the broadcast channel is down are acknowledged and dropped, unless clients refetch
+            # them anyway.
             - name: OPAL_BROADCAST_FREEZE_ON_DISCONNECT
               value: "false"
-            # Policies come with the API's image; only data updates go through here.
+            # Policies are part of the API's image. OPAL distributes only data updates.
             - name: OPAL_REPO_WATCHER_ENABLED
               value: "false"
             - name: OPAL_DATA_CONFIG_SOURCES
@@ -153,11 +154,11 @@ spec:
               value: WARNING
           resources:
             requests:
-              cpu: 100m   # idle, up to a third of it; in a failover, clients wait for more
+              cpu: 100m   # an idle server uses up to a third of this; during a failover, clients wait if it gets less
               memory: 128Mi
             limits:
               memory: 384Mi
-          # Importing its packages takes seconds of a whole core.
+          # Importing OPAL's packages takes several seconds of CPU time.
           startupProbe:
             httpGet:
               path: /healthcheck
@@ -165,7 +166,7 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 60
-          # Says no when nobody reads the backbone although clients listen; during a reconnect it says yes.
+          # Fails if clients are connected but nothing reads the broadcast channel. Succeeds during a reconnect.
           readinessProbe:
             httpGet:
               path: /healthcheck
@@ -199,14 +200,14 @@ spec:
               mountPath: /etc/remembered
               readOnly: true
       volumes:
-        # Read by nobody: see the API's.
+        # Never read. It keeps the Secret in the kubelet's cache, as in stack/api/api.yaml.
         - name: remembered
           secret:
             secretName: aeterna-postgres-app
         - name: startup
           configMap:
             name: aeterna-opal-server
-        # Workers of one server elect a leader by a lock file there.
+        # The workers of one server elect a leader with a lock file in this directory.
         - name: tmp
           emptyDir: {}
 ---
@@ -231,7 +232,7 @@ metadata:
     app.kubernetes.io/name: ${opal.name}
 spec:
   type: NodePort
-  # Cluster: no server runs on the control-plane node, where clients from outside enter.
+  # Cluster: external clients connect through the control plane node, which runs no server.
   externalTrafficPolicy: Cluster
   selector:
     app.kubernetes.io/name: ${opal.name}
@@ -242,7 +243,7 @@ spec:
       targetPort: http
       nodePort: 30702
 ---
-# One by one: whether an update that one of them took reaches the clients of the other is only seen from here.
+# One Service per server, to check that an update sent to one server reaches the clients of the other.
 apiVersion: v1
 kind: Service
 metadata:
@@ -279,7 +280,7 @@ spec:
       targetPort: http
       nodePort: 30704
 ---
-# Gives the servers their host names.
+# Gives the servers stable host names.
 apiVersion: v1
 kind: Service
 metadata:

@@ -1,5 +1,5 @@
-# A second way in to the API, for partners: two replicas on the workers, each of which passes TCP connections on. Only profiles that name
-# it under `components` deploy it.
+# A second API endpoint, for partners: two TCP proxies on the worker nodes. It is deployed only by profiles that list it under
+# `components`.
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -16,7 +16,7 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: aeterna-partner-gateway
-        # What the API's network policy lets in.
+        # The label that the API's NetworkPolicy allows.
         role: api-gateway
     spec:
       terminationGracePeriodSeconds: 5
@@ -24,7 +24,7 @@ spec:
       securityContext:
         runAsUser: 10001
         runAsNonRoot: true
-      # Honor leaves lost and cordoned nodes out of the count, so that the spread can still be kept when a zone is gone.
+      # Honor excludes failed and cordoned nodes from the skew, so pods can still be scheduled during a zone outage.
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: topology.kubernetes.io/zone

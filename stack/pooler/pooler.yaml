@@ -1,4 +1,4 @@
-# The operator makes a Deployment and a Service of this name; it makes no budget for them.
+# The operator creates a Deployment and a Service with this name, but no PodDisruptionBudget.
 apiVersion: postgresql.cnpg.io/v1
 kind: Pooler
 metadata:
@@ -20,7 +20,7 @@ spec:
     parameters:
       default_pool_size: "${pooler.poolSize}"
       max_client_conn: "500"
-      # Nothing here may outlast the failover behind it.
+      # These timeouts must be shorter than a PostgreSQL failover.
       server_connect_timeout: "${pooler.connectTimeout}"
       server_login_retry: "${pooler.loginRetry}"
       query_wait_timeout: "${pooler.queryWaitTimeout}"
@@ -33,7 +33,7 @@ spec:
       tcp_keepintvl: "1"
       tcp_keepcnt: "3"
       tcp_user_timeout: "5000"
-      # Clients that connect for each request would crowd its errors out of the log.
+      # Clients that connect for every request would flood the log and hide errors.
       log_connections: "0"
       log_disconnections: "0"
       max_prepared_statements: "100"
@@ -64,12 +64,12 @@ spec:
         - name: pgbouncer
           image: "${image.real.pooler}"
           imagePullPolicy: IfNotPresent
-          # The operator stops PgBouncer at once, and that listens no more while clients are still sent to it.
+          # The operator stops PgBouncer immediately, while the Service still routes clients to it.
           lifecycle:
             preStop:
               sleep:
                 seconds: ${pooler.drainSeconds}
-          # The operator asks for nothing: on a full node, PgBouncer would then run last of all.
+          # The operator sets no requests, so PgBouncer would get the least CPU on a busy node.
           resources:
             requests:
               cpu: 100m

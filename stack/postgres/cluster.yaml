@@ -1,4 +1,5 @@
-# The operator makes pods aeterna-postgres-1 … -3 (bare, owned by this object), Services aeterna-postgres-rw, -ro and -r, and two budgets.
+# The operator creates the pods aeterna-postgres-1 … -3 (owned directly by this object), the Services aeterna-postgres-rw, -ro and -r,
+# and two PodDisruptionBudgets.
 apiVersion: postgresql.cnpg.io/v1
 kind: Cluster
 metadata:
@@ -7,20 +8,20 @@ metadata:
   labels:
     cnpg.io/cluster: aeterna-postgres
   annotations:
-    # The operator's own liveness probe looks at the network alone: of a PostgreSQL that hangs it says that all is well, while the manager
-    # beside it renews the primary's lease for ever, and no standby may take over. This one asks PostgreSQL.
+    # The default liveness probe checks only the network, so it succeeds while PostgreSQL hangs. The instance manager then keeps
+    # renewing the primary's lease, and no standby is promoted. This probe queries PostgreSQL.
     cnpg.io/podPatch: '[{"op": "replace", "path": "/spec/containers/0/livenessProbe/httpGet/path", "value": "/startupz"}]'
 spec:
   instances: ${postgres.instances}
   imageName: "${image.real.postgres}"
   imagePullPolicy: IfNotPresent
   primaryUpdateStrategy: unsupervised
-  # A primary that is stopped does not wait for its clients to leave: the operator's own 180 s would be the whole outage.
+  # A stopping primary does not wait for clients to disconnect. The default of 180 s would extend the outage by that time.
   smartShutdownTimeout: ${postgres.smartShutdownTimeout}
   stopDelay: ${postgres.stopDelay}
   switchoverDelay: ${postgres.switchoverDelay}
   failoverDelay: ${postgres.failoverDelay}
-  # Who is promoted waits for the lease of the primary before it.
+  # A standby is promoted only after the previous primary's lease has expired or been released.
   primaryLease:
     leaseDurationSeconds: ${postgres.leaseSeconds}
     renewDeadlineSeconds: ${postgres.leaseRenewSeconds}
@@ -56,7 +57,8 @@ spec:
     synchronous:
       method: any
       number: ${postgres.synchronousNodeCount}
-      # With no standby left, wait instead of acknowledging what one disk alone holds; and promote nobody who may lack it.
+      # Without a standby, commits wait instead of being acknowledged from a single disk. A standby that may lack commits is never
+      # promoted.
       dataDurability: required
       failoverQuorum: true
     parameters:
@@ -74,10 +76,10 @@ spec:
       tcp_keepalives_count: "3"
       tcp_user_timeout: "5000"
       client_connection_check_interval: 2s
-      track_wal_io_timing: "on"          # tells a throttled disk (metrics.yaml)
+      track_wal_io_timing: "on"          # detects a throttled disk (metrics.yaml)
   monitoring:
     disableDefaultQueries: true
-    # Less than Prometheus' interval. An instance answers with what it remembers for 30 s otherwise: a former primary would still seem one.
+    # Shorter than the scrape interval. With the default cache of 30 s, a former primary would still report itself as the primary.
     metricsQueriesTTL: 1s
     customQueriesConfigMap:
       - name: aeterna-postgres-metrics
@@ -101,7 +103,7 @@ spec:
     enablePodAntiAffinity: true
     podAntiAffinityType: required
     topologyKey: kubernetes.io/hostname
-    # The node that takes the primary along shall not take the operator that replaces it, nor its plugin.
+    # One node failure must not take down both the primary and the operator or its plugin.
     additionalPodAntiAffinity:
       preferredDuringSchedulingIgnoredDuringExecution:
         - weight: 100
@@ -136,14 +138,14 @@ spec:
     - maxSkew: 1
       topologyKey: topology.kubernetes.io/zone
       whenUnsatisfiable: DoNotSchedule
-      # The operator's jobs that copy the primary's data carry this label, and cnpg.io/podRole they do not: by that one, an instance would
-      # be spread without regard to its own volume, and stay Pending now and then.
+      # The operator's Jobs that clone the primary have this label, but not cnpg.io/podRole. With that label as the selector, volumes
+      # would be placed without regard to the spread, and an instance would sometimes stay Pending.
       labelSelector:
         matchLabels:
           cnpg.io/cluster: aeterna-postgres
           app.kubernetes.io/component: database
 ---
-# The ways in from the machine; the operator's own Services have no node ports.
+# Endpoints for clients on the host. The operator's Services have no NodePorts.
 apiVersion: v1
 kind: Service
 metadata:

@@ -1,5 +1,5 @@
-# What each instance tells Prometheus on port 9187 of its database: what the alerts need, under the operator's own names. All that is on the
-# operator's list takes 4 % of a processor per instance when asked every few seconds, and on a busy machine longer than Prometheus waits.
+# The database metrics that each instance serves on port 9187: only those that the alerts need, under the operator's names. The full
+# default set uses 4 % of a CPU per instance at this scrape rate, and exceeds the scrape timeout on a busy host.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -15,8 +15,8 @@ data:
         SELECT pg_catalog.pg_is_in_recovery() AS in_recovery,
           EXISTS (SELECT FROM pg_catalog.pg_stat_wal_receiver) AS is_wal_receiver_up
       metrics:
-        - in_recovery: {usage: GAUGE, description: Whether it is a standby}
-        - is_wal_receiver_up: {usage: GAUGE, description: Whether it is connected to another instance}
+        - in_recovery: {usage: GAUGE, description: Whether the instance is a standby}
+        - is_wal_receiver_up: {usage: GAUGE, description: Whether the WAL receiver is connected}
     pg_stat_replication:
       primary: true
       query: |
@@ -25,14 +25,14 @@ data:
         FROM pg_catalog.pg_stat_replication GROUP BY application_name
       metrics:
         - application_name: {usage: LABEL, description: The standby}
-        - replay_diff_bytes: {usage: GAUGE, description: How much of the log it has not replayed yet}
-    # Not among the operator's own. Up to PostgreSQL 17 it is counted in one place, from 18 on in another.
+        - replay_diff_bytes: {usage: GAUGE, description: Bytes of WAL that the standby has not replayed}
+    # Not one of the operator's default queries. PostgreSQL 18 moved these statistics to another view.
     wal_sync:
       runonserver: "<18.0.0"
       query: SELECT wal_sync AS count, wal_sync_time AS milliseconds FROM pg_catalog.pg_stat_wal
       metrics: &wal_sync
-        - count: {usage: COUNTER, description: How often the log was synced to disk}
-        - milliseconds: {usage: COUNTER, description: How long that took altogether}
+        - count: {usage: COUNTER, description: Number of WAL syncs}
+        - milliseconds: {usage: COUNTER, description: Total time spent on WAL syncs}
     wal_sync_since_18:
       name: wal_sync
       runonserver: ">=18.0.0"

@@ -1,4 +1,4 @@
-# Passwords of a disposable testbed: they guard nothing, and are written down so that anyone can log in by hand. The operator makes the others.
+# Public passwords for a disposable testbed, fixed so that you can log in manually. The operator generates the other passwords.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -12,7 +12,7 @@ stringData:
   password: aeterna-chaos
   dbname: aeterna
 ---
-# The object store's account.
+# The credentials of the object store.
 apiVersion: v1
 kind: Secret
 metadata:

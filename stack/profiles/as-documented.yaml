@@ -1,20 +1,21 @@
-# The HA page to the letter, flaws included: in what this profile differs from `recommended`, each with its section of the page and the
-# number of the promise in docs/promises.md. What the page does not speak of is as recommended: that isolates the page's own flaws.
+# Aeterna's HA requirements exactly as written, including their defects. This profile lists only the differences from `recommended`.
+# Each cites a section of the requirements and its number in docs/promises.md. Settings that the requirements do not mention keep their
+# recommended values, so any additional failure comes from the requirements.
 basedOn: recommended
 
-# Where the page would be deployed, unless told otherwise: its own three nodes a-b-a, and Kubernetes' own timers, which it does not touch.
+# The default testbed: the three workers (zones a, b, a) of the HA requirements, with Kubernetes' default node timers.
 testbed:
   topology: two-zones         # "Zone Distribution" (1.4)
   timers: stock
 
-# Of the cache only ours is had without its operator.
+# Only the cache substitute can run without an operator.
 flavours:
   cache: offline
 
 postgres:
   instances: 3                # "PostgreSQL High Availability" (3.1)
-  synchronousNodeCount: 2     # (3.2) ANY 2 of names that are no instance's: two of the two standbys that there are
-  # The page's YAML says nothing of these: what CloudNativePG does by itself.
+  synchronousNodeCount: 2     # (3.2) ANY 2 of names that match no instance, read as both standbys
+  # The HA requirements do not set these, so they have CloudNativePG's defaults.
   smartShutdownTimeout: 180
   stopDelay: 1800
   switchoverDelay: 3600
@@ -42,15 +43,15 @@ postgres:
   tolerationSeconds: 300
 
 pooler:
-  replicas: 0                 # "Failover Behavior" (3.4): PgBouncer is said to be included, and no Pooler is configured
+  replicas: 0                 # "Failover Behavior" (3.4): PgBouncer is described as included, but no Pooler is configured
 
 qdrant:
   peers: 3                    # "Qdrant Vector Database" (4.1)
   minAvailable: 2             # "Pod Disruption Budgets" (4.3)
-  replicationFactor: 1        # "Cluster Consensus" (4.2, 4.4): the page configures none, and Qdrant's default is one copy
-  writeConsistencyFactor: 1   # likewise
+  replicationFactor: 1        # "Cluster Consensus" (4.2, 4.4): not configured, and Qdrant's default is one copy
+  writeConsistencyFactor: 1   # not configured either
   tickPeriodMs: 100           # "Qdrant Vector Database"
-  metricsPrefix: ""           # "Critical Alerts" (8.3): the page sets none, and yet its alert has one
+  metricsPrefix: ""           # "Critical Alerts" (8.3): no prefix is configured, although the alert uses one
 
 api:
   minReplicas: 3              # "Horizontal Pod Autoscaling" (2.1, 2.5)
@@ -61,70 +62,70 @@ api:
 
 cache:
   instances: 2                # "Dragonfly Cache" (6.1)
-  appendOnly: "no"            # (6.2) `persistence` is no key of the chart: nothing is kept
-  operatorReplicas: 0         # (6.1) the chart's replicas, which no operator makes a primary and a replica of
-  tolerationSeconds: 300      # Kubernetes' own
+  appendOnly: "no"            # (6.2) the chart has no key `persistence`, so nothing is persisted
+  operatorReplicas: 0         # (6.1) the chart runs independent replicas without an operator
+  tolerationSeconds: 300      # Kubernetes' default
 
 opal:
-  name: aeterna-opal-server   # what the chart labels its pods with (5.1)
+  name: aeterna-opal-server   # the label of the chart's pods (5.1)
   replicas: 2
   minAvailable: 1
 
 backup:
-  pluginReplicas: 1           # as the plugin's own manifest has it
+  pluginReplicas: 1           # as in the plugin's upstream manifest
 
-# What cannot be deployed as it is written, and what a reader does next.
+# Parts that cannot be deployed as written, and the fix that a reader would try next.
 workarounds:
   - section: PostgreSQL High Availability
     written: 'synchronous_standby_names: "ANY 2 (standby1, standby2)"'
-    because: CloudNativePG refuses the parameter, and the names are no instance's; taken as they are, no commit would ever return
-    done: two of the standbys that there are, as `synchronous` with number 2 makes of it
+    because: CloudNativePG rejects the parameter, and the names match no instance, so no commit would ever complete
+    done: set `synchronous` with number 2, which requires both standbys
   - section: PostgreSQL High Availability
     written: "storageClass: gp3-replicated"
-    because: no such class exists; a claim on it stays Pending for ever
-    done: the cluster's default class
+    because: this StorageClass does not exist, so the PersistentVolumeClaim would stay Pending
+    done: use the default StorageClass
   - section: PostgreSQL High Availability
     written: backup.destination, backup.s3Credentials
-    because: these are no fields of CloudNativePG
-    done: its Barman Cloud plugin, with a ScheduledBackup at the page's schedule
+    because: CloudNativePG has no such fields
+    done: use the Barman Cloud plugin, and a ScheduledBackup with the documented schedule
   - section: Failover Behavior
     written: Connection pooling via PgBouncer (included in CloudNativePG)
-    because: there is no pooler without a Pooler object, and the page has none
+    because: PgBouncer requires a Pooler object, and the HA requirements define none
     done: applications connect to aeterna-postgres-rw
   - section: Qdrant Vector Database
     written: "persistence.replicas: 3"
-    because: it is no key of the chart
-    done: collections as Qdrant makes them, with one copy
+    because: the chart has no such key
+    done: use Qdrant's default of one copy per collection
   - section: Dragonfly Cache
     written: "replicaCount: 2  # Primary + replica"
-    because: the chart's replicas do not know each other; only the operator makes a primary and a replica
-    done: two instances behind one Service, each a cache of its own
+    because: the chart's replicas are independent; only the operator sets up replication
+    done: run two independent caches behind one Service
   - section: Horizontal Pod Autoscaling
     written: "top-level `autoscaling` and `resources`"
-    because: they stand beside the chart's keys, and nobody reads them
-    done: the autoscaler's numbers where the chart reads them; the requests stay as they are
+    because: the chart does not read these keys at the top level
+    done: move the autoscaling values to where the chart reads them, and keep the resource requests
   - section: Replica Count Strategy
     written: kubectl autoscale deployment aeterna --min=3 --max=10 --cpu-percent=70
-    because: it makes an autoscaler named after the Deployment, and the chart's has that name already
-    done: nothing more; the chart's has the same numbers
+    because: the chart already creates a HorizontalPodAutoscaler with that name
+    done: keep the chart's autoscaler, which has the same values
   - section: Network Policies
     written: "port: 8000"
-    because: the API listens on 8080; where policies are enforced, not one request gets through
-    done: port 8080 beside it
+    because: the API listens on 8080, so an enforced policy would block every request
+    done: also allow port 8080
   - section: Critical Alerts
     written: alertmanager.rules
-    because: rules are Prometheus' business, and Alertmanager reads none
-    done: the four rules in Prometheus' rule file
+    because: Prometheus evaluates alerting rules, not Alertmanager
+    done: put the four rules in Prometheus' rule file
 
-# In what the objects are others than in stack/, as strategic merge patches: mappings are merged, null removes, lists of named things are
-# merged by name ($patch: delete removes one), other lists are replaced.
+# Changes to the objects in stack/, as strategic merge patches. Mappings are merged, and null removes a key. Lists of named items are
+# merged by name ($patch: delete removes an item). Other lists are replaced.
 changes:
   - patch: Deployment/aeterna
     section: Aeterna Deployment, Topology Spread Constraints, Cross-AZ Traffic Policy (2.1, 2.2, 7.2)
-    why: never two replicas on a node; the spread and the preference are written under names that Kubernetes does not have
+    why: at most one replica per node; the topology spread and the zone preference use fields that do not exist in Kubernetes
     with:
       spec:
-        strategy: {rollingUpdate: {maxUnavailable: 25%, maxSurge: 25%}}     # the chart says nothing: Kubernetes' default
+        strategy: {rollingUpdate: {maxUnavailable: 25%, maxSurge: 25%}}     # not set by the chart: Kubernetes' default
         template:
           spec:
             topologySpreadConstraints: null
@@ -156,7 +157,7 @@ changes:
         minAvailable: 2
         selector: {matchLabels: {app.kubernetes.io/name: aeterna}}
     section: Pod Disruption Budgets (2.3)
-    why: beside the chart's own budget, which `pdb.enabled` makes
+    why: in addition to the PodDisruptionBudget that the chart creates with `pdb.enabled`
   - add:
       apiVersion: policy/v1
       kind: PodDisruptionBudget
@@ -165,7 +166,7 @@ changes:
         minAvailable: 2
         selector: {matchLabels: {app.kubernetes.io/name: qdrant}}
     section: Pod Disruption Budgets (4.3)
-    why: beside the chart's own budget, which `pdb.enabled` makes
+    why: in addition to the PodDisruptionBudget that the chart creates with `pdb.enabled`
   - add:
       apiVersion: policy/v1
       kind: PodDisruptionBudget
@@ -174,10 +175,10 @@ changes:
         minAvailable: 1
         selector: {matchLabels: {cnpg.io/cluster: aeterna-postgres}}
     section: Pod Disruption Budgets (7.1)
-    why: beside the operator's own budgets
+    why: in addition to the operator's PodDisruptionBudgets
   - patch: NetworkPolicy/aeterna-network-policy
     section: Network Policies (7.3)
-    why: the page's port, and the one that lets the gateway in; metrics are not thought of
+    why: allows the documented port and the API's actual port, but not the metrics port
     with:
       spec:
         ingress:
@@ -185,7 +186,7 @@ changes:
             ports: [{protocol: TCP, port: 8000}, {protocol: TCP, port: 8080}]
   - patch: Cluster/aeterna-postgres
     section: PostgreSQL High Availability (3.1)
-    why: the page says nothing of placement, of stopping and of probes, and the operator's defaults hold
+    why: placement, shutdown and probes are not specified, so the operator's defaults apply
     with:
       metadata: {annotations: {cnpg.io/podPatch: null}}
       spec:
@@ -196,7 +197,7 @@ changes:
         affinity: {podAntiAffinityType: preferred, additionalPodAntiAffinity: null, tolerations: null}
   - patch: ScheduledBackup/aeterna-postgres
     section: PostgreSQL High Availability (3.6)
-    why: the page's schedule as it is written, with five fields where CloudNativePG reads six
+    why: the documented schedule has five fields, but CloudNativePG expects six
     with:
       spec: {schedule: "0 2 * * *"}
   - patch: ObjectStore/aeterna-backups
@@ -213,29 +214,29 @@ changes:
     why: the plugin as shipped has no resident Barman
   - patch: Service/barman-cloud
     section: PostgreSQL High Availability (3.6)
-    why: the plugin's own manifest says nothing of where it runs
+    why: the plugin's upstream manifest sets no traffic distribution
     with:
       spec: {trafficDistribution: null}
   - patch: Deployment/barman-cloud
     section: PostgreSQL High Availability (3.6)
-    why: the same
+    why: the plugin's upstream manifest sets no affinity
     with:
       spec: {template: {spec: {affinity: null}}}
   - remove: PodDisruptionBudget/barman-cloud
     section: PostgreSQL High Availability (3.6)
-    why: the plugin's own manifest has none
+    why: the plugin's upstream manifest has no PodDisruptionBudget
   - remove: Pooler/aeterna-postgres-pooler-rw
     section: Failover Behavior (3.4)
-    why: nothing on the page makes a pooler
+    why: the HA requirements define no Pooler
   - remove: Service/aeterna-postgres-pooler-entrance
     section: Failover Behavior (3.4)
-    why: as its pods
+    why: its pods are not deployed
   - remove: PodDisruptionBudget/aeterna-postgres-pooler-rw
     section: Failover Behavior (3.4)
-    why: as its pods
+    why: its pods are not deployed
   - patch: StatefulSet/aeterna-qdrant
     section: Qdrant Vector Database (4.1)
-    why: never two peers in a zone
+    why: at most one peer per zone
     with:
       spec:
         template:
@@ -250,7 +251,7 @@ changes:
                     topologyKey: topology.kubernetes.io/zone
   - patch: StatefulSet/aeterna-opal-server
     section: OPAL Authorization Server (5.1)
-    why: preferably on different nodes, by a label that the chart's pods do not carry; no backbone is configured
+    why: the preferred anti-affinity uses a label that the chart's pods do not have; no broadcast channel is configured
     with:
       spec:
         template:
@@ -270,7 +271,7 @@ changes:
                   - {name: OPAL_BROADCAST_URI, $patch: delete}
   - patch: StatefulSet/aeterna-dragonfly
     section: Dragonfly Cache (6.1)
-    why: instances of the chart, which start as primaries and wait for no operator
+    why: the chart's instances all start as primaries and do not wait for an operator
     with:
       spec:
         template:
@@ -291,21 +292,21 @@ changes:
                 command: [redis-server, /etc/redis/redis.conf, --replica-announce-ip, $(POD_NAME)]
   - patch: Service/aeterna-dragonfly
     section: Dragonfly Cache (6.1)
-    why: the chart's Service leads to all of its pods
+    why: the chart's Service selects all of its pods
     with:
       spec: {selector: {role: null}}
   - remove: PodDisruptionBudget/aeterna-dragonfly
     section: Pod Disruption Budgets (6.1, 10.4)
-    why: the page has none for the cache, and nobody else makes one
+    why: neither the HA requirements nor the chart define a PodDisruptionBudget for the cache
   - remove: Deployment/aeterna-dragonfly-operator
     section: Dragonfly Cache (6.1)
-    why: the page installs none
+    why: the HA requirements install no operator
   - remove: PodDisruptionBudget/aeterna-dragonfly-operator
     section: Dragonfly Cache (6.1)
-    why: as its pods
+    why: its pods are not deployed
   - patch: ConfigMap/aeterna-prometheus-rules
     section: Critical Alerts (8.1 to 8.4)
-    why: the page's four alerts, and no others
+    why: only the four documented alerts
     with:
       data:
         api.yaml: null
@@ -330,47 +331,47 @@ changes:
                 - alert: StorageIOPSThrottled
                   expr: rate(kubelet_volume_stats_available_bytes[5m]) < 10000000
 
-# What it cannot be, and where: `./chaos up` lists it, and fails on anything else. Kind, object, number of zones, reason.
+# Known issues, by kind, object and number of zones, each with a reason. `./chaos up` lists them and fails on any other issue.
 expected:
   pending:
-    aeterna-qdrant: {2 zones: "never two peers in a zone, and three peers for two zones (4.1)"}
+    aeterna-qdrant: {2 zones: "anti-affinity allows one peer per zone, but there are three peers and two zones (4.1)"}
   budget-blocks:
-    aeterna-qdrant: {2 zones: "two of three peers run, and two must stay (4.3)"}
-    qdrant-pdb: {2 zones: "two of three peers run, and two must stay (4.3)"}
+    aeterna-qdrant: {2 zones: "only two of three peers run, and minAvailable is 2 (4.3)"}
+    qdrant-pdb: {2 zones: "only two of three peers run, and minAvailable is 2 (4.3)"}
   budgets-overlap:
-    aeterna: {any: "the page's budget beside the chart's (2.3)"}
-    aeterna-qdrant: {any: "the page's budget beside the chart's (4.3)"}
-    aeterna-postgres: {any: "the page's budget beside the operator's (7.1)"}
+    aeterna: {any: "the documented PDB overlaps with the chart's (2.3)"}
+    aeterna-qdrant: {any: "the documented PDB overlaps with the chart's (4.3)"}
+    aeterna-postgres: {any: "the documented PDB overlaps with the operator's (7.1)"}
   no-budget:
-    aeterna-dragonfly: {any: "the page has none for the cache (6.1)"}
+    aeterna-dragonfly: {any: "the HA requirements define no PDB for the cache (6.1)"}
   selects-nothing:
-    StatefulSet/aeterna-opal-server: {any: "the page's label is not the chart's (5.1)"}
+    StatefulSet/aeterna-opal-server: {any: "the documented label differs from the chart's (5.1)"}
   dropped:
-    Deployment/aeterna spec.template.spec.affinity.podTopologySpread: {any: "the page's spread has a name of its own (2.2)"}
-    Deployment/aeterna spec.template.spec.affinity.podPreferredAffinity: {any: "the page's preference has a name of its own (7.2)"}
+    Deployment/aeterna spec.template.spec.affinity.podTopologySpread: {any: "the documented topology spread field does not exist (2.2)"}
+    Deployment/aeterna spec.template.spec.affinity.podPreferredAffinity: {any: "the documented affinity field does not exist (7.2)"}
   closed-port:
-    aeterna-network-policy: {any: "the page's port is not the API's (7.3)"}
+    aeterna-network-policy: {any: "the API does not listen on the documented port (7.3)"}
   no-room:
-    aeterna: {2 zones: "never two replicas on a node, and three replicas for three nodes (2.1)"}
+    aeterna: {2 zones: "anti-affinity allows one replica per node, and three replicas fill all three nodes (2.1)"}
   cannot-scale:
-    aeterna: {any: "never two replicas on a node, and more replicas than nodes (2.5)"}
+    aeterna: {any: "anti-affinity allows one replica per node, and maxReplicas exceeds the node count (2.5)"}
   zone-loss:
-    aeterna-postgres: {any: "the operator's preference keeps instances apart by node, not by zone; in two zones nothing would help (1.4)"}
-    aeterna-qdrant: {2 zones: "of two peers in two zones, each is half (1.4)"}
+    aeterna-postgres: {any: "the default anti-affinity is by node, not by zone; two zones are too few in any case (1.4)"}
+    aeterna-qdrant: {2 zones: "only two peers run, so neither zone has a majority (1.4)"}
   backup-each-hour:
-    ScheduledBackup/aeterna-postgres: {any: "the page's schedule has five fields where CloudNativePG reads six (3.6)"}
+    ScheduledBackup/aeterna-postgres: {any: "the documented schedule has five fields, but CloudNativePG expects six (3.6)"}
   writes-stop:
     postgres: {any: "every commit waits for both standbys (3.2)"}
   one-copy:
     qdrant: {any: "no replication factor is configured (4.2, 4.4)"}
   alert-never-fires:
-    PostgreSQLNotReplicating: {any: "nobody exports its metric (8.2)"}
-    QdrantClusterDegraded: {any: "the metric has no such prefix unless Qdrant is told so (8.3)"}
+    PostgreSQLNotReplicating: {any: "no target exports its metric (8.2)"}
+    QdrantClusterDegraded: {any: "the metric has this prefix only if Qdrant is configured with it (8.3)"}
   alert-fires:
-    StorageIOPSThrottled: {any: "sometimes: it fires for a volume on which nothing happens, and is silent where bytes are taken (8.4)"}
+    StorageIOPSThrottled: {any: "sometimes: it fires for an idle volume, but not for a volume that is filling up (8.4)"}
   not-watched:
-    api: {any: "the policy lets nobody in to the metrics (7.3)"}
+    api: {any: "the NetworkPolicy blocks the metrics port (7.3)"}
   unsteady:
-    "cache: 1 replica has caught up": {any: "two caches that do not know each other (6.1)"}
-    "opal: what server 0 publishes reaches the clients of server 1": {any: "no backbone is configured (5.1)"}
-    "opal: what server 1 publishes reaches the clients of server 0": {any: "no backbone is configured (5.1)"}
+    "cache: 1 replica has caught up": {any: "the two caches do not replicate (6.1)"}
+    "opal: what server 0 publishes reaches the clients of server 1": {any: "no broadcast channel is configured (5.1)"}
+    "opal: what server 1 publishes reaches the clients of server 0": {any: "no broadcast channel is configured (5.1)"}

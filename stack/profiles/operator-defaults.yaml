@@ -1,5 +1,5 @@
-# As recommended, but PostgreSQL has CloudNativePG's own timers and probes, and its operator is deployed as it comes: what users have who
-# configure none. It repeats what docs/findings.md tells.
+# Like `recommended`, but with CloudNativePG's default timers and probes, and its operator deployed unchanged. It reproduces the
+# findings in docs/findings.md.
 basedOn: recommended
 
 postgres:
@@ -32,7 +32,7 @@ postgres:
 changes:
   - patch: Cluster/aeterna-postgres
     section: PostgreSQL High Availability
-    why: the operator's own liveness probe, and no volume for the resident Barman
+    why: the operator's default liveness probe, and no volume for the resident Barman
     with:
       metadata: {annotations: {cnpg.io/podPatch: null}}
       spec: {projectedVolumeTemplate: null}
@@ -52,6 +52,6 @@ changes:
 expected:
   zone-loss:
     aeterna-postgres:
-      2 zones: "of three instances in two zones, two are in one; what is left may not acknowledge anything alone"
+      2 zones: "one zone has two of the three instances, and the remaining instance cannot acknowledge writes alone"
     aeterna-qdrant:
-      2 zones: "of three voters in two zones, two are in one; three zones are needed"
+      2 zones: "one zone has two of the three voters; a quorum needs three zones to survive a zone outage"

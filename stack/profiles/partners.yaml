@@ -1,10 +1,10 @@
-# As recommended, with a second gateway beside it. It shows how a profile deploys a component that others do without.
+# Like `recommended`, with a second gateway. It shows how a profile deploys an optional component.
 basedOn: recommended
 components: [partner-gateway]
 
 expected:
   zone-loss:
     aeterna-postgres:
-      2 zones: "of three instances in two zones, two are in one; what is left may not acknowledge anything alone"
+      2 zones: "one zone has two of the three instances, and the remaining instance cannot acknowledge writes alone"
     aeterna-qdrant:
-      2 zones: "of three voters in two zones, two are in one; three zones are needed"
+      2 zones: "one zone has two of the three voters; a quorum needs three zones to survive a zone outage"

@@ -1,131 +1,130 @@
-# The stack as it should be run: each value with its reason. A manifest names a value as ${postgres.leaseSeconds}.
-# What keeps the page's promises beyond values (spread that can be kept when a zone is gone, tolerations, budgets that neither
-# overlap nor deadlock, alerts over metrics that exist) is in the manifests, each with its reason beside it.
+# The recommended configuration, with a reason for each value. Manifests refer to values as ${postgres.leaseSeconds}.
+# The manifests contain and explain the structural settings: topology spread, tolerations, PodDisruptionBudgets and alerts.
 #
-# The budget behind the numbers: the page promises service again within 30 s, whatever dies.
+# The values aim at the recovery time (RTO) in Aeterna's HA requirements: 30 s after any single failure.
 
 postgres:
-  instances: 3                # one per zone: one can be lost and a primary with a confirming standby remains
-  synchronousNodeCount: 1     # with 2 of 2, the loss of one standby would stop every write
-  synchronousCommit: "on"     # acknowledged once a standby has it on disk; "local" would acknowledge what one disk alone holds
-  maxConnections: 100         # both poolers' pools three times over: connections to a hung primary linger on its side
+  instances: 3                # one per zone; after one fails, a primary and a synchronous standby remain
+  synchronousNodeCount: 1     # with 2 of 2, one failed standby would block all writes
+  synchronousCommit: "on"     # acknowledge once a standby has the commit on disk; "local" would rely on a single disk
+  maxConnections: 100         # three times both poolers' pools, because connections to a hung primary stay open on the server
   storage: 1Gi
-  smartShutdownTimeout: 0     # s; a primary that is stopped does not wait for its clients to leave: the poolers' never do
-  stopDelay: 30               # s; a stop that hangs becomes a crash recovery; the operator's own 1800 s would be half an hour without a primary
-  switchoverDelay: 10         # s; the same for the primary that hands over
-  failoverDelay: 1            # s; the operator looks twice: at once, it stops a primary that the kubelet has just started again
-  leaseSeconds: 3             # s; each failover but the announced one waits for the whole of it; the operator's own: 15
+  smartShutdownTimeout: 0     # s; a stopping primary does not wait for clients, because the poolers never disconnect
+  stopDelay: 30               # s; a hung shutdown becomes a crash recovery; the default of 1800 s would leave no primary for 30 minutes
+  switchoverDelay: 10         # s; the same limit for the old primary in a switchover
+  failoverDelay: 1            # s; makes the operator check twice; with 0, it stops a primary that the kubelet has just restarted
+  leaseSeconds: 3             # s; every unplanned failover waits for the full lease (default: 15)
   leaseRenewSeconds: 2        # s; must be less than the lease
-  leaseRetrySeconds: 1        # s; how often the lease is renewed and looked at: an API write a second
-  probeSeconds: 4             # s; how soon an instance that hangs, or has started, is noticed; the operator's own: 10
-  probeTimeout: 4             # s; a busy machine answers late, and a probe that flaps delays the next failover
-  livenessFailures: 2         # one less than readiness: a hung primary starts again where it is, which is quicker than a failover; so does one that stalls for 8 s
-  hungStopSeconds: 1          # s; what hangs does not stop by being asked; the operator's own: stopDelay
-  walReceiverTimeout: 16s     # must outlast the old primary's stay in the -rw Service (12 s here): a standby that asks it again hangs with it
-  walRetryInterval: 1s        # no commit is acknowledged until the other standby has reconnected; each try calls the resident Barman once
-  walSegmentSize: 2           # MB, set when the database is created; a failover archives the last segment and restores it twice (PostgreSQL's own: 16)
-  recoveryPrefetch: "off"     # a standby asks the archive once for each file that is not there, and not twice: seconds each in a failover
-  walKeepSize: 32MB           # a former primary copies all WAL there is before it follows; slots keep what standbys need (the operator's own: 512MB)
-  walMinSize: 32MB            # the same for files kept to be written again (PostgreSQL's own: 80MB)
-  operatorReplicas: 2         # alone, the operator may be on the very node that is lost with the primary
-  operatorLeaseSeconds: 6     # s; how long the second operator waits for the first: less than a node takes to be called silent
+  leaseRetrySeconds: 1        # s; how often the lease is renewed and checked: one API write per second
+  probeSeconds: 4             # s; how quickly a hung or newly started instance is detected (default: 10)
+  probeTimeout: 4             # s; a busy host responds slowly, and a flapping probe delays the next failover
+  livenessFailures: 2         # one less than readiness, so a hung primary restarts in place, which is faster than a failover; an 8 s stall also restarts it
+  hungStopSeconds: 1          # s; a hung process does not react to SIGTERM (default: stopDelay)
+  walReceiverTimeout: 16s     # must exceed the time the old primary stays in the -rw Service (12 s), or a standby reconnects to it and hangs
+  walRetryInterval: 1s        # commits wait until the other standby reconnects; each attempt calls the resident Barman once
+  walSegmentSize: 2           # MB, fixed when the database is created; a failover archives the last segment and restores it twice (default: 16)
+  recoveryPrefetch: "off"     # a standby queries the archive once per missing file instead of twice; each query takes seconds in a failover
+  walKeepSize: 32MB           # a former primary copies all WAL before it rejoins; replication slots keep what standbys need (default: 512MB)
+  walMinSize: 32MB            # the same reason, for recycled WAL files (default: 80MB)
+  operatorReplicas: 2         # a single replica could fail together with the primary's node
+  operatorLeaseSeconds: 6     # s; how long the standby operator waits for the leader; shorter than node failure detection
   operatorRenewSeconds: 4     # s; must be less than the lease
-  operatorCpu: "1"            # it works for seconds in a failover; a tenth of a processor, as it comes, makes them tens
-  operatorTcpRetries: 3       # a silent machine that it had just asked costs it 3 s and not 30; kubelets must allow net.ipv4.tcp_retries2
-  operatorDnsTimeout: 1       # s; then it asks again, in time to reach its plugin
-  standbyTcpTimeout: 3000     # ms; until a standby gives up a silent primary, after asking it at half of walReceiverTimeout; nobody is promoted before
-  tolerationSeconds: 0        # s; a silent node's instances leave the operator's list, and it stops asking them
+  operatorCpu: "1"            # a failover takes seconds of CPU time; the default limit of 100m stretches that to tens of seconds
+  operatorTcpRetries: 3       # a request to an unreachable node fails after 3 s instead of 30 s; kubelets must allow net.ipv4.tcp_retries2
+  operatorDnsTimeout: 1       # s; the operator retries the lookup in time to reach its plugin
+  standbyTcpTimeout: 3000     # ms; a standby pings at half of walReceiverTimeout and drops an unreachable primary after this time; promotion waits for it
+  tolerationSeconds: 0        # s; instances on an unreachable node are evicted at once, so the operator stops querying them
 
 pooler:
-  replicas: 2                 # one can be drained or lost
-  poolSize: 10                # server connections of each pooler
-  connectTimeout: 4           # s; a connect into the void is given up before it eats the failover's budget, a slow login is not
-  loginRetry: 1               # s; PgBouncer's own 15 s would be added to every failover
-  queryWaitTimeout: 5         # s; a client waits no longer than this for a server connection (its own default: 120 s)
-  queryTimeout: 15            # s; a query on a frozen primary is given up before another one is there; a commit that waits for a standby is not: its session would stay, and a new one come
-  drainSeconds: 5             # s; endpoints forget a leaving pod in one or two seconds
+  replicas: 2                 # one can be drained or fail
+  poolSize: 10                # server connections per pooler
+  connectTimeout: 4           # s; short enough not to delay a failover, long enough for a slow login
+  loginRetry: 1               # s; PgBouncer's default of 15 s would be added to every failover
+  queryWaitTimeout: 5         # s; how long a client waits for a server connection (default: 120)
+  queryTimeout: 15            # s; ends queries on a frozen primary before the failover does, but outlasts a wait for a standby, or such sessions would pile up
+  drainSeconds: 5             # s; a terminating pod is removed from the endpoints within 1 to 2 s
 
 qdrant:
-  peers: 3                    # one per zone; a majority of them survives the loss of any one
-  minAvailable: 2             # the page's PodDisruptionBudget, and what a quorum needs
-  shards: 3                   # each peer spreads the writes of its own
-  replicationFactor: 3        # the default of 1 loses a third of the points with each peer
-  writeConsistencyFactor: 2   # acknowledged on two peers: with 1, a write could be on the lost one alone
-  dimensions: 32              # of the vectors; enough to tell memories apart, and requests stay small
-  tickPeriodMs: 100           # ms, Qdrant's default: a new leader after 2 to 4 s
-  drainSeconds: 3             # s; endpoints forget a leaving peer in one or two seconds
-  metricsPrefix: qdrant_      # the page's alerts name their metrics so
+  peers: 3                    # one per zone; a majority survives the failure of any one
+  minAvailable: 2             # the PodDisruptionBudget in the HA requirements, and the size of a quorum
+  shards: 3                   # one per peer, to spread the writes
+  replicationFactor: 3        # with the default of 1, each failed peer loses a third of the points
+  writeConsistencyFactor: 2   # acknowledge on two peers; with 1, a write could exist only on the failed peer
+  dimensions: 32              # vector size; enough to distinguish memories while keeping requests small
+  tickPeriodMs: 100           # ms, Qdrant's default; a new leader is elected after 2 to 4 s
+  drainSeconds: 3             # s; a terminating peer is removed from the endpoints within 1 to 2 s
+  metricsPrefix: qdrant_      # the prefix that the alerts in the HA requirements use
   storage: 1Gi
 
 api:
-  minReplicas: 3              # the page's minimum
-  maxReplicas: 10             # the page's; the spread over nodes and zones has room for it on six workers
-  targetCpu: 70               # %, the page's
-  targetMemory: 80            # %, the page's
-  scaleDownAfterSeconds: 120  # Kubernetes' own 300 s of looking back would hold a testbed's replicas far into the next run
-  cpu: 50m                    # a replica of the offline API takes a fifth of this idle; the page's 500m would not fit a laptop
-  memory: 64Mi                # and a third of this
-  minAvailable: 2             # the page's PodDisruptionBudget: one may be away
-  drainDelay: 5s              # serves on while endpoints forget it
-  startDelay: 0s              # test hook: a planted replica that starts too slowly
+  minReplicas: 3              # from the HA requirements
+  maxReplicas: 10             # from the HA requirements; fits the topology spread on six workers
+  targetCpu: 70               # %, from the HA requirements
+  targetMemory: 80            # %, from the HA requirements
+  scaleDownAfterSeconds: 120  # with the default of 300 s, extra replicas would last far into the next run
+  cpu: 50m                    # an idle substitute replica uses a fifth of this; the 500m in the HA requirements would not fit on a laptop
+  memory: 64Mi                # an idle substitute replica uses a third of this
+  minAvailable: 2             # the PodDisruptionBudget in the HA requirements: one replica may be down
+  drainDelay: 5s              # keeps serving until the pod is removed from the endpoints
+  startDelay: 0s              # test hook for a planted defect: a replica that starts too slowly
 
 cache:
-  instances: 2                # the page's "primary + replica": one per zone
-  appendOnly: "yes"           # what is acknowledged was handed to the system: the death of a process, or of both, loses nothing
-  appendFsync: everysec       # a second of a machine's life at most; every write on disk before its answer is not what a cache is for
+  instances: 2                # "primary + replica" in the HA requirements, in different zones
+  appendOnly: "yes"           # acknowledged writes have reached the kernel, so they survive a crash of one or both processes
+  appendFsync: everysec       # a node failure loses at most one second; an fsync per write is too slow for a cache
   maxMemory: 128mb
-  replicationTimeoutSeconds: 5 # s; a replica of a silent master, a master of a silent replica: both notice
+  replicationTimeoutSeconds: 5 # s; how quickly the primary and the replica detect that the other is unreachable
   storage: 256Mi
-  operatorReplicas: 2         # Dragonfly's operator comes alone; alone, it can be on the very node that takes the master away
-  operatorLeaseSeconds: 12    # s; what the loss of the working operator together with the master adds; with 6 it ends for a blip of 5 s
-  operatorRetrySeconds: 5     # s; as Dragonfly's operator
-  patienceSeconds: 10         # s; how long an instance that may hold newer data is waited for when nobody is sure to have it
-  tolerationSeconds: 0        # s; until a silent node's pod is deleted: only then is another one made the primary
+  operatorReplicas: 2         # Dragonfly's default of one replica could fail together with the primary's node
+  operatorLeaseSeconds: 12    # s; added to the outage if the active operator fails with the primary; with 6, a 5 s interruption makes it exit
+  operatorRetrySeconds: 5     # s; the same as Dragonfly's operator
+  patienceSeconds: 10         # s; how long to wait for an instance that may have newer data, if no other is known to be current
+  tolerationSeconds: 0        # s; until a pod on an unreachable node is deleted, which is what triggers the failover
 
-# The servers tell one another of updates through PostgreSQL. That couples them to its failover, as Redis would couple them to the
-# cache's; but only the driver for PostgreSQL can be told to notice a primary that fell silent.
+# The servers broadcast updates through PostgreSQL, so they depend on its failover. With Redis they would depend on the cache's failover
+# instead, and only the PostgreSQL driver can be configured to detect an unreachable primary.
 opal:
-  name: opal-server           # the page's label; the chart's pods are labelled aeterna-opal-server, and the page's selectors miss them
-  replicas: 2                 # the page's minimum
-  minAvailable: 1             # the page's PodDisruptionBudget
-  keepaliveIdle: 3            # s; with the next two: a silent backbone is given up after 6 s, OPAL's own 60 s would be the whole budget
+  name: opal-server           # the label that the HA requirements select; the chart labels its pods aeterna-opal-server instead
+  replicas: 2                 # the minimum in the HA requirements
+  minAvailable: 1             # the PodDisruptionBudget in the HA requirements
+  keepaliveIdle: 3            # s; with the next two values, an unreachable broadcast channel is closed after 6 s (default: 60)
   keepaliveInterval: 1        # s
   keepaliveCount: 3
-  reconnectBackoffMax: 1      # s; OPAL's own 30 s would be added to every failover
-  resyncSettle: 2             # s; the other server reconnects as well before what was held back is sent again
-  drainSeconds: 3             # s; endpoints forget a leaving pod in one or two seconds
+  reconnectBackoffMax: 1      # s; OPAL's default of 30 s would be added to every failover
+  resyncSettle: 2             # s; lets the other server reconnect before buffered updates are resent
+  drainSeconds: 3             # s; a terminating pod is removed from the endpoints within 1 to 2 s
 
 monitoring:
-  scrapeInterval: 5s          # a failover takes tens of seconds; asked every 60 s, as is the default, it would fall between two looks
-  scrapeTimeout: 4s           # below the interval
-  kubeletInterval: 15s        # a kubelet's metrics cost it most; volumes fill slowly
-  databaseInterval: 15s       # each look at an instance of PostgreSQL makes a dozen connections, each a process
-  promiseFor: 30s             # what the page allows service to be away
-  soonFor: 10s                # for what must never be, or is already the outcome of a long wait; two looks
-  slowFor: 1m                 # for what is normal for a while during updates and scaling
-  replicationLagBytes: 1000000 # the page's 1 MB
-  slowSyncMillis: 200         # ms; SSDs need 1 to 10, throttled ones hundreds; the testbed's many databases on one disk up to 100
-  leastFreeShare: 0.05        # of a volume that has a file system of its own
+  scrapeInterval: 5s          # a failover takes tens of seconds, so the default of 60 s could miss it
+  scrapeTimeout: 4s           # must be less than the interval
+  kubeletInterval: 15s        # kubelet metrics are the most expensive to scrape, and volumes fill slowly
+  databaseInterval: 15s       # each scrape of a PostgreSQL instance opens a dozen connections, each with its own process
+  promiseFor: 30s             # the longest outage that the HA requirements allow
+  soonFor: 10s                # two scrapes; for conditions that must never occur or that already follow a long wait
+  slowFor: 1m                 # for conditions that are briefly normal during rollouts and scaling
+  replicationLagBytes: 1000000 # 1 MB, from the HA requirements
+  slowSyncMillis: 200         # ms; SSDs take 1 to 10, throttled disks hundreds, and the testbed's shared disk up to 100
+  leastFreeShare: 0.05        # of a volume that has its own file system
 
-# The API and the pooler, which can run anywhere.
+# The API and the pooler, which can run on any node.
 stateless:
-  evictAfterSeconds: 120      # s on a node that is not ready (Kubernetes' own: 300); sooner, they all start elsewhere amid its failovers or its reboot, and starve the replicas that serve
+  evictAfterSeconds: 120      # s on a NotReady node (default: 300); earlier replacements start during the failover or reboot and starve the serving replicas of CPU
 
 backup:
-  schedule: "0 2 * * *"       # the page's: 2 AM UTC, every day
-  retention: 2d               # as long as the database can be restored to a time
+  schedule: "0 2 * * *"       # from the HA requirements: daily at 02:00 UTC
+  retention: 2d               # the point-in-time recovery window
   storage: 2Gi
-  switchEvery: 60             # s; WAL is handed over at least this often while anything is written: the loss window of the archive
-  ioTimeout: 10               # s of silence of the object store, then WAL is handed over anew; its own 60 s would hold a stopping primary
-  fetchPatience: 2            # s; the same for a standby that asks the archive: it is not promoted meanwhile
-  pluginReplicas: 2           # the operator does nothing without the plugin; alone, it can be on the very node that takes the primary away
+  switchEvery: 60             # s; WAL is archived at least this often while there are writes: the archive's RPO
+  ioTimeout: 10               # s without a response from the object store before an upload is retried; the default of 60 s would delay a stopping primary
+  fetchPatience: 2            # s; the same timeout for a standby's archive queries, which delay its promotion
+  pluginReplicas: 2           # the operator cannot fail over without the plugin, and a single replica could fail with the primary's node
 
-# What it cannot be, and where: `./chaos up` lists it, and fails on anything else. Kind, object, number of zones, reason.
+# Known issues, by kind, object and number of zones, each with a reason. `./chaos up` lists them and fails on any other issue.
 expected:
   zone-loss:
     aeterna-postgres:
       1 zone: "there is no other zone"
-      2 zones: "of three instances in two zones, two are in one; what is left may not acknowledge anything alone"
+      2 zones: "one zone has two of the three instances, and the remaining instance cannot acknowledge writes alone"
     aeterna-qdrant:
       1 zone: "there is no other zone"
-      2 zones: "of three voters in two zones, two are in one; three zones are needed"
+      2 zones: "one zone has two of the three voters; a quorum needs three zones to survive a zone outage"

@@ -1,7 +1,6 @@
-# How a peer starts. A peer that belongs to a cluster already ignores --bootstrap; it matters for an empty volume alone:
-# at the very first start, and when a volume was lost. Then the peer has a new id, and is refused until whoever operates the cluster
-# removes the old one (DELETE /cluster/peer/<old>?force=true). Once it has joined, its replicas must be created again
-# (POST /collections/<name>/cluster, replicate_shard).
+# The start script of a peer. --bootstrap matters only with an empty volume: at the first start, and after a volume is lost. A peer that
+# lost its volume has a new ID and is rejected until an administrator removes the old ID (DELETE /cluster/peer/<old>?force=true). After
+# it joins, its replicas must be recreated (POST /collections/<name>/cluster, replicate_shard).
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -14,11 +13,11 @@ data:
   initialize.sh: |
     #!/bin/sh
     set -eu
-    # Docker 29 starts containers with a soft limit of 1,024 open files. Qdrant asks for 10,000 and does not raise the limit itself.
+    # Docker 29 starts containers with a soft limit of 1,024 open files. Qdrant needs 10,000 and does not raise the limit itself.
     ulimit -S -n "$(ulimit -H -n)" 2>/dev/null || true
     index=${HOSTNAME##*-}
     host() { echo "${HOSTNAME%-*}-$1.aeterna-qdrant-headless"; }
-    # It answers there once it belongs to a cluster. Qdrant's own image has bash and no wget.
+    # A peer answers GET /cluster once it has joined a cluster. The upstream image has bash but no wget.
     belongs() {
       if command -v wget >/dev/null; then
         timeout 3 wget -q -O /dev/null "http://$(host "$1"):6333/cluster" 2>/dev/null
@@ -27,7 +26,7 @@ data:
           "$(host "$1")" 2>/dev/null
       fi
     }
-    # A pod that no node has room for has no address.
+    # An unscheduled pod has no IP address.
     placed() {
       if command -v wget >/dev/null; then
         case $(timeout 3 wget -q -O /dev/null "http://$(host "$1"):6335" 2>&1) in *"bad address"*) return 1 ;; esac
@@ -50,12 +49,13 @@ data:
           break
         fi
       done
-      # Only the first one founds a cluster, and only when nobody has one: with its volume lost it would found a second one.
+      # Only the first peer bootstraps a cluster, and only if none exists. Otherwise it would create a second one after losing its
+      # volume.
       if [ -n "$seed" ] || [ "$index" = 0 ] || [ -e storage/raft.db ] || [ -e storage/raft_state.json ]; then
         break
       fi
-      # In Qdrant's chart that is peer 0 and nobody else. When all peers are placed at once and there is no room for all, chance decides
-      # who stays Pending; if it is peer 0, the next one founds the cluster after a minute, or there would never be any.
+      # In Qdrant's chart, only peer 0 bootstraps. If not all peers can be scheduled, a random one stays Pending. If that is peer 0, the
+      # next peer bootstraps the cluster after a minute.
       if first_placed; then waited=$((waited + 1)); else waited=0; fi
       if [ "$waited" -gt 60 ]; then
         founds=yes
@@ -81,12 +81,12 @@ metadata:
     app.kubernetes.io/name: qdrant
     app.kubernetes.io/instance: aeterna-qdrant
   annotations:
-    # For the audit of manifests: what a zone may not take along.
+    # Tells the manifest audit that a majority of these pods must survive a zone outage.
     aeterna.chaos/needs-majority: the peers' consensus
 spec:
   replicas: ${qdrant.peers}
   serviceName: aeterna-qdrant-headless
-  # One after the other would never come back from a full stop: a peer is ready only when most of them are there.
+  # Ordered startup would deadlock after a full stop, because a peer is Ready only when a majority is running.
   podManagementPolicy: Parallel
   selector:
     matchLabels:
@@ -106,7 +106,7 @@ spec:
         runAsNonRoot: true
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
-      # One per zone (in two zones: two and one), never two on a node, never on the control plane or outside every zone.
+      # One peer per zone (two and one in two zones) and at most one per node. Never on the control plane or a node without a zone.
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
@@ -131,7 +131,7 @@ spec:
                     operator: DoesNotExist
                   - key: topology.kubernetes.io/zone
                     operator: Exists
-      # The volume is on its node: an evicted peer could start nowhere else and would only come back later.
+      # The volume is local to its node, so an evicted peer could not start elsewhere and would only return later.
       tolerations:
         - key: node.kubernetes.io/not-ready
           operator: Exists
@@ -182,7 +182,7 @@ spec:
               memory: 64Mi
             limits:
               memory: 512Mi
-          # Ready when it knows what was committed and its own replicas are whole; once ready, it says so for good, as Qdrant does.
+          # Ready once the peer has the committed state and its replicas are active. As in Qdrant, it then stays Ready.
           readinessProbe:
             httpGet:
               path: /readyz
@@ -197,7 +197,7 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
-          # Endpoints forget a leaving peer in one or two seconds.
+          # A terminating peer is removed from the endpoints within 1 to 2 s.
           lifecycle:
             preStop:
               exec:

@@ -1,4 +1,4 @@
-# Gives the peers their names. They must find each other before anybody is ready: readiness itself waits for that.
+# Gives the peers stable host names. It includes unready pods, because peers must find each other to become Ready.
 apiVersion: v1
 kind: Service
 metadata:
@@ -19,7 +19,7 @@ spec:
     - name: p2p
       port: 6335
 ---
-# Any peer: each of them answers for the whole cluster.
+# Routes to any peer. Every peer serves the entire cluster.
 apiVersion: v1
 kind: Service
 metadata:
@@ -30,7 +30,7 @@ metadata:
     app.kubernetes.io/instance: aeterna-qdrant
 spec:
   type: NodePort
-  # Cluster: no peer runs on the control-plane node, where clients enter.
+  # Cluster: external clients connect through the control plane node, which runs no peer.
   externalTrafficPolicy: Cluster
   selector:
     app.kubernetes.io/name: qdrant
@@ -41,7 +41,7 @@ spec:
       targetPort: rest
       nodePort: 30633
 ---
-# One peer each, ready or not: what the cluster says of itself differs from peer to peer exactly when it matters.
+# One Service per peer, Ready or not, because peers can disagree about the cluster's state during a fault.
 apiVersion: v1
 kind: Service
 metadata:

@@ -1,4 +1,4 @@
-# A base backup now, beside those of the schedule.
+# An on-demand base backup, in addition to the scheduled ones.
 apiVersion: postgresql.cnpg.io/v1
 kind: Backup
 metadata:

@@ -1,12 +1,12 @@
-# The database as it was at ${restore.time}, restored from the object store into a cluster of its own, beside the one that was backed up and
-# whether that still exists or not. Applied when somebody asks for it, and removed by deleting it.
+# Restores the database to ${restore.time} from the object store, as a separate Cluster. The original Cluster does not have to exist.
+# This manifest is applied on demand. Delete the Cluster to clean up.
 apiVersion: postgresql.cnpg.io/v1
 kind: Cluster
 metadata:
   name: ${restore.name}
   namespace: aeterna
   annotations:
-    # What it writes is nobody's past.
+    # The restored Cluster must not write WAL to the archive.
     cnpg.io/skipWalArchiving: enabled
 spec:
   instances: 1

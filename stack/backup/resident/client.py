@@ -15,7 +15,7 @@ import sys
 import zlib
 from contextlib import suppress
 
-# Python, the C library and boto3 read these as they load, so each set of values needs a server of its own.
+# Python, the C library and boto3 read these as they load, so each set of values needs its own server.
 # The server gets no other variables, and therefore holds no credentials.
 STARTUP_VARIABLES = (b"PYTHON", b"LANG", b"LC_", b"TZ", b"HOME", b"LD_", b"OPENSSL_", b"BOTO_")
 FORWARDED_SIGNALS = (signal.SIGHUP, signal.SIGINT, signal.SIGQUIT, signal.SIGTERM, signal.SIGUSR1, signal.SIGUSR2, signal.SIGALRM)
@@ -90,7 +90,7 @@ def send_signal(pid: int, number: int) -> None:
 
 
 def submit(script: str) -> tuple[socket.socket, int]:
-    """Has the server start the command. Returns the connection and the PID of the process that runs it."""
+    """Asks the server to start the command. Returns the connection and the PID of the process that runs it."""
     # If a standard stream is closed, the socket would take its number.
     for stream in range(3):
         os.fstat(stream)

@@ -1,8 +1,8 @@
-# In what Dragonfly's operator is deployed otherwise than its own manifest says.
+# Changes to the upstream manifest of Dragonfly's operator.
 changes:
   - patch: Deployment/dragonfly-operator-controller-manager
     section: Dragonfly Cache
-    why: alone, it may be on the very node that is lost with the primary
+    why: a single replica could fail together with the primary's node
     with:
       spec:
         replicas: 2

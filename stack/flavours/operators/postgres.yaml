@@ -1,10 +1,10 @@
-# In what CloudNativePG's operator is deployed otherwise than its own manifest says.
+# Changes to the upstream manifest of CloudNativePG's operator.
 changes:
   - patch: Deployment/cnpg-controller-manager
     section: PostgreSQL High Availability
     why: >-
-      alone, it may be on the very node that is lost with the primary; with a tenth of a processor it is slow when it counts; and for an
-      answer from a machine that is gone it waits as long as the kernel goes on sending the question, as standbys do
+      a single replica could fail together with the primary's node; a CPU limit of 100m slows down failovers; and, like the standbys,
+      the operator waits for an unreachable node until the kernel stops retransmitting
     with:
       spec:
         replicas: ${postgres.operatorReplicas}
@@ -12,7 +12,8 @@ changes:
           spec:
             securityContext:
               sysctls: [{name: net.ipv4.tcp_retries2, value: "${postgres.operatorTcpRetries}"}]
-            # It looks its plugin up by name, and a lost node may have had a name server: the resolver's own 5 s are all that it waits.
+            # The operator resolves its plugin by DNS and waits only 5 s. The default resolver timeout would use all of that if a DNS
+            # replica was on the failed node.
             dnsConfig:
               options: [{name: timeout, value: "${postgres.operatorDnsTimeout}"}]
             affinity:
@@ -22,14 +23,14 @@ changes:
                     podAffinityTerm:
                       topologyKey: topology.kubernetes.io/zone
                       labelSelector: {matchLabels: {app.kubernetes.io/name: cloudnative-pg}}
-              # A node for databases shall not take the operator along that replaces its primary.
+              # Avoids database nodes, so that one node failure does not take down both the primary and the operator.
               nodeAffinity:
                 preferredDuringSchedulingIgnoredDuringExecution:
                   - weight: 100
                     preference:
                       matchExpressions: [{key: workload, operator: NotIn, values: [database]}]
             tolerations:
-              # As long as the plugin's, which must be beside it.
+              # The same duration as for the plugin, which must run next to the operator.
               - key: node.kubernetes.io/not-ready
                 operator: Exists
                 effect: NoExecute

@@ -1,26 +1,26 @@
-# What ours does that Aeterna's own image does otherwise. Without the chart's authentication, which trusts its headers then.
+# Patches for Aeterna's upstream image. The chart's authentication is disabled, so the server trusts request headers.
 changes:
   - add:
       apiVersion: v1
       kind: Secret
       metadata: {name: aeterna-kms-local, namespace: aeterna}
-      # 32 bytes, as the chart generates them; of a disposable testbed, where they guard nothing.
+      # 32 bytes, as the chart generates. The key is public and only for disposable testbeds.
       stringData: {kms-local-key: YWV0ZXJuYS1jaGFvcy1hZXRlcm5hLWNoYW9zLWtleSE=}
     section: Aeterna Deployment
     why: the server does not start without a key
   - patch: Cluster/aeterna-postgres
     section: Aeterna Deployment
-    why: what Aeterna's migrations need of a new database
+    why: prepares a new database for Aeterna's migrations
     with:
       spec:
         bootstrap:
           initdb:
             postInitApplicationSQL:
-              # Migration 025 creates a role with BYPASSRLS, which takes a superuser. It must be the database's owner: the server alters
-              # the migrated tables at every start.
+              # Migration 025 creates a role with BYPASSRLS, which requires a superuser. That superuser must be the database owner,
+              # because the server alters the migrated tables at every start.
               - ALTER ROLE aeterna SUPERUSER
-              # At this release the migrations fail on an empty database: 009 divides this table's times, which the server creates as
-              # timestamps. With the numbers of earlier releases it passes, and 035 converts them.
+              # In this release, the migrations fail on an empty database: 009 divides this table's time columns, which the server
+              # creates as timestamps. It passes with the numeric columns of earlier releases, and 035 converts them.
               - >-
                 CREATE TABLE organizational_units (id text PRIMARY KEY, name text NOT NULL, type text NOT NULL,
                 parent_id text REFERENCES organizational_units (id), tenant_id text NOT NULL, metadata jsonb DEFAULT '{}',
@@ -31,7 +31,7 @@ changes:
       kind: Job
       metadata: {name: aeterna-migration, namespace: aeterna}
       spec:
-        # A Job cannot be changed, so none stays in the way of the next deployment. Running it again changes nothing.
+        # Jobs are immutable, so a finished Job is deleted before the next deployment. Running it again is harmless.
         ttlSecondsAfterFinished: 0
         activeDeadlineSeconds: 1800
         template:
@@ -45,7 +45,7 @@ changes:
               - name: migration
                 image: "${image.real.api}"
                 imagePullPolicy: IfNotPresent
-                # It starts before the database does. Restarts by the kubelet would back off for minutes.
+                # Retries in a loop because the Job starts before the database. Kubelet restarts would back off for minutes.
                 command: [sh, -c, "trap 'exit 1' TERM; until aeterna admin migrate up; do sleep 2; done"]
                 env:
                   - {name: PG_HOST, value: aeterna-postgres-rw}
@@ -55,16 +55,16 @@ changes:
                 resources: {requests: {cpu: 100m, memory: 128Mi}, limits: {memory: 256Mi}}
                 securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
     section: Aeterna Deployment
-    why: the server writes its administrator into tables that only the migrations create; they run on the primary, past the pooler
+    why: the server writes its administrator account to tables that only the migrations create; they run directly on the primary
   - patch: Deployment/aeterna
     section: Aeterna Deployment
-    why: the upstream image, with the settings that its chart gives it
+    why: the upstream image, with the settings from its chart
     with:
       spec:
         template:
           spec:
-            securityContext: {runAsUser: 1000}         # the image's own user, whose home it is
-            # All manifests are applied at once, and the migrations take no lock: one Job runs them, and the replicas wait for it.
+            securityContext: {runAsUser: 1000}         # the image's user, which owns the home directory
+            # All manifests are applied together, and the migrations take no lock. One Job runs them, and the replicas wait for it.
             initContainers:
               - name: migrated
                 image: "${image.real.api}"
@@ -91,9 +91,9 @@ changes:
                   - {name: RD_PORT, value: "6379"}
                   - {name: QD_PORT, value: "6334"}
                   - {name: AETERNA_K8S_NAMESPACE, value: aeterna}
-                  # A repository that it makes when it starts; its own choice is the read-only folder that it runs in, and it would end there.
+                  # The server creates this repository at startup. The default is its read-only working directory, where it would fail.
                   - {name: AETERNA_KNOWLEDGE_REPO_PATH, value: /home/aeterna/.cache/knowledge-repo}
-                # The chart's requests: the autoscaler's percentages are of them, and by ours it would have ten replicas at once.
+                # The chart's requests. With the substitute's smaller requests, the autoscaler would immediately scale to ten replicas.
                 resources: {requests: {memory: 256Mi}, limits: {memory: 1Gi}}
                 volumeMounts:
                   - {name: tmp, mountPath: /tmp}

@@ -1,8 +1,8 @@
-# What ours does that Qdrant's own image does otherwise.
+# Patches for Qdrant's upstream image.
 changes:
   - patch: StatefulSet/aeterna-qdrant
     section: Qdrant Vector Database
-    why: the upstream image, which writes beside its volume too
+    why: the upstream image, which also writes outside its volume
     with:
       spec:
         template:
@@ -10,7 +10,7 @@ changes:
             containers:
               - name: qdrant
                 env:
-                  # Otherwise every peer reports its usage to Qdrant's makers.
+                  # By default, every peer sends usage statistics to Qdrant's vendor.
                   - {name: QDRANT__TELEMETRY_DISABLED, value: "true"}
                 securityContext: {readOnlyRootFilesystem: false}
                 resources: {limits: {memory: 1Gi}}

@@ -1,6 +1,6 @@
-# What profiles mean that were written for an earlier version of the stack.
+# Compatibility with profiles that were written for an earlier version of the stack.
 
-# Values that they do not have: what holds then.
+# Values that were added later, with the default for profiles that lack them.
 since:
   postgres.synchronousCommit: "on"
   postgres.smartShutdownTimeout: 0
@@ -33,19 +33,19 @@ since:
   backup.pluginReplicas: 2
   monitoring.databaseInterval: 5s
 
-# Values that nothing reads any more, and why: they are passed over.
+# Values that are no longer used, with the reason. They are skipped and reported.
 gone:
-  postgres.synchronousMode: CloudNativePG is always told how many standbys a commit waits for (synchronousNodeCount)
-  postgres.synchronousModeStrict: with no standby left, commits always wait
+  postgres.synchronousMode: CloudNativePG always uses a fixed number of synchronous standbys (synchronousNodeCount)
+  postgres.synchronousModeStrict: commits always wait if no standby is available
   postgres.synchronousStandbyNames: CloudNativePG names the standbys itself
-  postgres.failsafeMode: it was Patroni's
-  postgres.ttl: it was Patroni's; CloudNativePG has leaseSeconds
-  postgres.loopWait: it was Patroni's; CloudNativePG has leaseRetrySeconds
-  postgres.retryTimeout: it was Patroni's; CloudNativePG has leaseRenewSeconds
-  postgres.primaryStartTimeout: it was Patroni's
-  postgres.primaryStopTimeout: it was Patroni's; CloudNativePG has stopDelay
-  backup.retentionFull: Barman keeps backups by their age (retention)
+  postgres.failsafeMode: this was a Patroni setting
+  postgres.ttl: this was a Patroni setting; CloudNativePG has leaseSeconds
+  postgres.loopWait: this was a Patroni setting; CloudNativePG has leaseRetrySeconds
+  postgres.retryTimeout: this was a Patroni setting; CloudNativePG has leaseRenewSeconds
+  postgres.primaryStartTimeout: this was a Patroni setting
+  postgres.primaryStopTimeout: this was a Patroni setting; CloudNativePG has stopDelay
+  backup.retentionFull: Barman keeps backups by age (retention)
   backup.archiveTimeout: CloudNativePG waits for the object store as long as Barman does (ioTimeout)
-  backup.queueMax: CloudNativePG gives up no WAL; what the object store does not take stays on the primary's volume
-  cache.drainSeconds: Dragonfly's pods have no preStop hook; it would only lengthen the time in which a deleted primary loses writes
+  backup.queueMax: CloudNativePG never drops WAL; it stays on the primary's volume until it is archived
+  cache.drainSeconds: Dragonfly's pods have no preStop hook; one would only extend the period in which a deleted primary loses writes
   cache.shutdownSeconds: the cache does not wait for its replica when it stops

@@ -7,5 +7,5 @@ nodes:
     image: {{ .Values.image }}
     labels: {topology.kubernetes.io/zone: a}
 # What must come of it:
-# refused: it:7: a template is to be filled here before it is YAML
-#   Write the value in place of {{ … }}.
+# refused: it:7: this line contains an unrendered template expression
+#   Replace {{ … }} with its value.

@@ -6,5 +6,5 @@ metadata:
 servers: 1
 agents: 3
 # What must come of it:
-# refused: it has no configuration of kind in it
-#   It begins with apiVersion: kind.x-k8s.io/v1alpha4. kind-config/three-zones.yaml is an example.
+# refused: it contains no kind cluster configuration
+#   A kind configuration starts with apiVersion: kind.x-k8s.io/v1alpha4. See kind-config/three-zones.yaml for an example.

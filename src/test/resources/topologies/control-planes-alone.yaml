@@ -9,5 +9,5 @@ nodes:
   - role: control-plane
     labels: {topology.kubernetes.io/zone: c}
 # What must come of it:
-# refused: it:5: there is no worker
-#   Add one or more for each zone to the nodes: - {role: worker, labels: {topology.kubernetes.io/zone: zone-a}}
+# refused: it:5: no worker node is defined
+#   Add at least one worker per zone under nodes: - {role: worker, labels: {topology.kubernetes.io/zone: zone-a}}

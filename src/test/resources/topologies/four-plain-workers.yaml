@@ -8,5 +8,5 @@ nodes:
 - role: worker
 - role: worker
 # What must come of it:
-# refused: it:6: this worker is in no zone (lines 7, 8 and 9 too)
-#   Write its zone into its labels, such as labels: {topology.kubernetes.io/zone: zone-a}
+# refused: it:6: this worker has no zone (lines 7, 8 and 9 too)
+#   Add a zone label, for example labels: {topology.kubernetes.io/zone: zone-a}

@@ -1,4 +1,5 @@
-# The operator makes StatefulSet and Service aeterna-dragonfly, a budget, and the label `role` by which the Service finds the master.
+# The operator creates the StatefulSet and Service aeterna-dragonfly and a PodDisruptionBudget. It also sets the label `role`, by which
+# the Service selects the primary.
 apiVersion: dragonflydb.io/v1alpha1
 kind: Dragonfly
 metadata:
@@ -9,18 +10,18 @@ metadata:
 spec:
   replicas: ${cache.instances}
   image: "${image.real.cache}"
-  imagePullPolicy: IfNotPresent          # the operator's own is Always, which needs the registry at every start
-  # The operator's policy lets in pods of this namespace alone, and clients from the machine come in by the control plane's node.
+  imagePullPolicy: IfNotPresent          # the operator's default is Always, which needs the registry at every start
+  # The operator's NetworkPolicy allows only pods in this namespace, but external clients connect through the control plane node.
   networkPolicyEnabled: false
   args:
-    - --maxmemory=512mb                  # it refuses to start with less than 256 MB for each of its threads
+    - --maxmemory=512mb                  # Dragonfly needs at least 256 MB per thread to start
     - --proactor_threads=2
   resources:
     requests:
       cpu: 20m
       memory: 64Mi
   snapshot:
-    cron: "* * * * *"                    # it has no log of its writes: a snapshot each minute is the most it can keep
+    cron: "* * * * *"                    # Dragonfly has no write log; one snapshot per minute is the highest frequency
     persistentVolumeClaimSpec:
       accessModes: [ReadWriteOnce]
       resources:
@@ -42,7 +43,7 @@ spec:
                 operator: DoesNotExist
               - key: topology.kubernetes.io/zone
                 operator: Exists
-  # The operator takes a primary on a silent node for a healthy one, and fails over only when its pod is deleted.
+  # The operator treats a primary on an unreachable node as healthy until its pod is deleted.
   tolerations:
     - key: node.kubernetes.io/not-ready
       operator: Exists
@@ -53,7 +54,7 @@ spec:
       effect: NoExecute
       tolerationSeconds: ${cache.tolerationSeconds}
 ---
-# The way in from the machine; the operator's own Service has no node port.
+# The endpoint for clients on the host. The operator's Service has no NodePort.
 apiVersion: v1
 kind: Service
 metadata:

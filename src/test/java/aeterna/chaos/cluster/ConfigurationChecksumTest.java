@@ -117,7 +117,7 @@ class ConfigurationChecksumTest {
         var flow = POOLER.replace("metadata:\n      labels:\n        app: pooler", "metadata: {labels: {app: pooler}}");
         assertThatThrownBy(() -> checksum(flow, config("pooler", "", "1")))
                 .isInstanceOf(Problem.class)
-                .hasMessage("manifest:8: a pod's metadata are between braces here");
+                .hasMessage("manifest:8: the pod template's metadata uses flow style ({...})");
     }
 
     @Test

@@ -162,7 +162,7 @@ class ManifestTemplatesTest {
             kind: ConfigMap
             data: {a: b}
             data: {c: d}
-            """)).containsExactly("bad.yaml:4: the key 'data' stands twice");
+            """)).containsExactly("bad.yaml:4: duplicate key 'data'");
     }
 
     @Test
@@ -170,7 +170,7 @@ class ManifestTemplatesTest {
         assertThatThrownBy(() -> ManifestTemplates.fill(
                         "bad.yaml", "kind: Pod\nspec: ${api.replicsa}\n", Map.of("api.replicas", "3")))
                 .isInstanceOf(Problem.class)
-                .hasMessageContaining("bad.yaml:2: nothing fills ${api.replicsa}");
+                .hasMessageContaining("bad.yaml:2: no value is defined for ${api.replicsa}");
     }
 
     private static List<String> complaints(Path file, Map<String, String> values) throws IOException {

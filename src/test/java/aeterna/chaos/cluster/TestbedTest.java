@@ -17,17 +17,17 @@ class TestbedTest {
     @Test
     void everyPowerThatATestbedLacksIsRefusedByItsName() {
         var powers = Map.<Function<Testbed, Object>, String>of(
-                Testbed::machines, "power over its machines",
-                Testbed::nodeResidue, "a look into its machines",
-                Testbed::podProcesses, "access to the processes of its pods",
-                Testbed::traffic, "power over the packets of its network",
-                Testbed::prober, "connections from inside its machines",
-                Testbed::strain, "a way to use up what one of its machines has",
-                Testbed::volumes, "access to the volumes of its pods");
+                Testbed::machines, "node power control",
+                Testbed::nodeResidue, "node inspection",
+                Testbed::podProcesses, "access to pod processes",
+                Testbed::traffic, "network fault injection",
+                Testbed::prober, "connection checks from nodes",
+                Testbed::strain, "node resource stress",
+                Testbed::volumes, "access to pod volumes");
         assertThat(foreign.hasMachines()).isFalse();
         powers.forEach((power, named) -> assertThatThrownBy(() -> power.apply(foreign))
                 .isInstanceOf(Problem.class)
-                .hasMessage("the testbed staging (foreign) does not offer " + named));
+                .hasMessage("the testbed staging (foreign) does not support " + named));
     }
 
     @Test
@@ -36,6 +36,6 @@ class TestbedTest {
         assertThat(ours.address(30080)).isEqualTo("127.0.0.1:1");
         assertThatThrownBy(() -> ours.address(29999))
                 .isInstanceOf(Problem.class)
-                .hasMessageContaining("does not publish port 29999");
+                .hasMessageContaining("does not publish node port 29999");
     }
 }

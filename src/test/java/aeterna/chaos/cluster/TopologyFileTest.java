@@ -75,7 +75,7 @@ class TopologyFileTest {
                 .isInstanceOfSatisfying(
                         Problem.class,
                         problem -> assertThat(problem.remedy()).isEqualTo("Did you mean two-zones.yaml?"))
-                .hasMessage("there is no file kind-config/two-zone.yaml");
+                .hasMessage("the file kind-config/two-zone.yaml does not exist");
     }
 
     @Test
@@ -94,7 +94,7 @@ class TopologyFileTest {
                 .isEqualTo("image: a:$1\n");
         assertThatThrownBy(() -> ManifestTemplates.fill("f.yaml", "x: 1\nimage: ${image.b}\n", Map.of("image.a", "a")))
                 .isInstanceOf(Problem.class)
-                .hasMessage("f.yaml:2: nothing fills ${image.b}");
+                .hasMessage("f.yaml:2: no value is defined for ${image.b}");
     }
 
     @Test

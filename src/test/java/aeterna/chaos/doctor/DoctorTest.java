@@ -177,8 +177,8 @@ class DoctorTest {
         assertThat(diagnosis("engine").remedy()).startsWith("Testbeds run on build.example and publish their ports");
         assertThat(examine())
                 .extracting(Diagnosis::subject)
-                .doesNotContain("ports", "cgroup", "fs.inotify.max_user_instances", "containers' privileges");
-        assertThat(diagnosis("userland-proxy").seen()).isEqualTo("unknown, as the engine runs elsewhere");
+                .doesNotContain("ports", "cgroup", "fs.inotify.max_user_instances", "container privileges");
+        assertThat(diagnosis("userland-proxy").seen()).isEqualTo("unknown, because Docker runs on another host");
 
         programs.fails("docker version --format {{.Server", "Cannot connect");
         assertThat(fixes()).as("starting another engine here").isEmpty();
@@ -189,14 +189,14 @@ class DoctorTest {
         environment.put("HOME", root.toString());
         write(".testcontainers.properties", "docker.client.strategy=x\ntc.host=tcp\\://127.0.0.1\\:49152\n");
         assertThat(state("engine")).isEqualTo(State.MISSING);
-        assertThat(diagnosis("engine").seen()).endsWith("Testcontainers is told to use tcp://127.0.0.1:49152");
+        assertThat(diagnosis("engine").seen()).endsWith("Testcontainers is configured to use tcp://127.0.0.1:49152");
     }
 
     @Test
     void proxiesAreShownWithoutTheirPasswords() {
         environment.put("HTTPS_PROXY", "http://me:secret@corp_proxy.invalid:3128");
         assertThat(diagnosis("proxies").toString()).doesNotContain("secret");
-        assertThat(diagnosis("proxies").seen()).isEqualTo("https by corp_proxy.invalid:3128");
+        assertThat(diagnosis("proxies").seen()).isEqualTo("https via corp_proxy.invalid:3128");
         environment.put("HTTPS_PROXY", "http://me:secret@corp:secret");
         assertThat(state("proxies")).isEqualTo(State.MISSING);
         assertThat(diagnosis("proxies").toString()).doesNotContain("secret");
@@ -206,29 +206,29 @@ class DoctorTest {
     void aRunningEngineIsNotTouched() throws IOException {
         write("proc/self/status", "CapBnd:\t000001fffeffffff\n");
         programs.prints("docker info --format {{.DefaultRuntime}}", "runc");
-        assertThat(state("containers' privileges")).isEqualTo(State.MISSING);
+        assertThat(state("container privileges")).isEqualTo(State.MISSING);
         assertThat(fixes()).isEmpty();
 
         programs.prints("docker info --format {{.DefaultRuntime}}", "runc-without-sys-resource");
-        assertThat(state("containers' privileges")).isEqualTo(State.OK);
+        assertThat(state("container privileges")).isEqualTo(State.OK);
     }
 
     @Test
     void podmanIsNotToldToBeDocker() throws IOException {
         programs.prints("docker version", "Server: linux/amd64/debian-12\n Podman Engine:\n  Version: 4.3.1");
         write("proc/self/status", "CapBnd:\t000001fffeffffff\n");
-        assertThat(state("containers' privileges")).isEqualTo(State.WARNING);
-        assertThat(diagnosis("containers' privileges").remedy()).contains("default_ulimits");
+        assertThat(state("container privileges")).isEqualTo(State.WARNING);
+        assertThat(diagnosis("container privileges").remedy()).contains("default_ulimits");
         assertThat(examine()).extracting(Diagnosis::subject).doesNotContain("userland-proxy");
         assertThat(fixes()).isEmpty();
 
-        assertThat(state("control groups of Podman")).isEqualTo(State.MISSING);
+        assertThat(state("Podman cgroups")).isEqualTo(State.MISSING);
         write("sys/fs/cgroup/cgroup.controllers", "cpu");
-        assertThat(state("control groups of Podman")).isEqualTo(State.OK);
+        assertThat(state("Podman cgroups")).isEqualTo(State.OK);
 
-        assertThat(state("registries of Podman")).isEqualTo(State.MISSING);
+        assertThat(state("Podman registries")).isEqualTo(State.MISSING);
         write("etc/containers/registries.conf.d/a.conf", "[[registry]]\nlocation = \"127.0.0.1\"\ninsecure = true\n");
-        assertThat(state("registries of Podman")).isEqualTo(State.OK);
+        assertThat(state("Podman registries")).isEqualTo(State.OK);
     }
 
     @Test

@@ -67,7 +67,7 @@ class EngineSetupTest {
         String theirs = "{\"default-runtime\": \"mine\"}";
         write("etc/docker/daemon.json", theirs);
         var problem = catchThrowableOfType(Problem.class, this::start);
-        assertThat(problem).hasMessageContaining("makes 'mine' the default runtime");
+        assertThat(problem).hasMessageContaining("sets the default runtime to 'mine'");
         assertThat(config()).isEqualTo(theirs);
         assertThat(programs.commands()).isEmpty();
     }
@@ -94,7 +94,7 @@ class EngineSetupTest {
         programs.fails("docker version", "Cannot connect");
         var problem = catchThrowableOfType(Problem.class, this::start);
         assertThat(problem)
-                .hasMessageContaining("does not answer")
+                .hasMessageContaining("does not respond")
                 .hasMessageContaining("    failed to start daemon: no iptables");
         assertThat(problem.remedy()).contains("aeterna-chaos-dockerd.log");
     }

@@ -24,7 +24,7 @@ class HeadroomTest {
         available(2L << 20);
         assertThatThrownBy(() -> headroom().require(7, true))
                 .isInstanceOf(Problem.class)
-                .hasMessage("there is too little memory for 7 nodes with the stack: 2.0 GiB are available"
+                .hasMessage("not enough memory for 7 nodes with the stack: 2.0 GiB are available"
                         + " (/proc/meminfo), 3.6 GiB are needed (as measured by ./chaos bench)");
         assertThatCode(() -> headroom().require(7, false)).doesNotThrowAnyException();
         assertThatThrownBy(() -> headroom().require(20, false)).hasMessageContaining("20 nodes: 2.0 GiB");
@@ -40,7 +40,7 @@ class HeadroomTest {
         available(6L << 20);
         assertThatCode(() -> headroom().require(7, true)).doesNotThrowAnyException();
         assertThatThrownBy(() -> headroom().require(7, true, all))
-                .hasMessageEndingWith("7.0 GiB are needed (as estimated for upstream's images)")
+                .hasMessageEndingWith("7.0 GiB are needed (as estimated for upstream images)")
                 .isInstanceOfSatisfying(
                         Problem.class, problem -> assertThat(problem.remedy()).contains("--images offline"));
     }
@@ -51,13 +51,13 @@ class HeadroomTest {
         programs.prints("docker info", root.toString());
         // More nodes than any disk has room for.
         assertThatThrownBy(() -> headroom().require(Integer.MAX_VALUE / 1_000_000, true))
-                .hasMessageContaining("too little");
+                .hasMessageContaining("not enough");
         assertThatThrownBy(() -> {
                     available(Long.MAX_VALUE >> 12);
                     headroom().require(Integer.MAX_VALUE, true);
                 })
                 .hasMessageContaining("too little disk")
-                .hasMessageContaining("free in the engine's " + root);
+                .hasMessageContaining("free in Docker's " + root);
     }
 
     @Test

@@ -58,16 +58,16 @@ class MachinePaceTest {
     void aBusyOneIsToldWithWhatItWasMeasuredByAndWhatHelps() throws Exception {
         counts("100 0 0 1000 0 0 0 0", "420 0 0 1036 0 0 0 44");
         assertThat(objection().orElseThrow())
-                .contains("9 % of its processor time is free (/proc/stat, 2 s)")
-                .contains("its own host gives 11 % of it to others")
-                .contains("End other programs")
-                .doesNotContain("a processor takes");
+                .contains("9 % of its CPU time is idle (/proc/stat, 2 s)")
+                .contains("its CPU steal time is 11 %")
+                .contains("Stop other programs")
+                .doesNotContain("a CPU benchmark");
         assertThat(time.nanos()).isLessThan(Duration.ofSeconds(10).toNanos());
     }
 
     @Test
     void aSlowOneIsFoundWithoutTheKernelsCounts() throws Exception {
         work = Duration.ofMillis(130);
-        assertThat(objection().orElseThrow()).contains("a processor takes 130 ms for what usually takes 50");
+        assertThat(objection().orElseThrow()).contains("a CPU benchmark took 130 ms instead of the usual 50 ms");
     }
 }

@@ -38,7 +38,7 @@ class ProxyVariablesTest {
         assertThat(server).hasToString(address);
         assertThat(server.login().orElse(null)).isEqualTo(user == null ? null : Credentials.basic(user, password));
         assertThat(new ProxyVariables(Map.of("https_proxy", variable, "HTTPS_PROXY", "")))
-                .hasToString("https by " + address);
+                .hasToString("https via " + address);
     }
 
     @ParameterizedTest
@@ -52,7 +52,8 @@ class ProxyVariablesTest {
     void whatCannotBeReadIsNamedWithoutThePassword(String variable) {
         assertThatThrownBy(() -> new ProxyVariables(Map.of("HTTP_PROXY", variable)))
                 .isInstanceOf(Problem.class)
-                .hasMessageMatching("the variable HTTP_PROXY names no proxy: the (host|port) in it cannot be read");
+                .hasMessageMatching(
+                        "the variable HTTP_PROXY is not a valid proxy URL: the (host|port) cannot be parsed");
     }
 
     @ParameterizedTest

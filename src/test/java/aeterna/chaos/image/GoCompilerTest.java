@@ -57,7 +57,8 @@ class GoCompilerTest {
                     .isDirectoryContaining("glob:**/packed")
                     .isDirectoryNotContaining("glob:**.conda");
         }
-        assertThat(progress.lines()).anyMatch(line -> line.contains("packed is compiled here") && line.contains("404"));
+        assertThat(progress.lines())
+                .anyMatch(line -> line.contains("compiling packed locally") && line.contains("404"));
     }
 
     @Test
@@ -66,7 +67,7 @@ class GoCompilerTest {
             assertThat(compile(channel, channel.packages().replaceAll("sha256: .", "sha256: x")))
                     .isDirectoryNotContaining("glob:**.conda");
         }
-        assertThat(progress.lines()).anyMatch(line -> line.contains("something else there than its SHA-256"));
+        assertThat(progress.lines()).anyMatch(line -> line.contains("does not match its SHA-256"));
     }
 
     /** Makes the program of a recipe that names packages; the folder that it is in then. */

@@ -219,7 +219,7 @@ class ImagesTest {
         var problem = catchThrowableOfType(
                 Problem.class, () -> images(ImageMode.OFFLINE).ensure(List.of("server"), progress));
         assertThat(problem)
-                .hasMessageContaining("image server: compiling big failed: 'go' ended with exit code 1")
+                .hasMessageContaining("image server: compiling big failed: 'go' exited with code 1")
                 .hasMessageContaining("    line 2\n");
         assertThat(problem.remedy()).contains("registry cannot be reached").contains("server-big.log");
         assertThat(temporary.resolve("cache/log/server-big.log")).content().contains("line 1", "$ go list");
@@ -298,7 +298,7 @@ class ImagesTest {
         programs.removed("docker");
         var problem =
                 catchThrowableOfType(Problem.class, () -> images(ImageMode.AUTO).have(List.of("server")));
-        assertThat(problem).hasMessage("there is no docker command on this machine");
+        assertThat(problem).hasMessage("the docker command is not installed");
     }
 
     @Test
@@ -306,7 +306,7 @@ class ImagesTest {
         programs.fails("docker image ls", "Cannot connect to the Docker daemon. Is it running?");
         var gone =
                 catchThrowableOfType(Problem.class, () -> images(ImageMode.AUTO).have(List.of("server")));
-        assertThat(gone).hasMessageContaining("does not answer: Cannot connect");
+        assertThat(gone).hasMessageContaining("does not respond: Cannot connect");
 
         programs.fails("docker image ls", "permission denied while trying to connect");
         var forbidden =
@@ -339,7 +339,7 @@ class ImagesTest {
         root = false;
         var problem = catchThrowableOfType(
                 Problem.class, () -> images(ImageMode.OFFLINE).ensure(List.of("base"), progress));
-        assertThat(problem).hasMessageContaining("only root may run");
+        assertThat(problem).hasMessageContaining("requires root");
     }
 
     private Images images(ImageMode mode) {

@@ -42,8 +42,7 @@ class KindProgramTest {
     @Test
     void anOlderOneIsPassedOverForOneThatIsBuilt() {
         programs.prints("kind version", "kind v0.20.0 go1.20.4 linux/amd64");
-        assertThat(kind.outlook())
-                .contains("the one on the PATH is v0.20.0, older than v0.31: --provider kind builds it");
+        assertThat(kind.outlook()).contains("kind on the PATH is v0.20.0, older than v0.31: --provider kind builds it");
         var tag = Recipes.read(Path.of("images")).get(KindProgram.RECIPE).tag();
         programs.prints("docker image ls", tag);
         programs.prints("docker create", "container-1");
@@ -57,12 +56,11 @@ class KindProgramTest {
         assertThat(kind.outlook()).isEmpty();
         assertThatThrownBy(this::require)
                 .isInstanceOf(Problem.class)
-                .hasMessage(
-                        "the program kind on the PATH is v0.20.0, and v0.31 or newer is needed; nor is there a Go to"
-                                + " build it with");
+                .hasMessage("kind on the PATH is v0.20.0, but v0.31 or newer is needed; Go is not available to"
+                        + " build it");
         programs.removed("kind");
         assertThatThrownBy(this::require)
                 .isInstanceOf(Problem.class)
-                .hasMessage("there is no program kind on the PATH; nor is there a Go to build it with");
+                .hasMessage("kind is not on the PATH; Go is not available to build it");
     }
 }

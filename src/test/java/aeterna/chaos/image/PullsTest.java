@@ -60,7 +60,8 @@ class PullsTest {
         var problem = catchThrowableOfType(Problem.class, () -> serverAfter(3));
 
         assertThat(problem)
-                .hasMessage("example.org/server:v1 cannot be pulled, although its registry answers: toomanyrequests");
+                .hasMessage(
+                        "example.org/server:v1 cannot be pulled, although its registry is reachable: toomanyrequests");
         assertThat(problem.remedy())
                 .contains("docker login", "TESTCONTAINERS_HUB_IMAGE_NAME_PREFIX", "--images offline");
         assertThat(programs.commands("docker pull")).hasSize(3);

@@ -108,13 +108,13 @@ class RecipesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        about: x | reel: y                        | 2 | the key 'reel' is not known here
-        about: x | from: bose                     | 2 | there is no image 'bose' to start from
-        about: x | from: server                   | 2 | the image starts from itself
-        about: x | real: rancher/k3s              | 2 | is no pinned image
-        about: x | real: rancher/k3s:latest       | 2 | means another image tomorrow
+        about: x | reel: y                        | 2 | unknown key 'reel'
+        about: x | from: bose                     | 2 | unknown base image 'bose'
+        about: x | from: server                   | 2 | the image is its own base image
+        about: x | real: rancher/k3s              | 2 | is not pinned
+        about: x | real: rancher/k3s:latest       | 2 | has a mutable tag
         about: x | 'expect: {docker: soon}'       | 2 | 'soon' is no duration
-        about: x | 'expect: {dokcer: 5s}'         | 2 | the key 'dokcer' is not known here
+        about: x | 'expect: {dokcer: 5s}'         | 2 | unknown key 'dokcer'
         about: x | 'go: [{module: little, output: x}]' | 2 | 'package' is missing
         about: x | 'go: [{module: cmd, package: ., output: x}]' | 2 | 'cmd' holds no go.mod
         about: x | 'go: [{module: ../base, package: ., output: x}]' | 2 | '../base' holds no go.mod
@@ -137,7 +137,7 @@ class RecipesTest {
     void anUnknownNameIsAnsweredWithTheNearest() {
         var problem =
                 catchThrowableOfType(Problem.class, () -> Recipes.read(folder).get("servr"));
-        assertThat(problem).hasMessage("there is no image 'servr'");
+        assertThat(problem).hasMessage("unknown image 'servr'");
         assertThat(problem.remedy()).isEqualTo("Did you mean server?");
     }
 

@@ -72,13 +72,13 @@ class EngineAddressTest {
         programs.fails("docker", "context \"nope\": context not found");
         assertThatThrownBy(() -> EngineAddress.of(programs, Map.of()))
                 .isInstanceOf(Problem.class)
-                .hasMessage("docker knows no engine: context \"nope\": context not found");
+                .hasMessage("the docker CLI cannot resolve its context: context \"nope\": context not found");
         for (var unreachable : new String[] {
             "ssh://me@build.example", "tcp://docker_engine:2375", "docker:2375", "unix:///home/Li Wei/docker.sock"
         }) {
             assertThatThrownBy(() -> EngineAddress.of(programs, Map.of("DOCKER_HOST", unreachable)))
                     .isInstanceOf(Problem.class)
-                    .hasMessageContaining(unreachable + " (DOCKER_HOST) is one that only the docker command can reach");
+                    .hasMessageContaining(unreachable + " (DOCKER_HOST) is reachable only through the docker CLI");
         }
     }
 

@@ -55,7 +55,7 @@ class SystemProgramsTest {
         assertThat(catchThrowable(() -> programs.capture(Invocation.of("sh", "-c", "echo $$ >" + pid + "; sleep 600")
                         .atMost(Duration.ofSeconds(2)))))
                 .isInstanceOf(Problem.class)
-                .hasMessageContaining("has not ended within 2.0 s");
+                .hasMessageContaining("did not finish within 2.0 s");
         assertThat(gone(pid)).isTrue();
     }
 

@@ -39,7 +39,7 @@ class YamlTest {
         assertThat(texts.get(0).documents()).extracting(Yaml::place).containsExactly("f.yaml:2", "f.yaml:4");
         assertThat(texts.get(1).documents()).extracting(Yaml::place).containsExactly("f.yaml:5");
         assertThatThrownBy(() -> Yaml.parse("f.yaml", "a: {b: 1}").get("a").documents())
-                .hasMessage("f.yaml:1: a text is expected here");
+                .hasMessage("f.yaml:1: a string is expected here");
     }
 
     @Test
@@ -58,7 +58,7 @@ class YamlTest {
                 .isInstanceOfSatisfying(
                         Problem.class, problem -> assertThat(problem.remedy()).isEqualTo("See g.yaml."))
                 .hasMessage("f.yaml is nothing, for 2 reasons:\n  line 2: it is old (line 3 too). Write w."
-                        + "\n  line 1: 'x' is not a whole number from 1 to 2. Write a number from 1 to 2.");
+                        + "\n  line 1: 'x' is not an integer from 1 to 2. Write a number from 1 to 2.");
     }
 
     @Test
@@ -66,23 +66,23 @@ class YamlTest {
         var root = Yaml.parse("f.yaml", "a:\n  b: x\n");
         assertThatThrownBy(() -> root.get("a").get("b").number(1, 5))
                 .isInstanceOf(Problem.class)
-                .hasMessage("f.yaml:2: 'x' is not a whole number from 1 to 5");
+                .hasMessage("f.yaml:2: 'x' is not an integer from 1 to 5");
         assertThatThrownBy(() -> root.get("a").get("c")).hasMessage("f.yaml:2: 'c' is missing");
         assertThatThrownBy(() -> root.get("a").list()).hasMessage("f.yaml:2: a list is expected here");
         assertThatThrownBy(() -> root.get("a").text()).hasMessage("f.yaml:2: a single value is expected here");
-        assertThatThrownBy(() -> root.get("a").only(Set.of("d"))).hasMessage("f.yaml:2: the key 'b' is not known here");
+        assertThatThrownBy(() -> root.get("a").only(Set.of("d"))).hasMessage("f.yaml:2: unknown key 'b'");
     }
 
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "a:~\tb: 1|2: a tab indents this line",
-                "```yaml~a: 1~```|1: this line is Markdown's",
-                "a: 1~b:\u00A0x~c: y|2: a no-break space is in this line",
-                "a: 1~b: {{ .b }}|2: a template is to be filled here",
-                "// why~{~\"a\": 1}|1: neither JSON nor YAML has comments of this form",
-                "{~// why~\"a\": 1}|2: neither JSON nor YAML has comments of this form",
+                "a:~\tb: 1|2: this line is indented with a tab",
+                "```yaml~a: 1~```|1: this line is a Markdown code fence",
+                "a: 1~b:\u00A0x~c: y|2: this line contains a no-break space",
+                "a: 1~b: {{ .b }}|2: this line contains an unrendered template",
+                "// why~{~\"a\": 1}|1: JSON and YAML do not support this comment syntax",
+                "{~// why~\"a\": 1}|2: JSON and YAML do not support this comment syntax",
                 "a: b: c|1: mapping values are not allowed here"
             })
     void saysWhatWasTypedOrCopied(String text, String message) {
@@ -94,7 +94,7 @@ class YamlTest {
     @Test
     void aLetterOfAnotherEncodingIsFound(@TempDir Path folder) throws IOException {
         var file = Files.writeString(folder.resolve("f.yaml"), "a: 1\n# Büro\n", StandardCharsets.ISO_8859_1);
-        assertThatThrownBy(() -> Yaml.read(file)).hasMessage(file + ":2: a letter here is not stored as UTF-8");
+        assertThatThrownBy(() -> Yaml.read(file)).hasMessage(file + ":2: this line is not valid UTF-8");
     }
 
     @Test

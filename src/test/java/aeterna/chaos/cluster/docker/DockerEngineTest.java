@@ -30,7 +30,7 @@ class DockerEngineTest {
         var named = at(Map.of("DOCKER_HOST", "tcp://10.0.0.1:2375"));
         assertThatThrownBy(() -> DockerEngine.demandSame(named, LOCAL))
                 .isInstanceOf(Problem.class)
-                .hasMessage("no Docker engine answers at tcp://10.0.0.1:2375 (DOCKER_HOST)");
+                .hasMessage("cannot connect to Docker at tcp://10.0.0.1:2375 (DOCKER_HOST)");
         DockerEngine.demandSame(named, URI.create("tcp://10.0.0.1:2375/"));
         DockerEngine.demandSame(at(Map.of()), LOCAL);
     }

@@ -67,23 +67,28 @@ class IdentityTest {
     void anotherClusterBehindOurPortIsRefused() {
         assertRefused(
                 identity("cluster-0"),
-                "the API server that answers is not this testbed's: its kube-system has the uid cluster-1, not"
+                "the API server belongs to a different cluster: its kube-system namespace has the UID cluster-1, not"
                         + " cluster-0");
     }
 
     @Test
     void nodesThatAreNotTheseMachinesAreRefused() {
         node("node-1", "192.168.7.1");
-        assertRefused(identity("cluster-1"), "the cluster has node-1 at 192.168.7.1, its machine is at 10.0.0.1");
+        assertRefused(
+                identity("cluster-1"),
+                "the node node-1 has the address 192.168.7.1 in the cluster, but its container has 10.0.0.1");
         node("worker-of-somebody", "10.0.0.1");
         assertRefused(
-                identity("cluster-1"), "the cluster's nodes are [worker-of-somebody], the testbed's machines [node-1]");
+                identity("cluster-1"),
+                "the cluster's nodes are [worker-of-somebody], but the testbed's node containers are [node-1]");
     }
 
     @Test
     void aClusterWhoseNodesAreNotLabelledIsRefused() {
         node("node-1", "10.0.0.1", Map.of());
-        assertRefused(identity("cluster-1"), "the cluster has node-1 in the zone none, the topology in zone-a");
+        assertRefused(
+                identity("cluster-1"),
+                "the node node-1 is labelled with the zone none, but the topology specifies zone-a");
     }
 
     @Test

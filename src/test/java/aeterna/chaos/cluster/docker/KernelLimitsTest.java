@@ -35,7 +35,9 @@ class KernelLimitsTest {
     void ourNodesAreNotStartedWithoutTheBridgeFilter() {
         var problem = catchThrowableOfType(Problem.class, () -> demand(Image.Flavour.OFFLINE, MISSING));
 
-        assertThat(problem).hasMessageContaining("lacks br_netfilter").hasMessageEndingWith("not permitted");
+        assertThat(problem)
+                .hasMessageContaining("lacks the kernel module br_netfilter")
+                .hasMessageEndingWith("not permitted");
         assertThat(problem.remedy()).endsWith("sudo modprobe br_netfilter");
     }
 

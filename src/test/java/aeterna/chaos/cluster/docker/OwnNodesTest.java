@@ -54,13 +54,13 @@ class OwnNodesTest {
     @Test
     void aForeignContainerWithOurNameIsRefused() {
         // It has our name and no label of ours, so it is not even listed; ours of that name is gone.
-        assertRefused("the container of node-1 is gone from testbed t", SERVER);
+        assertRefused("the container of node-1 is missing from testbed t", SERVER);
     }
 
     @Test
     void aForeignContainerWithOurLabelsIsRefused() {
         assertRefused(
-                "the container somebody carries the labels of node-1 of testbed t, whose name would be t-node-1",
+                "the container somebody carries the labels of node-1 of testbed t, but is not named t-node-1",
                 SERVER,
                 seen("b1", "somebody", "node-1", "request-1"));
         assertRefused(
@@ -73,7 +73,7 @@ class OwnNodesTest {
     @Test
     void aForeignContainerWithNameAndLabelsIsRefusedByItsId() {
         assertRefused(
-                "the container t-node-1 is not the one that this harness made: its id is b1, not a1",
+                "the container t-node-1 is not the one that this harness created: its ID is b1, not a1",
                 SERVER,
                 seen("b1", "t-node-1", "node-1", "request-1"));
     }
@@ -92,7 +92,7 @@ class OwnNodesTest {
         assertThatThrownBy(() ->
                         nodes(Optional.empty()).check(List.of(SERVER, seen("b1", "t-node-1", "node-1", "request-2"))))
                 .isInstanceOf(Problem.class)
-                .hasMessage("the containers of testbed t were not made together: their labels " + Labels.REQUEST
-                        + " are [request-1, request-2]");
+                .hasMessage("the containers of testbed t were not created together: their " + Labels.REQUEST
+                        + " labels are [request-1, request-2]");
     }
 }

@@ -97,11 +97,11 @@ class ChaosMeshTest {
 
     @ParameterizedTest
     @CsvSource({
-        "LIES, AllInjected: True, its daemon runs on node-1",
-        "SAYS_GOODBYE, AllInjected: True, its daemon runs on node-1",
-        "RECOVERS_WHAT_WAS_NEVER_INJECTED, AllRecovered: True, its daemon runs on node-1",
-        "MISSES, Selected: False, it may hit the namespace shop",
-        "HANGS, AllInjected: False, leave its finalizer as it is"
+        "LIES, AllInjected: True, chaos-daemon runs on node-1",
+        "SAYS_GOODBYE, AllInjected: True, chaos-daemon runs on node-1",
+        "RECOVERS_WHAT_WAS_NEVER_INJECTED, AllRecovered: True, chaos-daemon runs on node-1",
+        "MISSES, Selected: False, may target the namespace shop",
+        "HANGS, AllInjected: False, Do not remove the finalizer"
     })
     void whatItSaysIsNotBelieved(Behaviour behaviour, String word, String remedy) {
         staging.server.chaosMesh.behaviour = behaviour;
@@ -109,7 +109,7 @@ class ChaosMeshTest {
             var prepared = prepare(testbed);
             assertThatThrownBy(() -> prepared.inject(new FakeTime()))
                     .isInstanceOf(Problem.class)
-                    .hasMessageStartingWith("Chaos Mesh did not kill main of shop/web-5f-0; it says ")
+                    .hasMessageStartingWith("Chaos Mesh did not kill main of shop/web-5f-0; it reports ")
                     .hasMessageContaining(word)
                     .satisfies(
                             problem -> assertThat(((Problem) problem).remedy()).contains(remedy));
@@ -123,7 +123,7 @@ class ChaosMeshTest {
         try (var testbed = open()) {
             var prepared = prepare(testbed);
             staging.server.deployments.put("shop/web", 4);
-            assertThatThrownBy(() -> prepared.inject(new FakeTime())).hasMessageContaining("would be missing");
+            assertThatThrownBy(() -> prepared.inject(new FakeTime())).hasMessageContaining("would be unavailable");
             staging.server.namespaces.put("shop", Map.of());
             assertThatThrownBy(() -> prepared.inject(new FakeTime())).hasMessageContaining("has no label");
         }
@@ -136,7 +136,7 @@ class ChaosMeshTest {
             var prepared = prepare(testbed);
             staging.server.jobs.clear();
             assertThatThrownBy(() -> prepared.inject(new FakeTime()))
-                    .hasMessageContaining("cannot be bound to its run");
+                    .hasMessageContaining("cannot identify the Job of this run");
         }
         assertThat(staging.server.chaosMesh.made).isEmpty();
         assertThat(staging.server.pods).containsKey(victim.uid());
@@ -150,7 +150,7 @@ class ChaosMeshTest {
         assertThat(capabilities()).containsExactlyInAnyOrder(Capability.POD_KILL, Capability.POD_NETWORK);
         staging.server.chaosMesh.installed = false;
         assertThat(capabilities()).isEmpty();
-        assertThatThrownBy(this::open).hasMessageContaining("Chaos Mesh: the cluster does not have it");
+        assertThatThrownBy(this::open).hasMessageContaining("Chaos Mesh: not installed");
     }
 
     private Set<Capability> capabilities() {
@@ -165,7 +165,7 @@ class ChaosMeshTest {
         staging.server.chaosMesh.objection = "no chaos on Fridays";
         assertThatThrownBy(this::open)
                 .hasMessageContaining("admission: a PodChaos for killing pods abruptly is refused: no chaos on Fridays;"
-                        + " a NetworkChaos for cutting pods off is refused: no chaos on Fridays");
+                        + " a NetworkChaos for isolating pods is refused: no chaos on Fridays");
         staging.server.chaosMesh.objection = "";
         open().close();
         assertThat(staging.server.chaosMesh.made).isEmpty();
@@ -184,12 +184,12 @@ class ChaosMeshTest {
             assertThatThrownBy(() -> prepared.inject(new FakeTime())).isInstanceOf(Problem.class);
         }
         staging.server.jobs.clear();
-        assertThatThrownBy(this::open).hasMessageContaining("Chaos Mesh: it still has PodChaos/kill-");
+        assertThatThrownBy(this::open).hasMessageContaining("Chaos Mesh: an earlier run left PodChaos/kill-");
         var told = new ArrayList<String>();
         try (var api = staging.connect()) {
             var mesh = new ChaosMesh(api);
             assertThatThrownBy(() -> mesh.heal(new FakeTime(), told::add))
-                    .hasMessageStartingWith("Chaos Mesh has not let go of PodChaos/kill-");
+                    .hasMessageStartingWith("Chaos Mesh did not finish removing PodChaos/kill-");
             staging.server.chaosMesh.behaviour = Behaviour.OBEYS;
             mesh.heal(new FakeTime(), told::add);
             assertThat(mesh.left()).isEmpty();

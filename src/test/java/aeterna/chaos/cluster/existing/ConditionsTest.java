@@ -85,15 +85,18 @@ class ConditionsTest {
     static Stream<Arguments> flaws() {
         return Stream.of(
                 flaw("allowed", "the namespace shop has no label", one -> one.server.namespaces.put("shop", Map.of())),
-                flaw("allowed", "there is no namespace shop", one -> one.server.namespaces.remove("shop")),
-                flaw("own namespace", "there is no namespace", one -> one.server.namespaces.remove("aeterna-chaos")),
+                flaw("allowed", "the namespace shop does not exist", one -> one.server.namespaces.remove("shop")),
                 flaw(
-                        "rights",
+                        "client namespace",
+                        "the namespace aeterna-chaos does not exist",
+                        one -> one.server.namespaces.remove("aeterna-chaos")),
+                flaw(
+                        "permissions",
                         "not allowed to delete pods in shop",
                         one -> one.server.grant(
                                 new Grant("jane", new Scope("shop", Set.of("db-app"), Set.of(Removal.EVICT)))
                                         .manifest())),
-                flaw("victims", "no pod of the namespace shop", one -> one.server.pods.clear()),
+                flaw("targets", "no pod of the namespace shop", one -> one.server.pods.clear()),
                 flaw("admission", "is refused: not on Fridays", one -> one.server.objection = "not on Fridays"),
                 flaw(
                         "other runs",

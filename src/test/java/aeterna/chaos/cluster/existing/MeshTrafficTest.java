@@ -110,7 +110,8 @@ class MeshTrafficTest {
             var prepared = prepare(way, testbed);
             prepared.inject(new FakeTime());
             assertThat(settled(prepared)).isEqualTo(Extent.LANDED);
-            assertThatThrownBy(() -> prepared.inject(new FakeTime())).hasMessageContaining("another pod is still");
+            assertThatThrownBy(() -> prepared.inject(new FakeTime()))
+                    .hasMessageContaining("still active on another pod");
             prepared.planned().undo().forEach(Healer.through(testbed)::heal);
             assertThat(settled(prepared)).isEqualTo(Extent.NOTHING);
         }

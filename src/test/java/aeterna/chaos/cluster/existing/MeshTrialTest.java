@@ -86,10 +86,11 @@ class MeshTrialTest {
             assertThatThrownBy(() -> tryOut(loss))
                     .as(behaviour.toString())
                     .isInstanceOf(Problem.class)
-                    .hasMessageContaining("nothing is hit in the cluster of the context staging, as Chaos Mesh fails")
+                    .hasMessageContaining(
+                            "no fault is injected in the cluster of the context staging, because Chaos Mesh failed")
                     .hasMessageContaining("did not ")
                     .satisfies(problem -> assertThat(((Problem) problem).remedy())
-                            .contains("it may hit the namespace aeterna-chaos, and that its daemon runs on node-1"));
+                            .contains("may target the namespace aeterna-chaos, and that chaos-daemon runs on node-1"));
             assertNothingOfTheOwnersWasHit();
         }
     }
@@ -101,7 +102,7 @@ class MeshTrialTest {
         assertThatThrownBy(() -> tryOut(loss))
                 .satisfies(problem -> assertThat(((Problem) problem).remedy())
                         .contains("kubectl describe -n aeterna-chaos")
-                        .contains("leave its finalizer as it is"));
+                        .contains("Do not remove the finalizer"));
         assertNothingOfTheOwnersWasHit();
     }
 }

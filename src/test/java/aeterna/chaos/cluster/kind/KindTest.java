@@ -149,7 +149,7 @@ class KindTest {
                 " ✗ Preparing nodes 📦 \nERROR: failed to init node\n\nCommand Output: I1 x\nerror: no space left");
         assertThatThrownBy(() -> make(Image.Flavour.OFFLINE))
                 .isInstanceOf(Problem.class)
-                .hasMessage("kind did not make the cluster t: failed to init node; no space left");
+                .hasMessage("kind failed to create the cluster t: failed to init node; no space left");
     }
 
     @Test

@@ -58,7 +58,7 @@ class KubeContextTest {
     void theCurrentContextNeverStandsInForAMistypedOne() {
         assertThatThrownBy(() -> uid("stagin", file))
                 .isInstanceOf(Problem.class)
-                .hasMessage("there is no context 'stagin' in " + file)
+                .hasMessage("unknown context 'stagin' in " + file)
                 .extracting(problem -> ((Problem) problem).remedy())
                 .isEqualTo("Did you mean staging?");
         assertThat(server.asked).isEmpty();
@@ -74,7 +74,7 @@ class KubeContextTest {
         assertThat(uid("staging", names, entries)).isEqualTo("cluster-1");
         assertThatThrownBy(() -> uid("staging", names))
                 .isInstanceOf(Problem.class)
-                .hasMessage("the context 'staging' names a cluster that is not in " + names);
+                .hasMessage("the context 'staging' refers to a cluster that is not in " + names);
     }
 
     @Test
@@ -93,6 +93,6 @@ class KubeContextTest {
                 .containsExactly(Path.of("a"), Path.of("b"));
         assertThatThrownBy(() -> uid("staging", folder.resolve("none")))
                 .isInstanceOf(Problem.class)
-                .hasMessageStartingWith("there is no kubeconfig ");
+                .hasMessageStartingWith("no kubeconfig found at ");
     }
 }

@@ -98,8 +98,7 @@ class ServerSideApplyTest {
                 500,
                 "failed to create typed patch object (shop/web; v1): .spec.prots: field not declared in schema",
                 "{}");
-        assertThat(cluster.refusals(SERVICE))
-                .containsExactly(new Refusal("spec.prots", "there is no field spec.prots"));
+        assertThat(cluster.refusals(SERVICE)).containsExactly(new Refusal("spec.prots", "unknown field spec.prots"));
 
         answers(404, "the server could not find the requested resource", "{}");
         assertThat(cluster.refusals(SERVICE)).containsExactly(new Refusal("kind", "there is no kind Service of v1"));
