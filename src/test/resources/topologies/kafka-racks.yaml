@@ -25,4 +25,4 @@ nodes:
             node-labels: "topology.kubernetes.io/zone=rack-2,broker=yes"
 # What must come of it:
 # taken: rack-1 has node-1, rack-2 has node-2, 45500 is the API, 9094 is 30094, 9095 is 30095
-# ports of workers are published by the control plane, where NodePorts answer as well
+# worker ports are published on the control plane node, which also serves NodePorts

@@ -13,5 +13,5 @@ nodes:
           kubeletExtraArgs:
             node-labels: "topology.kubernetes.io/zone=hall-2,fast"
 # What must come of it:
-# refused: it:7: Kubernetes takes no label 'topology.kubernetes.io/zone: Hall 1'
-#   Write letters, digits, dashes, dots and underscores, at most 63, the first and the last a letter or a digit.
+# refused: it:7: invalid Kubernetes label 'topology.kubernetes.io/zone: Hall 1'
+#   Use at most 63 letters, digits, dashes, dots and underscores. Start and end with a letter or digit.

@@ -10,5 +10,5 @@ nodes:
   - role: worker
     labels: {gpu: "true"}
 # What must come of it:
-# refused: it:10: this worker is in no zone
-#   Write its zone into its labels, such as labels: {topology.kubernetes.io/zone: zone-a}
+# refused: it:10: this worker has no zone
+#   Add a zone label, for example labels: {topology.kubernetes.io/zone: zone-a}

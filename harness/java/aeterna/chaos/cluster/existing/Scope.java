@@ -23,29 +23,31 @@ public record Scope(String namespace, Set<String> secrets, Set<Removal> removals
     /** How a pod is taken from its workload, or its network from it. */
     public enum Removal {
         /** Deleted, with its own time to end. */
-        KILL("kill-", "", ""),
+        KILL("", "", "kill-"),
         /** Evicted, so that disruption budgets have a say. */
-        EVICT("evict-", "", ""),
+        EVICT("", "", "evict-"),
         /** Deleted once Chaos Mesh has killed its processes. */
-        KILL_ABRUPTLY("kill-pod-abruptly", ChaosMesh.KILLS, "killing pods abruptly"),
+        KILL_ABRUPTLY(ChaosMesh.KILLS, "killing pods abruptly", "kill-pod-abruptly"),
         /** Left where it is, and cut off by Chaos Mesh. */
-        ISOLATE("isolate-pod", ChaosMesh.NETWORK, "isolating pods"),
+        ISOLATE(ChaosMesh.NETWORK, "isolating pods", "isolate-pod"),
         /** Left where it is, and what it sends delayed by Chaos Mesh. */
-        DELAY("latency", ChaosMesh.NETWORK, "injecting network latency"),
+        DELAY(ChaosMesh.NETWORK, "injecting network latency", "latency"),
         /** Left where it is, and some of what it sends dropped by Chaos Mesh. */
-        DROP("loss", ChaosMesh.NETWORK, "injecting packet loss");
+        DROP(ChaosMesh.NETWORK, "injecting packet loss", "packet-loss", "loss");
 
-        private final String losses;
+        @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
+        private final List<String> prefixes;
+
         private final String kind;
         private final String inWords;
 
         /**
-         * @param losses what the names of losses begin with that need it
          * @param kind of Chaos Mesh's objects; empty where Kubernetes does it by itself
          * @param inWords what those objects are for
+         * @param prefixes the prefixes of the names of the faults that need it
          */
-        Removal(String losses, String kind, String inWords) {
-            this.losses = losses;
+        Removal(String kind, String inWords, String... prefixes) {
+            this.prefixes = List.of(prefixes);
             this.kind = kind;
             this.inWords = inWords;
         }
@@ -68,7 +70,8 @@ public record Scope(String namespace, Set<String> secrets, Set<Removal> removals
             return Stream.of(values())
                     .filter(removal -> losses.isEmpty()
                             ? !removal.byChaosMesh()
-                            : losses.stream().anyMatch(loss -> loss.startsWith(removal.losses)))
+                            : losses.stream()
+                                    .anyMatch(name -> removal.prefixes.stream().anyMatch(name::startsWith)))
                     .collect(Collectors.toUnmodifiableSet());
         }
     }

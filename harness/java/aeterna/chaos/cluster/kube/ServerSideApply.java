@@ -78,7 +78,8 @@ record ServerSideApply(KubernetesClient client) {
                 found.addAll(
                         isUnknown(refused)
                                 ? List.of(new Refusal(
-                                        "kind", "unknown kind " + object.getKind() + " in " + object.getApiVersion()))
+                                        "kind",
+                                        "there is no kind " + object.getKind() + " of " + object.getApiVersion()))
                                 : lasting(refused));
             }
         }

@@ -81,7 +81,7 @@ public final class KubernetesSchema {
                 document,
                 List.of(),
                 lines,
-                (key, line) -> twice.add(file + ":" + line + ": the key '" + key + "' stands twice"));
+                (key, line) -> twice.add(file + ":" + line + ": duplicate key '" + key + "'"));
         if (!twice.isEmpty()) {
             return twice;
         }

@@ -10,6 +10,13 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class PrintedGrantTest {
+    @Test
+    void packetLossNeedsChaosMeshUnderBothNames() {
+        for (var name : List.of("packet-loss", "packet-loss[web]", "loss", "loss[web]")) {
+            assertThat(Removal.of(List.of(name))).as(name).containsExactly(Removal.DROP);
+        }
+    }
+
     /** Names of digits alone, and words that YAML takes for something else, are allowed in Kubernetes. */
     @Test
     void whatAnOwnerAppliesIsWhatKubernetesReads() {

@@ -56,7 +56,7 @@ class HeadroomTest {
                     available(Long.MAX_VALUE >> 12);
                     headroom().require(Integer.MAX_VALUE, true);
                 })
-                .hasMessageContaining("too little disk")
+                .hasMessageContaining("not enough disk")
                 .hasMessageContaining("free in Docker's " + root);
     }
 

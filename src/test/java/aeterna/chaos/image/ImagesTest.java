@@ -221,7 +221,9 @@ class ImagesTest {
         assertThat(problem)
                 .hasMessageContaining("image server: compiling big failed: 'go' exited with code 1")
                 .hasMessageContaining("    line 2\n");
-        assertThat(problem.remedy()).contains("registry cannot be reached").contains("server-big.log");
+        assertThat(problem.remedy())
+                .contains("registry seems to be unreachable")
+                .contains("server-big.log");
         assertThat(temporary.resolve("cache/log/server-big.log")).content().contains("line 1", "$ go list");
         assertThat(progress.lines()).anyMatch(line -> line.startsWith("failed image server: compiling big"));
     }
@@ -311,7 +313,7 @@ class ImagesTest {
         programs.fails("docker image ls", "permission denied while trying to connect");
         var forbidden =
                 catchThrowableOfType(Problem.class, () -> images(ImageMode.AUTO).have(List.of("server")));
-        assertThat(forbidden.remedy()).contains("group docker");
+        assertThat(forbidden.remedy()).contains("docker group");
     }
 
     @Test

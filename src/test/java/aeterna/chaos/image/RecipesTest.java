@@ -113,12 +113,12 @@ class RecipesTest {
         about: x | from: server                   | 2 | the image is its own base image
         about: x | real: rancher/k3s              | 2 | is not pinned
         about: x | real: rancher/k3s:latest       | 2 | has a mutable tag
-        about: x | 'expect: {docker: soon}'       | 2 | 'soon' is no duration
+        about: x | 'expect: {docker: soon}'       | 2 | invalid duration 'soon'
         about: x | 'expect: {dokcer: 5s}'         | 2 | unknown key 'dokcer'
         about: x | 'go: [{module: little, output: x}]' | 2 | 'package' is missing
-        about: x | 'go: [{module: cmd, package: ., output: x}]' | 2 | 'cmd' holds no go.mod
-        about: x | 'go: [{module: ../base, package: ., output: x}]' | 2 | '../base' holds no go.mod
-        about: x | 'files: [{module: a.org/b, path: c, output: d}]' | 2 | there is no program whose go.mod pins their module
+        about: x | 'go: [{module: cmd, package: ., output: x}]' | 2 | 'cmd' contains no go.mod
+        about: x | 'go: [{module: ../base, package: ., output: x}]' | 2 | '../base' contains no go.mod
+        about: x | 'files: [{module: a.org/b, path: c, output: d}]' | 2 | no program has a go.mod that pins the module
         about: x | 'go: {module: little}'         | 2 | a list is expected here
         about: x | '  : ['                        | 2 | server/image.yaml
         real: a:1 | expect: {}                    | 1 | 'about' is missing

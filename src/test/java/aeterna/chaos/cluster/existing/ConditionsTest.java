@@ -96,12 +96,9 @@ class ConditionsTest {
                         one -> one.server.grant(
                                 new Grant("jane", new Scope("shop", Set.of("db-app"), Set.of(Removal.EVICT)))
                                         .manifest())),
-                flaw("targets", "no pod of the namespace shop", one -> one.server.pods.clear()),
+                flaw("targets", "the namespace shop has no Ready pod", one -> one.server.pods.clear()),
                 flaw("admission", "is refused: not on Fridays", one -> one.server.objection = "not on Fridays"),
-                flaw(
-                        "other runs",
-                        "there is chaos-probe-1",
-                        one -> one.server.jobs.add("aeterna-chaos/chaos-probe-1")));
+                flaw("other runs", "found chaos-probe-1", one -> one.server.jobs.add("aeterna-chaos/chaos-probe-1")));
     }
 
     private static Arguments flaw(String subject, String seen, Consumer<ForeignCluster> make) {
