@@ -27,6 +27,9 @@ final class Parser {
      */
     static List<Node> roots(String file, String label, String text) {
         var settings = LoadSettings.builder()
+                // The reader copies its window at every refill, so a small buffer makes one long value cost quadratic
+                // time.
+                .setBufferSize(text.length() + 2)
                 .setLabel(label)
                 .setAllowDuplicateKeys(false)
                 .setUseMarks(true)
