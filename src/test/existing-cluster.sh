@@ -123,7 +123,7 @@ done
 kill -9 "$run"
 wait "$run" 2>/dev/null || true
 [ -n "$(left)" ] || fail "the clients of a killed run disappeared before heal ran: $(cat "$scratch/killed")"
-says 0 'nothing that a run made is left' there heal
+says 0 'no resources from earlier runs remain' there heal
 nothing_left "./chaos heal"
 
 # Kills runs at random times, without `heal`. The clients must exit on their own, and Kubernetes must remove them.

@@ -14,9 +14,9 @@ nodes:
   - role: worker
     labels: {topology.kubernetes.io/zone: office}
 # What must come of it:
-# refused: it cannot be a testbed, for 4 reasons:
-#   line 5: at '192.168.10.20' other machines could reach the cluster's API. Write apiServerAddress: 127.0.0.1.
-#   line 11: host port 8080 is published twice. Write another hostPort, or none: then a free one is chosen.
-#   line 12: '88080' is not a whole number from 1 to 65535. Write a number from 1 to 65535.
-#   line 13: 'containerPort' is missing. Write the port of the node, such as containerPort: 30080.
-#   kind-config/three-zones.yaml is an example.
+# refused: it is not a valid testbed topology, for 4 reasons:
+#   line 5: the address '192.168.10.20' would expose the API server to other hosts. Write apiServerAddress: 127.0.0.1.
+#   line 11: host port 8080 is published twice. Use another hostPort, or omit it to get a free port.
+#   line 12: '88080' is not an integer from 1 to 65535. Write a number from 1 to 65535.
+#   line 13: 'containerPort' is missing. Specify the node's port, for example containerPort: 30080.
+#   See kind-config/three-zones.yaml for an example.

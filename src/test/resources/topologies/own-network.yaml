@@ -19,4 +19,4 @@ nodes:
     labels: {topology.kubernetes.io/zone: 2}
 # What must come of it:
 # taken: 1 has node-1, 2 has node-2, 6443 is the API
-# containerdConfigPatches, ipFamily, disableDefaultCNI, kubeProxyMode, podSubnet, serviceSubnet: passed over, as a testbed is the same without
+# containerdConfigPatches, ipFamily, disableDefaultCNI, kubeProxyMode, podSubnet, serviceSubnet: ignored (no effect on a testbed)

@@ -18,5 +18,5 @@ nodes:
           kubeletExtraArgs:
             node-labels: "topology.kubernetes.io/zone=b"
 # What must come of it:
-# refused: it:12: a patch of InitConfiguration gives a worker no zone, as the first control plane alone is made by it (line 19 too)
+# refused: it:12: a patch of InitConfiguration cannot set a worker's zone, because it applies only to the first control plane node (line 19 too)
 #   Write kind: JoinConfiguration in the patch.

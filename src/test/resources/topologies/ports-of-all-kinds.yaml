@@ -14,5 +14,5 @@ nodes:
     labels: {topology.kubernetes.io/zone: a}
 # What must come of it:
 # taken: a has node-1, 6543 is the API, 6443 is 30443, 30080 is 8080, 8080 is 80
-# listenAddress: ports are published on 127.0.0.1 alone
-# ports for UDP: passed over, as every client here speaks TCP
+# listenAddress: ports are published only on 127.0.0.1
+# UDP ports: ignored (all clients use TCP)

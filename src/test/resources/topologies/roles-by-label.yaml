@@ -16,7 +16,7 @@ nodes:
       node-role.kubernetes.io/database: ""
       topology.kubernetes.io/zone: c
 # What must come of it:
-# refused: it cannot be a testbed, for 2 reasons:
-#   line 8: a kubelet may not give its own node the label node-role.kubernetes.io/worker, and does not start with it (line 12 too). Write worker: "" in its place, or set it once the node is there: ./chaos kubectl label node NAME node-role.kubernetes.io/worker=
-#   line 16: a kubelet may not give its own node the label node-role.kubernetes.io/database, and does not start with it. Write database: "" in its place, or set it once the node is there: ./chaos kubectl label node NAME node-role.kubernetes.io/database=
-#   kind-config/three-zones.yaml is an example.
+# refused: it is not a valid testbed topology, for 2 reasons:
+#   line 8: the kubelet is not allowed to set the label node-role.kubernetes.io/worker on its node and would fail to start (line 12 too). Write worker: "" instead, or set the label after the node is created: ./chaos kubectl label node NAME node-role.kubernetes.io/worker=
+#   line 16: the kubelet is not allowed to set the label node-role.kubernetes.io/database on its node and would fail to start. Write database: "" instead, or set the label after the node is created: ./chaos kubectl label node NAME node-role.kubernetes.io/database=
+#   See kind-config/three-zones.yaml for an example.

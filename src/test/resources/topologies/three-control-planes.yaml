@@ -16,5 +16,5 @@ nodes:
     labels: {topology.kubernetes.io/zone: c}
 # What must come of it:
 # taken: a has node-1, b has node-2, c has node-3, 6443 is the API
-# of 3 control planes one is made, which is never broken
-# the control plane is in no zone and has its own role alone: other labels for these are passed over
+# only one of the 3 control plane nodes is created, and faults never target it
+# zone and role labels on the control plane node are ignored

@@ -10,10 +10,10 @@ nodes:
   - role: worker
     lables: {topology.kubernetes.io/zone: b}
 # What must come of it:
-# refused: it cannot be a testbed, for 5 reasons:
-#   line 2: kind reads kind: Cluster, not 'cluster'. Write kind: Cluster.
-#   line 6: the key 'extraPortMapping' is not known here. Write extraPortMappings.
-#   line 8: 'Worker' is no role. Write control-plane or worker.
-#   line 11: the key 'lables' is not known here. Write labels.
-#   line 10: this worker is in no zone. Write its zone into its labels, such as labels: {topology.kubernetes.io/zone: zone-a}
-#   kind-config/three-zones.yaml is an example.
+# refused: it is not a valid testbed topology, for 5 reasons:
+#   line 2: kind requires kind: Cluster, not 'cluster'. Write kind: Cluster.
+#   line 6: unknown key 'extraPortMapping'. Write extraPortMappings.
+#   line 8: invalid role 'Worker'. Write control-plane or worker.
+#   line 11: unknown key 'lables'. Write labels.
+#   line 10: this worker has no zone. Add a zone label, for example labels: {topology.kubernetes.io/zone: zone-a}
+#   See kind-config/three-zones.yaml for an example.

@@ -18,4 +18,4 @@ nodes:
   labels: {topology.kubernetes.io/zone: green}
 # What must come of it:
 # taken: blue has node-1 node-2, green has node-3 node-4, 6443 is the API
-# image, extraMounts: passed over, as a testbed is the same without
+# image, extraMounts: ignored (no effect on a testbed)
