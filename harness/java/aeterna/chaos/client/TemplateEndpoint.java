@@ -2,6 +2,7 @@ package aeterna.chaos.client;
 
 import aeterna.chaos.model.Op;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -191,9 +192,12 @@ public final class TemplateEndpoint implements OwnEndpoint {
                     .orElseThrow(() -> new IllegalStateException(name + " says nothing of how a value is written"));
             readBack.orElseThrow().sent(key);
             var body = write.body().replace(ID, key);
-            var kind = body.startsWith("{") || body.startsWith("[") ? "application/json" : "text/plain; charset=utf-8";
+            var kind = body.startsWith("{") || body.startsWith("[") ? "application/json" : "text/plain";
+            // OkHttp would replace a Content-Type header with the type of the body.
+            var stated = dialogue.headers().keySet().stream().anyMatch("Content-Type"::equalsIgnoreCase);
+            var type = stated ? null : MediaType.get(kind + "; charset=utf-8");
             var request = request(write.path(), key)
-                    .method(write.method(), RequestBody.create(body, MediaType.get(kind)))
+                    .method(write.method(), RequestBody.create(body.getBytes(StandardCharsets.UTF_8), type))
                     .build();
             return http.send(
                     request, within, (response, answer) -> written(write.expected(), key, response.code(), answer));

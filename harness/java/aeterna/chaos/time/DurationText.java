@@ -1,14 +1,17 @@
 package aeterna.chaos.time;
 
 import aeterna.chaos.model.Problem;
+import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Durations as people say them: {@code 0.4 s}, {@code 47 s}, {@code 5 min 12 s}, {@code 1 h 3 min}. */
+/** Formats and parses durations: {@code 0.4 s}, {@code 47 s}, {@code 5 min 12 s}, {@code 1 h 3 min}. */
 public final class DurationText {
-    private static final Pattern WRITTEN = Pattern.compile("(\\d{1,7}) ?(ms|s|m)");
+    private static final Pattern PART = Pattern.compile(
+            "\\G *(\\d{1,7}(?:\\.\\d{1,6})?|\\.\\d{1,6}) *(?:(ms|msecs?|milliseconds?)|(s|secs?|seconds?)|(m|mins?|minutes?)|h|hrs?|hours?)(?![a-z])");
 
     /** What {@link #of} writes. */
     private static final Pattern SAID =
@@ -49,21 +52,35 @@ public final class DurationText {
     }
 
     /**
-     * A duration as people write it: {@code 45s}, {@code 6m}, {@code 1500ms}.
+     * Parses a duration such as {@code 45s}, {@code 1m30s}, {@code 0.5s} or {@code 2 min}.
      *
-     * @throws Problem when it is none, or zero
+     * @throws Problem if the text is not a positive duration
      */
     public static Duration parse(String text) {
-        var match = WRITTEN.matcher(text.strip());
-        if (!match.matches() || Integer.parseInt(match.group(1)) == 0) {
-            throw new Problem("'" + text + "' is no duration above zero", "Write it like 45s, 6m or 1500ms.");
+        var written = text.replace('\u00A0', ' ').strip().toLowerCase(Locale.ROOT);
+        var millis = BigDecimal.ZERO;
+        var larger = Long.MAX_VALUE;
+        var end = 0;
+        for (var part = PART.matcher(written); part.find(); end = part.end()) {
+            long unit = part.group(2) != null
+                    ? 1
+                    : part.group(3) != null ? 1_000 : part.group(4) != null ? 60_000 : 3_600_000;
+            if (unit >= larger) {
+                break;
+            }
+            larger = unit;
+            millis = millis.add(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit)));
         }
-        var number = Integer.parseInt(match.group(1));
-        return switch (match.group(2)) {
-            case "ms" -> Duration.ofMillis(number);
-            case "s" -> Duration.ofSeconds(number);
-            default -> Duration.ofMinutes(number);
-        };
+        // The upper limit keeps the value within a long of nanoseconds.
+        if (end < written.length()
+                || millis.signum() == 0
+                || millis.stripTrailingZeros().scale() > 0
+                || millis.longValue() > 600_000_000_000L) {
+            throw new Problem(
+                    "invalid duration '" + text + "'",
+                    "Use a positive duration with a unit, such as 45s, 1m30s or 500ms.");
+        }
+        return Duration.ofMillis(millis.longValue());
     }
 
     /** A rough duration, for what is still to come: {@code a few seconds}, {@code 20 s}, {@code 4 min}. */

@@ -40,16 +40,16 @@ class DurationTextTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"45s, 45000", "6m, 360000", "1500ms, 1500", "90 s, 90000"})
+    @CsvSource({"45s, 45000", "6m, 360000", "1500ms, 1500", "90 s, 90000", "1h, 3600000", "1m30s, 90000", "0.5s, 500"})
     void durationsAreReadAsPeopleWriteThem(String text, long millis) {
         assertThat(DurationText.parse(text)).isEqualTo(Duration.ofMillis(millis));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "6", "six minutes", "0s", "-1s", "1h", "99999999s"})
+    @ValueSource(strings = {"", "6", "six minutes", "0s", "-1s", "1d", "30s1m", "99999999s"})
     void whatIsNoDurationIsRefused(String text) {
         assertThatThrownBy(() -> DurationText.parse(text))
                 .isInstanceOf(Problem.class)
-                .hasMessage("'" + text + "' is no duration above zero");
+                .hasMessage("invalid duration '" + text + "'");
     }
 }
