@@ -184,6 +184,12 @@ public class Cache
         return led.anyFollower("a cache replica", failureMode -> Optional.of(new Floor(List.of())));
     }
 
+    /** A random Ready pod of the substitute operator. Upstream's operator runs in another namespace and cannot be targeted. */
+    public Target anyOperator() {
+        return new Selection(cluster, namespace, Map.of("app.kubernetes.io/name", OPERATOR))
+                .any("a pod of the cache's operator", failureMode -> Optional.of(new Floor(List.of())));
+    }
+
     private Optional<Floor> floor(FailureMode failureMode) {
         var floors = new LiveFloors(cluster, namespace);
         return operator == By.UPSTREAM

@@ -110,7 +110,12 @@ public class Monitoring implements Component, HasSteadyChecks, HasFlaws, HasEvid
         return List.of();
     }
 
-    /** It takes Prometheus' alerts. */
+    /** A client for the Prometheus API. */
+    public Prometheus prometheus() {
+        return prometheus;
+    }
+
+    /** A client for the Alertmanager API. */
     public Alertmanager alertmanager() {
         return alertmanager;
     }

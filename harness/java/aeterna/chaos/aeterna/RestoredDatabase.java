@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** A database as it was at a time, restored from the archive into a pod of its own; closing it removes the pod. */
-public final class RestoredDatabase implements RestoredCopy {
+public class RestoredDatabase implements RestoredCopy {
     private final Cluster cluster;
     private final String namespace;
     private final String pod;
@@ -18,6 +18,11 @@ public final class RestoredDatabase implements RestoredCopy {
         this.namespace = namespace;
         this.pod = pod;
         this.removal = removal;
+    }
+
+    /** A second handle for the same database. */
+    protected RestoredDatabase(RestoredDatabase database) {
+        this(database.cluster, database.namespace, database.pod, database.removal);
     }
 
     /**

@@ -2,12 +2,15 @@ package aeterna.chaos.client;
 
 import java.time.Duration;
 
-/** Requests of one client. They block, and have given their connection back when they return. Thread-safe. */
-public interface ClientSession extends AutoCloseable {
-    /** Writes a new key; sent once. */
+/** The requests of one client. Each request blocks, and releases its connection before it returns. Thread-safe. */
+@SuppressWarnings("deprecation") // Session is its name in the first release.
+public interface ClientSession extends Session {
+    /** Writes a new key, without retries. {@code within} is the timeout. */
+    @Override
     Reply write(String key, Duration within);
 
-    /** Reads something that is always there. */
+    /** Reads a value that always exists. {@code within} is the timeout. */
+    @Override
     Reply read(Duration within);
 
     @Override

@@ -9,7 +9,8 @@ import java.util.List;
  * {@link HasRoles}, {@link HasPlacement}, {@link NeedsSetup}, {@link NeedsHelp}, {@link KeepsWrites}, {@link HasFlaws},
  * {@link HasWaits}, {@link HasEvidence}, {@link HasMetrics}, {@link ReachedFromZones}. Thread-safe.
  */
-public interface Component {
+@SuppressWarnings("deprecation") // Released programs call the inherited methods.
+public interface Component extends FirstReleaseComponent {
     /** Its id everywhere, such as {@code postgres}. */
     String id();
 

@@ -6,11 +6,14 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 
 /** A component whose pods have roles, such as primary and replica. */
-public interface HasRoles {
+@SuppressWarnings("deprecation") // Overrides the defaults that components inherit.
+public interface HasRoles extends FirstReleaseComponent {
     /** What each of its pods is at this moment, by the pod's name; those of no special role are left out. */
+    @Override
     Map<String, String> roles();
 
     /** The same in parts that are asked side by side, where a silent pod would delay what the others say. */
+    @Override
     default List<Callable<Map<String, String>>> rolesApart() {
         return List.of(this::roles);
     }

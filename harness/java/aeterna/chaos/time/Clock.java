@@ -15,4 +15,10 @@ public interface Clock {
     default Duration since(long nanos) {
         return Duration.ofNanos(nanos() - nanos);
     }
+
+    /** @deprecated use {@link Timekeeper#system()} */
+    @Deprecated
+    static Clock system() {
+        return Timekeeper.system();
+    }
 }

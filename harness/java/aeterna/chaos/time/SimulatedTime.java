@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.concurrent.Callable;
-import java.util.function.Predicate;
 
 /** A clock for simulations: everything happens on one thread, in the order of its moments, whenever a pause lets time pass. */
 public class SimulatedTime implements Timekeeper {
@@ -53,20 +52,6 @@ public class SimulatedTime implements Timekeeper {
             event.act().run();
         }
         now = Math.max(now, end);
-    }
-
-    @Override
-    public <T, E extends Exception> T until(
-            Duration limit, Duration interval, WaitedFor<T, E> look, Predicate<T> enough)
-            throws E, InterruptedException {
-        var end = now + limit.toNanos();
-        while (true) {
-            var seen = look.look();
-            if (enough.test(seen) || now >= end) {
-                return seen;
-            }
-            pause(Duration.ofNanos(Math.min(interval.toNanos(), end - now)));
-        }
     }
 
     @Override

@@ -38,8 +38,18 @@ public interface Timekeeper extends Clock {
      * @return what the last look saw, enough or not
      * @throws E what a look throws, which ends the waiting
      */
-    <T, E extends Exception> T until(Duration limit, Duration interval, WaitedFor<T, E> look, Predicate<T> enough)
-            throws E, InterruptedException;
+    default <T, E extends Exception> T until(
+            Duration limit, Duration interval, WaitedFor<T, E> look, Predicate<T> enough)
+            throws E, InterruptedException {
+        var end = nanos() + limit.toNanos();
+        while (true) {
+            var seen = look.look();
+            if (enough.test(seen) || nanos() >= end) {
+                return seen;
+            }
+            pause(Duration.ofNanos(Math.min(interval.toNanos(), end - nanos())));
+        }
+    }
 
     /** Looks until it is so, as the other one does; false when it was not so at the last look. */
     default <E extends Exception> boolean until(Duration limit, Duration interval, WaitedFor<Boolean, E> look)

@@ -1,8 +1,9 @@
 package aeterna.chaos.client;
 
 import java.io.IOException;
+import java.util.Map;
 
-/** @deprecated is called {@link CacheEndpoint} */
+/** @deprecated use {@link CacheEndpoint} */
 @Deprecated
 public final class CacheEntrance extends CacheEndpoint {
     /** On a port of 127.0.0.1. */
@@ -10,8 +11,13 @@ public final class CacheEntrance extends CacheEndpoint {
         super(name, "127.0.0.1:" + port);
     }
 
-    /** Is called {@link #deleteAll}. */
+    /** Use {@link #deleteAll}. */
     public void forget() throws IOException {
         deleteAll();
+    }
+
+    @Override
+    public Map<String, Integer> kept(String prefix) throws IOException {
+        return storedKeys(prefix);
     }
 }

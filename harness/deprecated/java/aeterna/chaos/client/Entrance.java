@@ -4,21 +4,21 @@ import aeterna.chaos.model.Op;
 import java.util.Map;
 
 /**
- * A way into the stack.
+ * An address that clients use.
  *
- * @deprecated is called {@link Endpoint}
+ * @deprecated use {@link Endpoint}
  */
 @Deprecated
 public interface Entrance {
     /** Opens a session; see {@link Endpoint#open}. */
-    ClientSession open(Op.Connection connection) throws Exception;
+    Session open(Op.Connection connection) throws Exception;
 
-    /** Is called {@link Endpoint#storedKeys}. */
+    /** Use {@link Endpoint#storedKeys}. */
     default Map<String, Integer> kept(String prefix) throws Exception {
         return ((Endpoint) this).storedKeys(prefix);
     }
 
-    /** Is called {@link Endpoint#ping}. */
+    /** Use {@link Endpoint#ping}. */
     default Reply ask() {
         return ((Endpoint) this).ping();
     }

@@ -1,8 +1,9 @@
 package aeterna.chaos.client;
 
 import java.util.List;
+import java.util.Map;
 
-/** @deprecated is called {@link OpalEndpoint} */
+/** @deprecated use {@link OpalEndpoint} */
 @Deprecated
 public final class OpalEntrance extends OpalEndpoint {
     /** On ports of 127.0.0.1. */
@@ -20,5 +21,10 @@ public final class OpalEntrance extends OpalEndpoint {
     @Override
     public OpalEntrance withoutBackbone() {
         return new OpalEntrance(this);
+    }
+
+    @Override
+    public Map<String, Integer> kept(String prefix) {
+        return storedKeys(prefix);
     }
 }

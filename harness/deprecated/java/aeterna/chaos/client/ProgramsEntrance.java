@@ -1,6 +1,7 @@
 package aeterna.chaos.client;
 
 import aeterna.chaos.model.Op;
+import java.time.Duration;
 import java.util.Map;
 
 /** An {@link Entrance} that a program has written itself, for a harness that asks by the new names. */
@@ -8,7 +9,23 @@ import java.util.Map;
 record ProgramsEntrance(Entrance entrance) implements Endpoint {
     @Override
     public ClientSession open(Op.Connection connection) throws Exception {
-        return entrance.open(connection);
+        var session = entrance.open(connection);
+        return new ClientSession() {
+            @Override
+            public Reply write(String key, Duration within) {
+                return session.write(key, within);
+            }
+
+            @Override
+            public Reply read(Duration within) {
+                return session.read(within);
+            }
+
+            @Override
+            public void close() {
+                session.close();
+            }
+        };
     }
 
     @Override

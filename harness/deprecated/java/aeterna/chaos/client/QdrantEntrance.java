@@ -1,17 +1,23 @@
 package aeterna.chaos.client;
 
 import java.io.IOException;
+import java.util.Map;
 
-/** @deprecated is called {@link QdrantEndpoint} */
+/** @deprecated use {@link QdrantEndpoint} */
 @Deprecated
 public final class QdrantEntrance extends QdrantEndpoint {
-    /** As its new name's. */
+    /** Takes the same arguments as its replacement. */
     public QdrantEntrance(String name, String url, String collection, int dimensions) {
         super(name, url, collection, dimensions);
     }
 
-    /** Is called {@link #deleteAll}. */
+    /** Use {@link #deleteAll}. */
     public void forget() throws IOException {
         deleteAll();
+    }
+
+    @Override
+    public Map<String, Integer> kept(String prefix) throws IOException {
+        return storedKeys(prefix);
     }
 }

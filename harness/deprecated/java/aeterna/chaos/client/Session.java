@@ -1,9 +1,20 @@
 package aeterna.chaos.client;
 
+import java.time.Duration;
+
 /**
- * Requests of one client.
+ * The requests of one client.
  *
- * @deprecated is called {@link ClientSession}
+ * @deprecated use {@link ClientSession}
  */
 @Deprecated
-public interface Session extends ClientSession {}
+public interface Session extends AutoCloseable {
+    /** See {@link ClientSession#write}. */
+    Reply write(String key, Duration within);
+
+    /** See {@link ClientSession#read}. */
+    Reply read(Duration within);
+
+    @Override
+    void close();
+}

@@ -1,9 +1,11 @@
 package aeterna.chaos.model;
 
+import java.util.Optional;
+
 /**
  * How much a fault may hit at most.
  *
- * @deprecated is called {@link BlastRadiusLimit}
+ * @deprecated use {@link BlastRadiusLimit}
  */
 @Deprecated
 public record Bound(int pods, int nodes, int zones) {
@@ -14,5 +16,10 @@ public record Bound(int pods, int nodes, int zones) {
     /** The same by its new name. */
     public BlastRadiusLimit limit() {
         return new BlastRadiusLimit(pods, nodes, zones);
+    }
+
+    /** See {@link BlastRadiusLimit#exceededBy}. */
+    public Optional<String> exceededBy(Hit hit) {
+        return limit().exceededBy(BlastRadius.of(hit.pods(), hit.nodes(), hit.zones()));
     }
 }

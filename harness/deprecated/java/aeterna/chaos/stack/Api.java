@@ -6,7 +6,7 @@ import aeterna.chaos.time.Timekeeper;
 /**
  * The component under its earlier name.
  *
- * @deprecated it is {@link aeterna.chaos.aeterna.Api} now
+ * @deprecated use {@link aeterna.chaos.aeterna.Api}
  */
 @Deprecated
 public final class Api extends aeterna.chaos.aeterna.Api {
@@ -14,7 +14,7 @@ public final class Api extends aeterna.chaos.aeterna.Api {
         super(context);
     }
 
-    /** Is called {@link #networkPolicyProbe}. */
+    /** Use {@link #networkPolicyProbe}. */
     public Observer strangersKnock(Timekeeper time) {
         return networkPolicyProbe(time);
     }

@@ -3,7 +3,7 @@ package aeterna.chaos.stack;
 /**
  * The component under its earlier name.
  *
- * @deprecated it is {@link aeterna.chaos.aeterna.Cache} now
+ * @deprecated use {@link aeterna.chaos.aeterna.Cache}
  */
 @Deprecated
 public final class Cache extends aeterna.chaos.aeterna.Cache {

@@ -3,7 +3,7 @@ package aeterna.chaos.stack;
 /**
  * The component under its earlier name.
  *
- * @deprecated it is {@link aeterna.chaos.aeterna.Monitoring} now
+ * @deprecated use {@link aeterna.chaos.aeterna.Monitoring}
  */
 @Deprecated
 public final class Monitoring extends aeterna.chaos.aeterna.Monitoring {

@@ -5,7 +5,7 @@ import aeterna.chaos.client.Endpoint;
 /**
  * The component under its earlier name.
  *
- * @deprecated it is {@link aeterna.chaos.aeterna.Opal} now
+ * @deprecated use {@link aeterna.chaos.aeterna.Opal}
  */
 @Deprecated
 public final class Opal extends aeterna.chaos.aeterna.Opal {
@@ -13,7 +13,7 @@ public final class Opal extends aeterna.chaos.aeterna.Opal {
         super(context);
     }
 
-    /** Is called {@link #toCapacity}. */
+    /** Use {@link #toCapacity}. */
     public Endpoint asFarAsItReaches() {
         return toCapacity();
     }

@@ -3,7 +3,7 @@ package aeterna.chaos.stack;
 /**
  * The component under its earlier name.
  *
- * @deprecated it is {@link aeterna.chaos.aeterna.Pooler} now
+ * @deprecated use {@link aeterna.chaos.aeterna.Pooler}
  */
 @Deprecated
 public final class Pooler extends aeterna.chaos.aeterna.Pooler {

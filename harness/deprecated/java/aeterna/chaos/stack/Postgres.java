@@ -3,7 +3,7 @@ package aeterna.chaos.stack;
 /**
  * The component under its earlier name.
  *
- * @deprecated it is {@link aeterna.chaos.aeterna.Postgres} now
+ * @deprecated use {@link aeterna.chaos.aeterna.Postgres}
  */
 @Deprecated
 public final class Postgres extends aeterna.chaos.aeterna.Postgres {

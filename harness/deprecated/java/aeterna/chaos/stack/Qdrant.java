@@ -3,7 +3,7 @@ package aeterna.chaos.stack;
 /**
  * The component under its earlier name.
  *
- * @deprecated it is {@link aeterna.chaos.aeterna.Qdrant} now
+ * @deprecated use {@link aeterna.chaos.aeterna.Qdrant}
  */
 @Deprecated
 public final class Qdrant extends aeterna.chaos.aeterna.Qdrant {

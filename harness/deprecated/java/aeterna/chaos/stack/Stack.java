@@ -14,7 +14,7 @@ import java.util.Set;
 /**
  * Aeterna's stack under its earlier name.
  *
- * @deprecated it is {@link AeternaStack} now
+ * @deprecated use {@link AeternaStack}
  */
 @Deprecated
 public final class Stack extends AeternaStack {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Programs of the first release, unchanged: its catalogue, and one that names the types behind it. They compile against
+ * Programs of the first release, unchanged: its catalogue, and two that name the types behind it. They compile against
  * today's harness, and pass what today's catalogue passes.
  */
 class ReleasedScenariosTest extends ScenarioContract {
@@ -71,7 +71,7 @@ class ReleasedScenariosTest extends ScenarioContract {
 
     @Test
     void allOfThemAreThere() {
-        assertThat(experiments()).hasSize(50);
+        assertThat(experiments()).hasSize(53);
         assertThat(experiments().map(Method::getDeclaringClass))
                 .allMatch(type -> type.getClassLoader().equals(classes));
     }

@@ -1,0 +1,12 @@
+package aeterna.chaos.model;
+
+/** Gives {@link Node} the nested name {@code Node.Role} of the first release. */
+@Deprecated
+interface FirstReleaseNode {
+    /** @deprecated use {@link Node.NodeRole} */
+    @Deprecated
+    interface Role {
+        Node.NodeRole CONTROL_PLANE = Node.NodeRole.CONTROL_PLANE;
+        Node.NodeRole WORKER = Node.NodeRole.WORKER;
+    }
+}

@@ -1,0 +1,52 @@
+package aeterna.chaos.stack;
+
+import aeterna.chaos.aeterna.AeternaStack;
+import aeterna.chaos.model.Evidence;
+import aeterna.chaos.model.Flaw;
+import aeterna.chaos.model.SteadyCheck;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+
+/**
+ * The methods that every {@link Component} had in the first release. A component with the matching interface, such as
+ * {@link HasRoles}, overrides them. The methods are not deprecated individually, because the compiler would warn about each override.
+ */
+@Deprecated
+interface FirstReleaseComponent {
+    /** The images of the component with this id in Aeterna's stack, the only stack of the first release. */
+    default List<String> images() {
+        return AeternaStack.DEFINITION.components().stream()
+                .filter(spec -> spec.id().equals(((Component) this).id()))
+                .flatMap(spec -> spec.images().stream())
+                .toList();
+    }
+
+    default List<SteadyCheck> steady(Profile profile) {
+        return List.of();
+    }
+
+    default Map<String, String> roles() {
+        return Map.of();
+    }
+
+    default List<Callable<Map<String, String>>> rolesApart() {
+        return List.of(this::roles);
+    }
+
+    default void settle(Profile profile) {}
+
+    default List<Flaw> flaws() {
+        return List.of();
+    }
+
+    default List<Evidence> evidence() {
+        return List.of();
+    }
+
+    default void forgetEarlierWrites() {
+        if (this instanceof KeepsWrites store) {
+            store.deleteEarlierWrites();
+        }
+    }
+}
