@@ -1,4 +1,4 @@
-# Miniflux, a reader of feeds: two replicas over one PostgreSQL. Its users' categories must survive whatever dies.
+# Miniflux, a feed reader: two replicas and one PostgreSQL instance. Categories that users create must survive every fault.
 stack: feeds
 deploy: {manifests: manifests}
 clients:
@@ -7,10 +7,10 @@ clients:
     write: {post: '{"title": "${id}"}', to: /v1/categories}
     read: "/v1/categories?title=${id}"
     secret: miniflux-admin
-    every: 1s                    # it checks the password each time, which takes a tenth of a processor's second
+    every: 1s                    # Miniflux checks the password on every request, which takes 0.1 s of CPU
 promises:
   recoveryTime: 30s
   redundancyTime: 3m
   noDataLoss: [reader]
 observation:
-  errorBudget: 3%                # at one request a second, the default of 1% needs windows of 100 s
+  errorBudget: 3%                # at one request per second, the default of 1% needs windows of 100 s

@@ -11,7 +11,7 @@ spec:
     metadata:
       labels: {app: web}
     spec:
-      # One in each zone, so that a zone may be lost.
+      # One replica in each zone, to survive a zone outage.
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
@@ -29,7 +29,7 @@ spec:
             periodSeconds: 2
           lifecycle:
             preStop:
-              # Endpoints forget a pod in a second or two: it serves until then.
+              # Keep serving until the pod is removed from the Service's endpoints, which takes 1 to 2 s.
               exec: {command: [sleep, "3"]}
           resources:
             requests: {cpu: 20m, memory: 16Mi}

@@ -6,7 +6,7 @@ stringData:
   username: admin
   password: only-for-a-testbed
 ---
-# Once, and not by each replica as it starts: two at a time leave half a schema, which no restart mends.
+# Migrations run once, in a Job. If two replicas run them concurrently, they leave an incomplete schema that a restart cannot repair.
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -1,4 +1,4 @@
-# Deployed by a chart. Who leads the keepers is said by a Lease.
+# Deployed from a Helm chart. A Lease identifies the leader of the keepers.
 stack: charted
 deploy: {helm: chart, values: [charted-values.yaml]}
 clients:
@@ -6,4 +6,4 @@ clients:
   keeper: {http: "charted-keeper:80/"}
 leaders:
   keeper: {lease: charted-keeper}
-promises: {served again within: 30s, redundant again within: 3m}
+promises: {recoveryTime: 30s, redundancyTime: 3m}

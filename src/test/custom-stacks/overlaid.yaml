@@ -1,4 +1,4 @@
-# Deployed by an overlay. The writer is known by an annotation, and by answering a client.
+# Deployed from a Kustomize overlay. The leader is identified in two ways: by an annotation, and as the pod that answers a client.
 stack: overlaid
 deploy: {kustomize: overlay}
 clients:
@@ -6,4 +6,4 @@ clients:
 leaders:
   marked: {annotation: notes.example.com/role=writer}
   answering: {client: notes}
-promises: {served again within: 60s, redundant again within: 3m, nothing lost: [notes]}
+promises: {recoveryTime: 60s, redundancyTime: 3m, noDataLoss: [notes]}

@@ -12,10 +12,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Whether a testbed takes a stack as it is written. All that speaks against it is said at once, before any pod is started: the API
- * server is asked about each object, and what it would accept and never carry out is looked up.
+ * Checks that a testbed accepts a stack's manifests, before any pod starts. The API server validates each object, and references that
+ * it does not validate are looked up.
  *
- * @param replaced images that others stand in for: what is there already runs those, and some of it cannot be changed
+ * @param replaced substitute images by original reference; existing objects run them, and some of their fields are immutable
  */
 record Acceptance(Cluster cluster, StackFile file, OwnManifests manifests, Map<String, String> replaced) {
     /** What was tried on the cluster first: the others are refused without it. */
@@ -24,7 +24,7 @@ record Acceptance(Cluster cluster, StackFile file, OwnManifests manifests, Map<S
     /** The API server repeats the whole value, which may be a pod's, before it says what is wrong with it. */
     private static final String REPEATED = "(?s)^Invalid value: (\\{.*\\}|\\[.*\\]): ";
 
-    private static final String MEND = "Mend the manifest.";
+    private static final String FIX = "Fix the manifest.";
 
     /** Throws a {@link Problem} with every objection, if there are any. */
     void demand() {
@@ -39,14 +39,16 @@ record Acceptance(Cluster cluster, StackFile file, OwnManifests manifests, Map<S
                         !FIRST.contains(OwnManifests.kind(object)) && !defined.contains(OwnManifests.kind(object)))
                 .forEach(object -> refusals(object, objections).forEach(refusal -> add(object, refusal, objections)));
         objections.raise(
-                file.clients().get(0).place().file(), "is refused by the testbed", "Mend them, and run again.");
+                file.clients().get(0).place().file(),
+                "cannot be deployed on the testbed",
+                "Fix these errors, and run the command again.");
     }
 
     private List<Refusal> refusals(Yaml object, Objections objections) {
         try {
             return cluster.refusals(OwnManifests.text(object, file.namespace(), replaced));
         } catch (Problem unreadable) {
-            objections.add(object, OwnManifests.title(object) + ": " + unreadable.getMessage(), MEND);
+            objections.add(object, OwnManifests.title(object) + ": " + unreadable.getMessage(), FIX);
             return List.of();
         }
     }
@@ -62,7 +64,7 @@ record Acceptance(Cluster cluster, StackFile file, OwnManifests manifests, Map<S
                 said.startsWith("namespaces ")
                         ? object.at("metadata", "namespace").orElse(where)
                         : where,
-                OwnManifests.title(object) + " is refused: "
+                OwnManifests.title(object) + " was rejected: "
                         + (refusal.field().isEmpty() || said.contains(refusal.field()) ? "" : refusal.field() + ": ")
                         + said,
                 remedy(object, said));
@@ -70,20 +72,19 @@ record Acceptance(Cluster cluster, StackFile file, OwnManifests manifests, Map<S
 
     private String remedy(Yaml object, String said) {
         if (said.startsWith("namespaces ")) {
-            return "Leave the namespace out, then it comes into " + file.namespace()
-                    + "; or add a Namespace of that name to the manifests.";
+            return "Remove the namespace to use " + file.namespace() + ", or add that Namespace to the manifests.";
         }
         if (said.contains("immutable") || said.contains("updates to statefulset spec")) {
-            return "Delete what an earlier run made, and it is made anew: `./chaos kubectl delete "
+            return "Delete the object from the earlier run, so that it is recreated: `./chaos kubectl delete "
                     + OwnManifests.kind(object).toLowerCase(Locale.ROOT) + " " + OwnManifests.name(object) + " -n "
                     + object.textAt("metadata", "namespace").orElse(file.namespace()) + "`.";
         }
         if (said.contains("exceeded quota")) {
-            return "Raise the ResourceQuota, or ask for less.";
+            return "Raise the ResourceQuota, or lower the resource requests.";
         }
         if (said.startsWith("there is no kind ")) {
-            return "Add its CustomResourceDefinition, and whoever looks after it, to the manifests.";
+            return "Add its CustomResourceDefinition and its operator to the manifests.";
         }
-        return MEND;
+        return FIX;
     }
 }

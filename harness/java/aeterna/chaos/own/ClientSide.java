@@ -5,21 +5,21 @@ import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.workload.Workload;
 import java.util.List;
 
-/** Where the clients of a stack of one's own work from. */
+/** Where a custom stack's clients run: in this process, or in client pods. */
 interface ClientSide {
     /**
-     * Makes their ways in ready; idempotent.
+     * Prepares their endpoints; idempotent.
      *
-     * @throws aeterna.chaos.model.Problem while they are not
+     * @throws aeterna.chaos.model.Problem while an endpoint is not ready
      */
     void open();
 
-    /** A way in for each client, in the order of the file. */
+    /** One endpoint for each client, in file order. */
     List<OwnEndpoint> endpoints();
 
-    /** All of them at work. */
+    /** The workload of all clients. */
     Workload clients();
 
-    /** What must hold while they work. */
+    /** The checks that must pass while the clients run. */
     List<SteadyCheck> demanded();
 }

@@ -4,8 +4,8 @@ import aeterna.chaos.model.Expectation;
 import aeterna.chaos.yaml.Yaml;
 
 /**
- * What a loss is expected to end with, where that is not HELD.
+ * An entry of {@code expected} in a stack file.
  *
- * @param loss its name as in commands, or that of its kind, where the file says it
+ * @param loss the name of the experiment or fault kind, with its position in the file
  */
 public record ExpectedVerdict(Yaml loss, Expectation expectation) {}

@@ -1,64 +1,81 @@
 package aeterna.chaos.own;
 
 import aeterna.chaos.client.EndpointSpec.Protocol;
-import aeterna.chaos.own.StackFile.Named;
 import aeterna.chaos.yaml.Yaml;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Pods of which one leads, and by what it is known.
+ * A group of pods with one leader: an entry of {@code leaders} in a stack file.
  *
- * @param sign where it is written
- * @param value a label or an annotation as {@code key=value}, the name of a Lease, or of a client
+ * @param sign how the leader is identified
+ * @param value labels or an annotation as {@code key=value}, or the name of a Lease or a client
  */
 public record LeaderSpec(String name, Sign sign, String value, Yaml place) {
-    /** Those over which a server says who it is. */
-    private static final Set<Protocol> TELL = Set.of(Protocol.POSTGRES, Protocol.REDIS);
+    /** The protocols in which a server reports its own address. */
+    private static final Set<Protocol> IDENTIFYING = Set.of(Protocol.POSTGRES, Protocol.REDIS);
 
-    /** By what the leading pod is known. */
+    /** How the leader pod is identified. */
     public enum Sign {
-        /** It carries a label. */
+        /** The pod has a label. */
         LABEL,
-        /** It carries an annotation. */
+        /** The pod has an annotation. */
         ANNOTATION,
-        /** It holds a Lease. */
+        /** The pod holds a Lease. */
         LEASE,
-        /** It answers a client: PostgreSQL and Redis say who they are. */
+        /** The pod answers a PostgreSQL or Redis client. */
         CLIENT;
 
-        /** As the file has it. */
+        /** The key in the stack file. */
         @Override
         public String toString() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
-    static LeaderSpec read(Named entry, List<ClientSpec> clients) {
-        var signs = Arrays.stream(Sign.values()).map(Sign::toString).collect(Collectors.toSet());
-        var leader = entry.value().only(signs);
-        if (leader.map().size() != 1) {
-            throw leader.problem(
-                    "who leads '" + entry.name() + "' must be known by one thing",
-                    "Give one of " + signs.stream().sorted().collect(Collectors.joining(", "))
-                            + ", such as label: role=primary.");
+    static final Set<String> KEYS =
+            Arrays.stream(Sign.values()).map(Sign::toString).collect(Collectors.toUnmodifiableSet());
+
+    /** @param invalid whether a client has an error that is already reported */
+    static LeaderSpec read(String name, Yaml entry, List<ClientSpec> clients, Predicate<String> invalid) {
+        var leader = Section.of(entry, KEYS);
+        var keys = KEYS.stream().filter(leader::has).toList();
+        if (keys.size() != 1) {
+            throw entry.problem(
+                    "the leader of '" + name + "' must be identified in exactly one way",
+                    "Specify one of label, annotation, lease and client, such as label: role=primary.");
         }
-        var key = leader.map().keySet().iterator().next();
+        var key = keys.get(0);
         var sign = Sign.valueOf(key.toUpperCase(Locale.ROOT));
         var value = leader.get(key);
-        if ((sign == Sign.LABEL || sign == Sign.ANNOTATION) && !value.text().matches("[^=\\s]+=\\S*")) {
-            throw value.problem("'" + value.text() + "' is no " + key, "Write key=value, such as role=primary.");
+        var wellFormed =
+                switch (sign) {
+                    case LABEL ->
+                        value.isText()
+                                && Arrays.stream(value.text().split(",", -1))
+                                        .allMatch(label -> label.strip().matches("[\\w./-]+=[\\w.-]*"));
+                    case ANNOTATION -> value.isText() && value.text().matches("[^=\\s]+=\\S*");
+                    case LEASE, CLIENT -> true;
+                };
+        if (!wellFormed) {
+            throw value.problem(
+                    "invalid " + key
+                            + value.textAt().map(text -> " '" + text + "'").orElse(""),
+                    "Use key=value, such as role=primary.");
         }
         if (sign == Sign.CLIENT
+                && !invalid.test(value.text())
                 && clients.stream()
-                        .noneMatch(client -> client.name().equals(value.text()) && TELL.contains(client.protocol()))) {
+                        .noneMatch(client ->
+                                client.name().equals(value.text()) && IDENTIFYING.contains(client.protocol()))) {
             throw value.problem(
-                    "no client '" + value.text() + "' speaks to PostgreSQL or Redis",
-                    "Name one that does, or another sign.");
+                    "'" + value.text() + "' is not a postgres or redis client of this stack",
+                    "Specify such a client, or identify the leader by label, annotation or lease.");
         }
-        return new LeaderSpec(entry.name(), sign, value.text(), value);
+        return new LeaderSpec(name, sign, value.text(), value);
     }
 }

@@ -5,17 +5,18 @@ import aeterna.chaos.cluster.PodStatus;
 import aeterna.chaos.model.Problem;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Who leads in a stack of one's own, by the signs that its file names. */
+/** Finds the leader pods of a custom stack. */
 record Leaders(NamedObjects objects, List<OwnEndpoint> ways) {
-    /** The pods that carry the sign now: one, if all is well. */
+    /** The Ready pods that are marked as leader now; normally one. */
     List<PodStatus> now(LeaderSpec leader) {
         var value = leader.value();
         var cluster = objects.cluster();
         var namespace = objects.namespace();
         return switch (leader.sign()) {
-            case LABEL -> alive(cluster.pods(namespace, entry(value)));
+            case LABEL -> alive(cluster.pods(namespace, labels(value)));
             case ANNOTATION ->
                 alive(cluster.pods(namespace, Map.of())).stream()
                         .filter(pod -> cluster.manifest("v1", "Pod", namespace, pod.name())
@@ -28,7 +29,7 @@ record Leaders(NamedObjects objects, List<OwnEndpoint> ways) {
                 var holder = cluster.manifest("coordination.k8s.io/v1", "Lease", namespace, value)
                         .flatMap(lease -> lease.textAt("spec", "holderIdentity"))
                         .orElse("");
-                // Many put something of their own behind the pod's name.
+                // Leader election libraries often append an id to the pod's name.
                 yield alive(cluster.pods(namespace, Map.of())).stream()
                         .filter(pod -> holder.equals(pod.name()) || holder.startsWith(pod.name() + "_"))
                         .toList();
@@ -52,19 +53,26 @@ record Leaders(NamedObjects objects, List<OwnEndpoint> ways) {
         if (leading.size() != 1) {
             throw leader.place()
                     .problem(
-                            (leading.isEmpty() ? "nobody" : names(leading)) + " leads " + leader.name() + " by the "
-                                    + leader.sign() + " " + leader.value(),
-                            "It must be one pod: " + objects.listing("pods") + " --show-labels.");
+                            (leading.isEmpty() ? "no Ready pod matches" : "several pods (" + names(leading) + ") match")
+                                    + " the " + leader.sign() + " " + leader.value()
+                                    + ", which identifies the leader of " + leader.name(),
+                            "Exactly one pod must match. Check with: " + objects.listing("pods") + " --show-labels.");
         }
         return leading.get(0);
     }
 
     private static String names(List<PodStatus> pods) {
-        return pods.stream().map(PodStatus::name).collect(Collectors.joining(" and "));
+        return pods.stream().map(PodStatus::name).collect(Collectors.joining(", "));
     }
 
     private static List<PodStatus> alive(List<PodStatus> pods) {
         return pods.stream().filter(pod -> pod.ready() && !pod.terminating()).toList();
+    }
+
+    private static Map<String, String> labels(String selector) {
+        var labels = new TreeMap<String, String>();
+        List.of(selector.split(",")).forEach(label -> labels.putAll(entry(label.strip())));
+        return labels;
     }
 
     private static Map<String, String> entry(String text) {

@@ -4,8 +4,8 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.process.Invocation;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.yaml.Yaml;
-import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,134 +17,187 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Where a stack's manifests are had from.
+ * The source of a stack's manifests: the {@code deploy} section of a stack file.
  *
- * @param path a file or folder of manifests, a chart, or a folder with a {@code kustomization.yaml}
- * @param values a chart's files of values
- * @param place where the stack's file says so
+ * @param path a file or directory of manifests, a Helm chart, or a directory with a {@code kustomization.yaml}
+ * @param values the values files of a chart
+ * @param set the {@code KEY=VALUE} arguments of Helm's {@code --set}
+ * @param place the position of the path in the stack file
  */
-public record ManifestSource(Kind kind, Path path, List<Path> values, Yaml place) {
-    private static final Duration RENDERED = Duration.ofMinutes(2);
-    private static final int LINES = 8;
+public record ManifestSource(Kind kind, Path path, List<Path> values, List<String> set, Yaml place) {
+    static final Set<String> KEYS = Set.of("manifests", "helm", "values", "set", "kustomize");
+
+    private static final Duration RENDER_TIMEOUT = Duration.ofMinutes(2);
+    private static final int ERROR_LINES = 8;
 
     public ManifestSource {
         values = List.copyOf(values);
+        set = List.copyOf(set);
     }
 
-    /** In what form they are. */
+    /** A source without {@code --set} arguments. */
+    public ManifestSource(Kind kind, Path path, List<Path> values, Yaml place) {
+        this(kind, path, values, List.of(), place);
+    }
+
+    /** The format of the source. */
     public enum Kind {
         MANIFESTS,
         HELM,
         KUSTOMIZE;
 
-        /** As the file has it. */
+        /** Detects the format of a file or directory. */
+        public static Kind of(Path path) {
+            if (Files.exists(path.resolve("Chart.yaml")) || path.toString().endsWith(".tgz")) {
+                return HELM;
+            }
+            return Stream.of("kustomization.yaml", "kustomization.yml", "Kustomization")
+                            .anyMatch(name -> Files.exists(path.resolve(name)))
+                    ? KUSTOMIZE
+                    : MANIFESTS;
+        }
+
+        /** The key in the stack file. */
         @Override
         public String toString() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
-    static ManifestSource read(Yaml deploy, Path folder) {
-        deploy.only(Set.of("manifests", "helm", "values", "kustomize"));
+    static ManifestSource read(Yaml value, Path directory) {
+        var deploy = Section.of(value, KEYS);
         var kinds = Arrays.stream(Kind.values())
-                .filter(kind -> deploy.find(kind.toString()).isPresent())
+                .filter(kind -> deploy.has(kind.toString()))
                 .toList();
         if (kinds.size() != 1) {
-            throw deploy.problem(
-                    "it is to be deployed from " + (kinds.isEmpty() ? "nothing" : "several places"),
-                    "Write one of manifests: ./k8s, helm: ./chart, kustomize: ./overlay; or leave 'deploy' out for"
-                            + " what is there already.");
+            throw value.problem(
+                    "'deploy' has " + (kinds.isEmpty() ? "no source" : "more than one source"),
+                    "Specify one of manifests: ./k8s, helm: ./chart and kustomize: ./overlay. Omit 'deploy' if the"
+                            + " stack is already deployed.");
         }
         var kind = kinds.get(0);
-        var path = existing(deploy.get(kind.toString()), folder);
-        var values = deploy.find("values").map(Yaml::list).orElse(List.of()).stream()
-                .map(file -> existing(file, folder))
-                .toList();
-        if (!values.isEmpty() && kind != Kind.HELM) {
-            throw deploy.get("values").problem("only a chart takes values", "Leave them out.");
+        var place = deploy.get(kind.toString());
+        var path = existing(place, directory);
+        for (var key : List.of("values", "set")) {
+            if (kind != Kind.HELM && !deploy.list(key).isEmpty()) {
+                throw deploy.get(key).problem("'" + key + "' applies only to a Helm chart", "Remove it.");
+            }
         }
-        return new ManifestSource(kind, path, values, deploy.get(kind.toString()));
+        return new ManifestSource(
+                kind,
+                path,
+                deploy.list("values").stream()
+                        .map(file -> existing(file, directory))
+                        .toList(),
+                deploy.list("set").stream().map(ManifestSource::assignment).toList(),
+                place);
     }
 
-    private static Path existing(Yaml path, Path folder) {
-        var found = folder.resolve(path.text()).normalize();
-        if (!Files.exists(found)) {
-            throw path.problem("there is no " + found, "Paths start from the folder of this file.");
+    private static String assignment(Yaml value) {
+        if (!value.isText() || value.text().indexOf('=') < 1) {
+            throw value.problem(
+                    "an entry of 'set' must have the form KEY=VALUE",
+                    "Write it as for Helm's --set, such as set: [replicaCount=3].");
         }
-        return found;
+        return value.text();
     }
 
-    /** The objects, as they are written or rendered; lists are taken apart. */
+    private static Path existing(Yaml path, Path directory) {
+        if (path.isList()) {
+            throw path.problem(
+                    "a list of sources is not supported",
+                    "Put the manifests in one directory, or use a kustomization.");
+        }
+        try {
+            var found = directory.resolve(path.text()).normalize();
+            if (Files.exists(found)) {
+                return found;
+            }
+            throw path.problem(found + " does not exist", "Paths are relative to the directory of the stack file.");
+        } catch (InvalidPathException invalid) {
+            throw path.problem("invalid path: " + invalid.getReason(), "Specify an existing file or directory.");
+        }
+    }
+
+    /** The objects, read or rendered, with each {@code List} replaced by its items. */
     List<Yaml> objects(Programs programs, String name, String namespace) {
-        var written =
-                switch (kind) {
-                    case MANIFESTS ->
-                        files().stream()
-                                .flatMap(file -> Yaml.readAll(file).stream())
-                                .toList();
-                    case HELM ->
-                        rendered(programs, helm(name, namespace)).stream()
-                                .filter(ManifestSource::isInstalled)
-                                .toList();
-                    case KUSTOMIZE ->
-                        rendered(
-                                programs,
-                                programs.find("kustomize").isPresent()
-                                        ? Invocation.of("kustomize", "build", path.toString())
-                                        : Invocation.of("kubectl", "kustomize", path.toString()));
-                };
-        var objects = apart(written);
+        var objects = kind == Kind.MANIFESTS
+                ? ManifestFiles.in(path).objects()
+                : apart(place.makes(rendered(programs, name, namespace))).stream()
+                        .filter(object -> !object.isEmpty() && (kind != Kind.HELM || isInstalled(object)))
+                        .toList();
         if (objects.isEmpty()) {
-            throw place.problem("there is no manifest in " + path, "Name a file or folder that has some.");
+            throw place.problem(
+                    path + " contains no Kubernetes manifests",
+                    "Specify a file or directory of manifests, a Helm chart or a kustomization.");
         }
         return objects;
     }
 
-    /** Helm renders a chart's tests too, and what it would make for an upgrade or a removal. */
-    private static boolean isInstalled(Yaml object) {
+    private String rendered(Programs programs, String name, String namespace) {
+        try {
+            return render(programs, kind, path, helmOptions(namespace, values, set), name);
+        } catch (Problem failed) {
+            throw place.problem(failed.getMessage(), failed.remedy());
+        }
+    }
+
+    /**
+     * Renders a Helm chart or a kustomization, and returns the output of the program.
+     *
+     * @param release the name of the Helm release
+     * @param set {@code KEY=VALUE} arguments for Helm's {@code --set}
+     * @throws Problem if the program is missing or fails, or if values are given for anything but a chart
+     */
+    public static String render(
+            Programs programs, Path path, String release, String namespace, List<Path> values, List<String> set) {
+        var kind = Kind.of(path);
+        if (kind != Kind.HELM && !(values.isEmpty() && set.isEmpty())) {
+            throw new Problem(path + " is not a Helm chart", "Remove --values and --set.");
+        }
+        return render(programs, kind, path, helmOptions(namespace, values, set), release);
+    }
+
+    private static List<String> helmOptions(String namespace, List<Path> values, List<String> set) {
+        var options = new ArrayList<>(List.of("--namespace", namespace, "--include-crds"));
+        values.forEach(file -> options.addAll(List.of("--values", file.toString())));
+        set.forEach(pair -> options.addAll(List.of("--set", pair)));
+        return options;
+    }
+
+    private static String render(Programs programs, Kind kind, Path path, List<String> helmOptions, String release) {
+        // Helm takes a relative path such as charts/web for a chart in a repository.
+        var source = path.toAbsolutePath().toString();
+        var invocation = kind == Kind.HELM
+                ? Invocation.of("helm", "template", release, source).and(helmOptions)
+                : programs.find("kustomize").isPresent()
+                        ? Invocation.of("kustomize", "build", source)
+                        : Invocation.of("kubectl", "kustomize", source);
+        var program = invocation.program();
+        if (programs.find(program).isEmpty()) {
+            throw new Problem(
+                    "cannot render " + path + ": "
+                            + (kind == Kind.HELM ? "helm is not" : "neither kustomize nor kubectl is") + " on the PATH",
+                    "Install it, or render the manifests yourself and specify that file.");
+        }
+        var output = programs.capture(invocation.atMost(RENDER_TIMEOUT));
+        if (output.exitCode() != 0) {
+            throw new Problem(
+                    program + " failed to render " + path + ": "
+                            + output.err().lines().limit(ERROR_LINES).collect(Collectors.joining("\n    ")),
+                    "To reproduce the error, run `" + invocation + "`.");
+        }
+        return output.out();
+    }
+
+    /** Whether {@code helm install} creates an object. {@code helm template} also prints tests, and upgrade and delete hooks. */
+    public static boolean isInstalled(Yaml object) {
         return object.textAt("metadata", "annotations", "helm.sh/hook")
                 .map(hooks -> hooks.contains("-install"))
                 .orElse(true);
     }
 
-    private List<Path> files() {
-        if (!Files.isDirectory(path)) {
-            return List.of(path);
-        }
-        try (var files = Files.list(path)) {
-            return files.filter(file -> file.getFileName().toString().matches("[^.].*\\.(ya?ml|json)"))
-                    .sorted()
-                    .toList();
-        } catch (IOException unreadable) {
-            throw new Problem(path + " cannot be listed", "See who may read it.", unreadable);
-        }
-    }
-
-    private Invocation helm(String name, String namespace) {
-        var options = new ArrayList<String>();
-        values.forEach(file -> options.addAll(List.of("--values", file.toString())));
-        return Invocation.of("helm", "template", name, path.toString(), "--namespace", namespace, "--include-crds")
-                .and(options);
-    }
-
-    private List<Yaml> rendered(Programs programs, Invocation invocation) {
-        var program = invocation.program();
-        if (programs.find(program).isEmpty()) {
-            throw place.problem(
-                    "it takes " + program + " to render it, which is not on the PATH",
-                    "Install it, or give the rendered manifests: manifests: ./rendered.yaml.");
-        }
-        var output = programs.capture(invocation.atMost(RENDERED));
-        if (output.exitCode() != 0) {
-            throw place.problem(
-                    program + " does not render it: "
-                            + output.err().lines().limit(LINES).collect(Collectors.joining("\n    ")),
-                    "Mend it; `" + invocation + "` shows the same.");
-        }
-        return place.makes(output.out());
-    }
-
-    /** The same without lists: each of their items is an object. */
+    /** Replaces each {@code List} by its items. */
     static List<Yaml> apart(List<Yaml> objects) {
         return objects.stream().flatMap(ManifestSource::apart).toList();
     }

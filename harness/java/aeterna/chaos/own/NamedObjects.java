@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * What a stack's file only names, looked up in the cluster: Services with their ports, Secrets with their logins.
+ * Looks up the Services and Secrets that a stack file refers to.
  *
- * @param kubectl the command by which users look there themselves
+ * @param kubectl the kubectl command to show in messages
  */
 record NamedObjects(Cluster cluster, String namespace, String kubectl) {
     /** Those of the stack on a testbed: the harness brings the command for its own. */
@@ -37,8 +37,8 @@ record NamedObjects(Cluster cluster, String namespace, String kubectl) {
         return cluster.manifest("v1", "Service", namespace, client.service())
                 .orElseThrow(() -> client.place()
                         .problem(
-                                "there is no Service '" + client.service() + "' in the namespace " + namespace,
-                                "Name one that is there: " + listing("services") + "."));
+                                "the Service '" + client.service() + "' does not exist in the namespace " + namespace,
+                                "List the Services with: " + listing("services") + "."));
     }
 
     /** The port of a Service that a client means. */
@@ -54,14 +54,14 @@ record NamedObjects(Cluster cluster, String namespace, String kubectl) {
                         client.port().isEmpty()
                                 ? "the Service '" + client.service() + "' has " + ports.size() + " ports"
                                 : "the Service '" + client.service() + "' has no port " + client.port(),
-                        "It has "
+                        "Specify one of its ports: "
                                 + ports.stream()
                                         .flatMap(port -> port.textAt("port").stream())
                                         .collect(Collectors.joining(", "))
                                 + "."));
     }
 
-    /** A client's way in with its login. */
+    /** A client's endpoint, with its credentials. */
     EndpointSpec endpoint(ClientSpec client, String address) {
         return new EndpointSpec(
                 client.name(),
@@ -77,14 +77,31 @@ record NamedObjects(Cluster cluster, String namespace, String kubectl) {
                 client.deadline());
     }
 
-    /** Many a Redis has a password alone. */
+    /** Redis often has a password and no user name. */
     private SqlEndpoint.Login redisLogin(ClientSpec client, String name) {
-        return new SqlEndpoint.Login(found(name, "username").orElse(""), secret(client, name, "password"), "");
+        var user = client.credentials().usernameKey().isPresent()
+                ? username(client, name)
+                : client.credentials()
+                        .username()
+                        .or(() -> found(name, "username"))
+                        .orElse("");
+        return new SqlEndpoint.Login(user, password(client, name), "");
+    }
+
+    private String username(ClientSpec client, String name) {
+        var credentials = client.credentials();
+        return credentials
+                .username()
+                .orElseGet(() -> secret(client, name, credentials.usernameKey().orElse("username")));
+    }
+
+    private String password(ClientSpec client, String name) {
+        return secret(client, name, client.credentials().passwordKey());
     }
 
     private Map<String, String> basicLogin(ClientSpec client) {
         return client.secret()
-                .map(name -> secret(client, name, "username") + ":" + secret(client, name, "password"))
+                .map(name -> username(client, name) + ":" + password(client, name))
                 .map(login -> Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)))
                 .map(login -> Map.of("Authorization", "Basic " + login))
                 .orElse(Map.of());
@@ -94,9 +111,9 @@ record NamedObjects(Cluster cluster, String namespace, String kubectl) {
         var name = client.secret()
                 .orElseThrow(() -> client.place()
                         .problem(
-                                "the client '" + client.name() + "' has no login",
-                                "Say secret: NAME, a Secret with username and password."));
-        return new SqlEndpoint.Login(secret(client, name, "username"), secret(client, name, "password"), client.path());
+                                "the client '" + client.name() + "' has no credentials",
+                                "Add secret: NAME, for a Secret with the keys username and password."));
+        return new SqlEndpoint.Login(username(client, name), password(client, name), client.path());
     }
 
     private Optional<String> found(String secret, String key) {
@@ -107,11 +124,11 @@ record NamedObjects(Cluster cluster, String namespace, String kubectl) {
 
     private String secret(ClientSpec client, String name, String key) {
         return found(name, key)
-                .orElseThrow(() -> client.place()
-                        .problem(
-                                "there is no Secret '" + name + "' with a " + key + " in the namespace " + namespace,
-                                client.protocol() == Protocol.REDIS
-                                        ? "Name one that has a password, and a username where there is one."
-                                        : "Name one that has username and password."));
+                .orElseThrow(
+                        () -> client.place()
+                                .problem(
+                                        "no Secret '" + name + "' with the key '" + key + "' exists in the namespace "
+                                                + namespace,
+                                        "Check 'secret'. If the Secret has other keys, set 'passwordKey', and 'usernameKey' or 'username'."));
     }
 }

@@ -9,12 +9,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/**
- * The ports of the nodes that a stack takes: those that its Services ask for by number, and its clients' ways in. One Service alone can
- * have each.
- */
+/** Detects conflicts between the node ports that a stack's Services request, those of its clients, and those in use. */
 record NodePorts(OwnManifests manifests, List<ClientSpec> clients) {
-    /** Kubernetes gives no others. */
+    /** Kubernetes' default range of node ports. */
     private static final int FIRST = 30_000;
 
     private static final int LAST = 32_767;
@@ -50,7 +47,7 @@ record NodePorts(OwnManifests manifests, List<ClientSpec> clients) {
         }
         for (var one : wanted()) {
             if (one.number() < FIRST || one.number() > LAST) {
-                objections.add(one.port(), one + " is none that Kubernetes gives", instead(Set.of()));
+                objections.add(one.port(), one + " is outside the range " + FIRST + "-" + LAST, instead(Set.of()));
                 continue;
             }
             var holder = holders.putIfAbsent(one.number(), one.service());
@@ -67,7 +64,7 @@ record NodePorts(OwnManifests manifests, List<ClientSpec> clients) {
         return clients.stream()
                 .filter(client -> TakenPorts.service(client.name()).equals(holder))
                 .findFirst()
-                .map(client -> ", by which the client '" + client.name() + "' comes in")
+                .map(client -> ", which the harness creates for the client '" + client.name() + "'")
                 .orElse("");
     }
 
@@ -92,16 +89,16 @@ record NodePorts(OwnManifests manifests, List<ClientSpec> clients) {
                 var parts = holder.split("/", 2);
                 objections.add(
                         clients.get(number).place(),
-                        "the client '" + clients.get(number).name() + "' comes in by the Service '"
+                        "the client '" + clients.get(number).name() + "' needs the Service '"
                                 + TakenPorts.service(clients.get(number).name()) + "', whose nodePort " + port
                                 + " is taken by the Service '" + holder + "'",
-                        "Delete that one, `./chaos kubectl delete service " + parts[1] + " -n " + parts[0]
-                                + "`, and give it another nodePort before it comes back.");
+                        "Delete that Service with `./chaos kubectl delete service " + parts[1] + " -n " + parts[0]
+                                + "`, and change its nodePort before you recreate it.");
             }
         }
     }
 
-    /** Ways in are taken over, and a Service of this stack gets the port that its manifest says, or none. */
+    /** The clients' Services are replaced, and a Service of this stack gets the port that its manifest says, or none. */
     private boolean isGivenBack(String holder, String namespace) {
         var name = holder.substring(holder.indexOf('/') + 1);
         return name.startsWith(TakenPorts.service(""))
@@ -124,7 +121,6 @@ record NodePorts(OwnManifests manifests, List<ClientSpec> clients) {
         var free = IntStream.rangeClosed(OwnPorts.all().get(0), LAST)
                 .filter(port -> !taken.contains(port))
                 .findFirst();
-        return "Leave nodePort out"
-                + (free.isPresent() ? ", or write one that is free, such as " + free.getAsInt() : "") + ".";
+        return "Remove nodePort" + (free.isPresent() ? ", or use a free one, such as " + free.getAsInt() : "") + ".";
     }
 }

@@ -7,7 +7,7 @@ import aeterna.chaos.workload.Workload;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Clients in this process, which come in through ports of the nodes. Only a testbed of the harness's own has those to give. */
+/** Clients that run in this process and connect through a testbed's node ports. */
 final class OutsideClients implements ClientSide {
     private final StackFile file;
     private final TakenPorts ports;

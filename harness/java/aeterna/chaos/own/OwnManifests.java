@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The manifests of a stack of one's own.
+ * The manifests of a custom stack.
  *
- * @param objects in the order in which they are written
+ * @param objects the objects, in source order
  */
 public record OwnManifests(List<Yaml> objects) {
     private static final List<String> CONTAINERS = List.of("initContainers", "containers");
@@ -45,7 +45,7 @@ public record OwnManifests(List<Yaml> objects) {
     }
 
     /**
-     * Those that a stack's file names, rendered where they have to be; none for a stack that is deployed already.
+     * Reads or renders the manifests that a stack file refers to. A stack that is already deployed has none.
      *
      * @throws Problem with every client whose Service or port is not among them
      */
@@ -60,7 +60,10 @@ public record OwnManifests(List<Yaml> objects) {
             if (!manifests.haveOperators()) {
                 file.clients().forEach(client -> manifests.demandServiceOf(client, objections));
             }
-            objections.raise(file.clients().get(0).place().file(), "does not fit its manifests", "Mend either.");
+            objections.raise(
+                    file.clients().get(0).place().file(),
+                    "does not match its manifests",
+                    "Fix the stack file or the manifests.");
         }
         return manifests;
     }
@@ -71,26 +74,26 @@ public record OwnManifests(List<Yaml> objects) {
                         service -> objections.reading(() -> NamedObjects.port(client, service)),
                         () -> objections.add(
                                 client.place(),
-                                "there is no Service '" + client.service() + "' in the manifests",
+                                "the manifests have no Service '" + client.service() + "'",
                                 Nearest.remedy(client.service(), services())));
     }
 
-    /** Those of one place, whoever uses them. */
+    /** Reads or renders a source, with the name as Helm release and namespace. */
     public static OwnManifests of(ManifestSource source, String name, Programs programs) {
         return new OwnManifests(source.objects(programs, name, name));
     }
 
-    /** Those of a text. */
+    /** Parses a YAML text; {@code place} names it in errors. */
     public static OwnManifests parse(String place, String text) {
         return new OwnManifests(ManifestSource.apart(Yaml.parseAll(place, text)));
     }
 
-    /** The Deployments and StatefulSets, by name. */
+    /** The names of the Deployments and StatefulSets. */
     public List<String> controllers() {
         return named(Set.of("Deployment", "StatefulSet"));
     }
 
-    /** The Deployments among them, which can be rolled out anew. */
+    /** The names of the Deployments. */
     public List<String> deployments() {
         return named(Set.of("Deployment"));
     }
@@ -148,7 +151,7 @@ public record OwnManifests(List<Yaml> objects) {
                 .findFirst();
     }
 
-    /** The images that their pods run, as they are written. */
+    /** The image references of all containers, as written. */
     public Set<String> images() {
         var images = new TreeSet<String>();
         objects.forEach(object -> CONTAINERS.forEach(kind -> containers(object, kind)

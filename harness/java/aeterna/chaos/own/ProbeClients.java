@@ -10,7 +10,7 @@ import aeterna.chaos.workload.Workload;
 import java.util.List;
 import java.util.Optional;
 
-/** Clients in pods of the harness's own, which take the same way as the stack's: nothing is made beside the stack for them. */
+/** Clients that run in pods of an existing cluster and connect to the stack's Services by DNS name. */
 final class ProbeClients implements ClientSide {
     private final StackFile file;
     private final NamedObjects objects;
@@ -20,9 +20,10 @@ final class ProbeClients implements ClientSide {
         this.file = file;
         objects = NamedObjects.of(context);
         var image = Optional.ofNullable(context.settings().images().get(Probes.IMAGE))
-                .orElseThrow(() -> new Problem(
-                        "there is no image for the clients' pods",
-                        "Name one that the cluster can pull: docs/custom-stack.md says how it is built."));
+                .orElseThrow(
+                        () -> new Problem(
+                                "no image is specified for the client pods",
+                                "Pass --probe-image with an image that the cluster can pull. docs/custom-stack.md explains how to build it."));
         probes = new Probes(
                 context.cluster(),
                 context.settings().testbed().topology(),

@@ -12,13 +12,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Reads {@code promises} and {@code observation} of a stack file, and refuses a promise that its clients cannot judge. */
 final class PromisesSection {
@@ -26,11 +23,10 @@ final class PromisesSection {
     private static final String REDUNDANCY = "redundancyTime";
     private static final String NO_DATA_LOSS = "noDataLoss";
 
-    /** The keys of formats 1 and 2, by today's. */
-    private static final Map<String, String> EARLIER =
-            Map.of(RECOVERY, "served again within", REDUNDANCY, "redundant again within", NO_DATA_LOSS, "nothing lost");
+    static final Set<String> OBSERVATION_KEYS =
+            Set.of("timeout", "window", "errorBudget", "quiet", "baseline", "slowFactor", "slowMargin", "cpuExcuse");
 
-    private static final Set<String> KEYS = Set.of(
+    static final Set<String> KEYS = Set.of(
             RECOVERY,
             REDUNDANCY,
             NO_DATA_LOSS,
@@ -44,38 +40,47 @@ final class PromisesSection {
     private static final Pattern PERCENTILE = Pattern.compile("p([1-9][0-9]?(?:\\.[0-9]{1,3})?)");
     private static final Pattern PERCENT = Pattern.compile("([0-9]{1,3}(?:\\.[0-9]{1,6})?) ?%");
 
-    private final Yaml section;
+    private final Section section;
+    private final Predicate<String> invalid;
     private final List<ClientSpec> clients;
     private final JudgeSettings judging;
     private final Duration timeout;
     private final List<Promise> promises = new ArrayList<>();
     private final List<String> waived = new ArrayList<>();
 
-    PromisesSection(Yaml file, List<ClientSpec> clients) {
+    /** @param invalid whether a client has an error that is already reported */
+    PromisesSection(Section file, List<ClientSpec> clients, Predicate<String> invalid) {
         this.clients = clients;
-        section = file.get("promises")
-                .only(Stream.concat(KEYS.stream(), EARLIER.values().stream()).collect(Collectors.toSet()));
+        this.invalid = invalid;
+        section = Section.of(file.get("promises"), KEYS);
         var observation = file.find("observation");
         judging = observation.map(PromisesSection::judging).orElse(JudgeSettings.DEFAULT);
         timeout = observation
-                .flatMap(settings -> settings.find("timeout"))
+                .flatMap(settings -> Section.of(settings, OBSERVATION_KEYS).find("timeout"))
                 .map(StackFile::duration)
                 .orElse(ServiceObjectives.NONE.timeout());
     }
 
     StackFile.PromisedTimes times() {
-        var kept = find(NO_DATA_LOSS).map(Yaml::list).orElse(List.of());
+        var kept = section.list(NO_DATA_LOSS);
+        var writers = clients.stream()
+                .filter(ClientSpec::writes)
+                .map(ClientSpec::name)
+                .toList();
         for (var one : kept) {
-            if (clients.stream().noneMatch(client -> client.name().equals(one.text()) && client.writes())) {
+            if (!writers.contains(one.text()) && !invalid.test(one.text())) {
                 throw one.problem(
-                        "no client '" + one.text() + "' writes", "Name clients of this file that say how they write.");
+                        "'" + one.text() + "' is not a client that writes",
+                        writers.isEmpty()
+                                ? "List a postgres or redis client, or an http client with 'write' and 'read'."
+                                : "These clients write: " + String.join(", ", writers) + ".");
             }
         }
-        var recovery = get(RECOVERY);
+        var recovery = section.get(RECOVERY);
         demandJudgeable(recovery, Promises.servedAgainWithin(StackFile.duration(recovery)));
         return new StackFile.PromisedTimes(
                 StackFile.duration(recovery),
-                StackFile.duration(get(REDUNDANCY)),
+                StackFile.duration(section.get(REDUNDANCY)),
                 kept.stream().map(Yaml::text).toList());
     }
 
@@ -86,32 +91,17 @@ final class PromisesSection {
         section.find("errorRate")
                 .ifPresent(most -> add(most, checked(most, () -> Promises.errorRateAtMost(share(most)))));
         section.find("latency").ifPresent(limits -> latencies(limits, LatencyPeriod.THROUGHOUT));
-        var written =
-                find(NO_DATA_LOSS).filter(writers -> !writers.list().isEmpty()).isPresent();
-        var noWriter = "Name a client that writes under 'noDataLoss'.";
+        var written = !section.list(NO_DATA_LOSS).isEmpty();
+        var noWriter = "List a client that writes under 'noDataLoss'.";
         safety(Promises.noDuplicateWrites(), written, noWriter);
         safety(Promises.noRefusedWriteStored(), written, noWriter);
-        safety(Promises.atMostOneLeader(), led, "Say under 'leaders' how a leader is known.");
+        safety(Promises.atMostOneLeader(), led, "Add an entry under 'leaders'.");
         return new ServiceObjectives(promises, waived, judging, timeout);
-    }
-
-    private Optional<Yaml> find(String key) {
-        var earlier = section.find(EARLIER.get(key));
-        if (earlier.isPresent() && section.find(key).isPresent()) {
-            throw earlier.get()
-                    .problem(
-                            "'" + EARLIER.get(key) + "' and '" + key + "' are the same promise", "Keep '" + key + "'.");
-        }
-        return earlier.or(() -> section.find(key));
-    }
-
-    private Yaml get(String key) {
-        return find(key).orElseGet(() -> section.get(key));
     }
 
     private void latencies(Yaml limits, LatencyPeriod period) {
         if (!limits.isMapping() || limits.map().isEmpty()) {
-            throw limits.problem("no latency percentile is named", "Write one or more, such as {p99: 500ms}.");
+            throw limits.problem("'latency' has no percentile", "Write one or more, such as {p99: 500ms}.");
         }
         limits.map().forEach((key, limit) -> {
             var percentile = PERCENTILE.matcher(key);
@@ -135,14 +125,14 @@ final class PromisesSection {
     private void safety(Promise promise, boolean possible, String otherwise) {
         section.find(promise.id()).ifPresent(value -> {
             var text = value.text().toLowerCase(Locale.ROOT);
-            if (text.equals("false")) {
+            if (text.matches("false|no|off")) {
                 waived.add(promise.id());
-            } else if (!text.equals("true")) {
+            } else if (!text.matches("true|yes|on")) {
                 throw value.problem(
                         "'" + value.text() + "' is neither true nor false",
                         "Write true, or false to turn the check off.");
             } else if (!possible) {
-                throw value.problem("nothing in this file can show '" + promise.id() + "'", otherwise);
+                throw value.problem("this stack provides no evidence for '" + promise.id() + "'", otherwise);
             } else {
                 promises.add(promise);
             }
@@ -160,17 +150,16 @@ final class PromisesSection {
             promise.unjudgeable(client, judging, timeout).ifPresent(why -> {
                 throw place.problem(
                         "this promise cannot be judged: " + why,
-                        "A client has the keys 'every' and 'deadline', and 'observation' has 'timeout' and 'quiet'.");
+                        "Adjust the client's 'every' or 'deadline', or 'timeout' or 'quiet' under 'observation'.");
             });
         }
     }
 
-    private static JudgeSettings judging(Yaml observation) {
-        observation.only(Set.of(
-                "timeout", "window", "errorBudget", "quiet", "baseline", "slowFactor", "slowMargin", "cpuExcuse"));
+    private static JudgeSettings judging(Yaml value) {
+        var observation = Section.of(value, OBSERVATION_KEYS);
         var usual = JudgeSettings.DEFAULT;
         return checked(
-                observation,
+                value,
                 () -> new JudgeSettings(
                         observation.find("window").map(StackFile::duration).orElse(usual.window()),
                         observation
@@ -204,7 +193,7 @@ final class PromisesSection {
         try {
             return making.get();
         } catch (IllegalArgumentException outOfRange) {
-            throw place.problem(outOfRange.getMessage(), "docs/verdicts.md explains the number.");
+            throw place.problem(outOfRange.getMessage(), "See docs/stack-yaml.md for the valid range.");
         }
     }
 }

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What a stack's objects name and nobody has. The API server accepts them all the same, and their pods never run.
+ * Finds references to objects that do not exist. The API server accepts them, but the pods never start.
  *
  * @param namespace where those are that name none
  */
@@ -55,11 +55,11 @@ record Referred(OwnManifests manifests, Cluster cluster, String namespace) {
 
     private String remedy(Mentioned one) {
         if (one.kind().equals("StorageClass")) {
-            return "Leave storageClassName out: the testbed's own is taken then.";
+            return "Remove storageClassName to use the testbed's default StorageClass.";
         }
         var known = manifests.names(one.kind());
         return Nearest.to(one.name().text(), known).isEmpty()
-                ? "Add it to the manifests; on a testbed any values will do."
+                ? "Add it to the manifests. Dummy values are enough on a testbed."
                 : Nearest.remedy(one.name().text(), known);
     }
 

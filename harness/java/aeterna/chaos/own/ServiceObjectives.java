@@ -6,14 +6,14 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What a stack file promises beyond recovery, redundancy and no data loss, and how its experiments are observed.
+ * A stack file's optional promises and its observation settings.
  *
- * @param promises total downtime, error rate, latency, and the safety checks that it demands evidence for
- * @param waived the ids of the safety checks that it turns off
- * @param timeout when to give up waiting for the stack
+ * @param promises total downtime, error rate, latency, and the safety checks that require evidence
+ * @param waived the ids of the safety checks that are turned off
+ * @param timeout how long to wait for the stack to recover
  */
 public record ServiceObjectives(List<Promise> promises, List<String> waived, JudgeSettings judging, Duration timeout) {
-    /** Those of a file that states none. */
+    /** The defaults. */
     public static final ServiceObjectives NONE =
             new ServiceObjectives(List.of(), List.of(), JudgeSettings.DEFAULT, Duration.ofMinutes(5));
 

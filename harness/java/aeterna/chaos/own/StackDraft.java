@@ -21,7 +21,7 @@ public record StackDraft(String name, Optional<String> deploy, OwnManifests mani
     /** The whole file. */
     public String text() {
         var lines = new ArrayList<String>();
-        lines.add("# How to break " + name + ", and what it must keep then: ./chaos run --stack THIS-FILE");
+        lines.add("# Run it with: ./chaos run --stack FILE");
         lines.add("stack: " + name);
         lines.add(deploy.map(from -> "deploy: " + from)
                 .orElse("# No deploy: it is there already, in the namespace of that name."));
@@ -44,8 +44,8 @@ public record StackDraft(String name, Optional<String> deploy, OwnManifests mani
         }
         lines.addAll(List.of(
                 "promises:",
-                "  recoveryTime: 30s" + GUESSED + "what its users put up with",
-                "  redundancyTime: 3m" + GUESSED + "until all of it is whole again"));
+                "  recoveryTime: 30s" + GUESSED + "the longest acceptable outage (RTO)",
+                "  redundancyTime: 3m" + GUESSED + "the time until all replicas are Ready again"));
         var databases = services.stream()
                 .filter(service -> protocol(service).equals("postgres"))
                 .map(StackDraft::named)

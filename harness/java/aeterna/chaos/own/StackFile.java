@@ -6,13 +6,12 @@ import static aeterna.chaos.check.Promises.noAcknowledgedWriteLost;
 import static aeterna.chaos.check.Promises.redundantAgainWithin;
 import static aeterna.chaos.check.Promises.servedAgainWithin;
 
-import aeterna.chaos.check.ImplicitChecks;
 import aeterna.chaos.client.EndpointSpec.Protocol;
 import aeterna.chaos.expect.Expectations;
+import aeterna.chaos.fault.FaultKind;
 import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Promise;
-import aeterna.chaos.probe.ProbeMain;
 import aeterna.chaos.time.DurationText;
 import aeterna.chaos.workload.ClientWork;
 import aeterna.chaos.yaml.Objections;
@@ -23,22 +22,21 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * A stack of one's own, as its file describes it.
+ * The contents of a custom stack's {@code stack.yaml}.
  *
- * @param name its name in reports
- * @param namespace where all of it is
- * @param source where its manifests are had from; empty when it is deployed already
- * @param clients who works with it during a fault, in the order of the file; at least one
- * @param leaders those of its pods of which one leads
- * @param promises what it must keep
- * @param expected which losses are known not to end with HELD
- * @param silence how long clients inside a cluster of others go on without the harness
- * @param objectives its further promises, and how it is observed
+ * @param name the stack's name in reports
+ * @param namespace the namespace of its workloads and Services
+ * @param source the source of its manifests; empty if it is already deployed
+ * @param clients the clients that run during a fault, in file order; at least one
+ * @param leaders the groups of pods that have a leader
+ * @param promises the promised recovery time, time to full redundancy and data durability
+ * @param expected the experiments that are not expected to be HELD
+ * @param silence {@code clientTimeout}: how long client pods in an existing cluster run without contact to the harness
+ * @param objectives the other promises, and the observation settings
+ * @param nodeTimers {@code stock} or {@code tuned}; empty for the testbed's default
  */
 public record StackFile(
         String name,
@@ -49,13 +47,14 @@ public record StackFile(
         PromisedTimes promises,
         List<ExpectedVerdict> expected,
         Duration silence,
-        ServiceObjectives objectives) {
-    /** As many ways in as a testbed has ports for. */
+        ServiceObjectives objectives,
+        Optional<String> nodeTimers) {
+    /** Each client needs one of the testbed's reserved node ports. */
     static final int MOST_CLIENTS = OwnPorts.COUNT;
 
-    private static final String EXAMPLE = "docs/custom-stack.md has a whole file.";
+    static final int MAX_BYTES = 256 * 1024;
 
-    private static final String SILENCE = "clients end after";
+    static final String REFERENCE = "See docs/stack-yaml.md.";
 
     public StackFile {
         clients = List.copyOf(clients);
@@ -63,7 +62,7 @@ public record StackFile(
         expected = List.copyOf(expected);
     }
 
-    /** One without further objectives. */
+    /** A stack file with no other promises and the default node timers. */
     public StackFile(
             String name,
             String namespace,
@@ -73,15 +72,25 @@ public record StackFile(
             PromisedTimes promises,
             List<ExpectedVerdict> expected,
             Duration silence) {
-        this(name, namespace, source, clients, leaders, promises, expected, silence, ServiceObjectives.NONE);
+        this(
+                name,
+                namespace,
+                source,
+                clients,
+                leaders,
+                promises,
+                expected,
+                silence,
+                ServiceObjectives.NONE,
+                Optional.empty());
     }
 
     /**
-     * What the stack must keep, whatever is lost.
+     * The basic promises, which apply to every fault.
      *
-     * @param served within which clients are served again
-     * @param redundant within which all of it is whole again
-     * @param nothingLost the clients whose acknowledged writes must be there afterwards
+     * @param served {@code recoveryTime}: the recovery time (RTO)
+     * @param redundant {@code redundancyTime}: the time to full redundancy
+     * @param nothingLost {@code noDataLoss}: the clients whose acknowledged writes must survive
      */
     public record PromisedTimes(Duration served, Duration redundant, List<String> nothingLost) {
         public PromisedTimes {
@@ -89,19 +98,20 @@ public record StackFile(
         }
     }
 
-    /** The same with those clients. */
+    /** A copy with other clients. */
     StackFile with(List<ClientSpec> others) {
-        return new StackFile(name, namespace, source, others, leaders, promises, expected, silence, objectives);
+        return new StackFile(
+                name, namespace, source, others, leaders, promises, expected, silence, objectives, nodeTimers);
     }
 
-    /** Everything that it promises, whatever is lost. */
+    /** All promises of the file. They apply to every fault. */
     public List<Promise> allPromises() {
         var all = new ArrayList<>(
                 List.of(servedAgainWithin(promises.served()), redundantAgainWithin(promises.redundant())));
         if (!promises.nothingLost().isEmpty()) {
             all.add(noAcknowledgedWriteLost());
         }
-        // Only acknowledged writes tell.
+        // Only acknowledged writes can reveal a second primary.
         var databases = clients.stream()
                 .filter(client -> client.protocol() == Protocol.POSTGRES
                         && promises.nothingLost().contains(client.name()))
@@ -116,17 +126,19 @@ public record StackFile(
         return all;
     }
 
-    /** What its experiments are expected to end with. */
+    /** The expected verdicts of its experiments. */
     public Expectations expectations() {
         return Expectations.ofStack(
                 name,
-                expected.stream().collect(Collectors.toMap(one -> one.loss().text(), ExpectedVerdict::expectation)));
+                expected.stream()
+                        .collect(Collectors.toMap(
+                                one -> FaultKind.storedName(one.loss().text()), ExpectedVerdict::expectation)));
     }
 
     /**
-     * Refuses expectations of what the stack cannot lose: nobody would ever compare them with anything.
+     * Rejects entries of {@code expected} for faults that the stack does not have, because they would never be checked.
      *
-     * @param losses the names of all that it can lose, and of their kinds
+     * @param losses the names of its experiments and of their fault kinds
      */
     public void demandExpectedAmong(Collection<String> losses) {
         var objections = new Objections();
@@ -134,14 +146,16 @@ public record StackFile(
                 .map(ExpectedVerdict::loss)
                 .filter(loss -> !losses.contains(loss.text()))
                 .forEach(loss -> objections.add(
-                        loss, "the stack cannot lose '" + loss.text() + "'", Nearest.remedy(loss.text(), losses)));
+                        loss,
+                        "unknown fault '" + loss.text() + "' for this stack",
+                        Nearest.remedy(loss.text(), losses)));
         objections.raise(
                 clients.get(0).place().file(),
-                "expects verdicts that there will not be",
-                "`./chaos list --stack FILE` names what it can lose.");
+                "has invalid entries under 'expected'",
+                "`./chaos list --stack FILE` lists the stack's faults.");
     }
 
-    /** What a client does during a fault: it writes where nothing of that may be lost. */
+    /** A client writes during a fault if it is listed under {@code noDataLoss}, and reads otherwise. */
     ClientWork work(ClientSpec client) {
         return new ClientWork(
                 promises.nothingLost().contains(client.name()),
@@ -150,93 +164,49 @@ public record StackFile(
                 client.latencyLimit());
     }
 
-    /** Reads a file; throws a {@link Problem} with everything that is wrong with it. */
+    /**
+     * Reads a stack file of at most 256 KiB.
+     *
+     * @throws Problem with every error in the file
+     */
     public static StackFile read(Path file) {
-        var folder = Optional.ofNullable(file.toAbsolutePath().getParent()).orElse(file);
-        return read(Yaml.read(file), folder);
+        if (file.toFile().length() > MAX_BYTES) {
+            throw new Problem(
+                    file + " is larger than " + MAX_BYTES / 1024 + " KiB, the limit for a stack file",
+                    "Specify the stack file, not the manifests. `./chaos init` generates one.");
+        }
+        var documents = Yaml.readAll(file);
+        if (documents.isEmpty() || documents.get(0).at("apiVersion").isPresent()) {
+            throw new Problem(
+                    file + (documents.isEmpty() ? " is empty" : " is a Kubernetes manifest, not a stack file"),
+                    "Generate a stack file from your manifests with `./chaos init`.");
+        }
+        if (documents.size() > 1) {
+            throw documents
+                    .get(1)
+                    .problem(
+                            "a stack file must be a single YAML document",
+                            "Remove the '---' line, or use one file for each stack.");
+        }
+        return read(
+                documents.get(0),
+                Optional.ofNullable(file.toAbsolutePath().getParent()).orElse(file));
     }
 
-    /** What a file would say under {@code deploy}. */
+    /** Parses the value of a {@code deploy} key, with paths relative to the given directory. */
     public static ManifestSource source(String deploy, Path folder) {
         return ManifestSource.read(Yaml.parse("deploy", deploy), folder);
     }
 
-    /** @param folder what its paths start from */
-    static StackFile read(Yaml file, Path folder) {
-        var objections = new Objections();
-        objections.attempt(() -> file.only(Set.of(
-                "stack", "namespace", "deploy", "clients", "leaders", "promises", "observation", "expected", SILENCE)));
-        var name = objections.reading(() -> named(file.get("stack")));
-        var namespace = objections.reading(() -> file.find("namespace").map(StackFile::named));
-        var source = objections.reading(() -> file.find("deploy")
-                .filter(deploy -> !deploy.isEmpty())
-                .map(deploy -> ManifestSource.read(deploy, folder)));
-        var clients = several(file, "clients", objections, ClientSpec::read);
-        if (clients.isEmpty()) {
-            objections.add(
-                    file,
-                    "no client works with it",
-                    "Say under 'clients' who does, such as web: {http: \"web:8080/\"}.");
-        } else if (clients.size() > MOST_CLIENTS) {
-            objections.add(
-                    file.get("clients"),
-                    clients.size() + " clients, and a testbed has " + MOST_CLIENTS + " ways in",
-                    "Name at most " + MOST_CLIENTS + ".");
-        }
-        var leaders = several(file, "leaders", objections, entry -> LeaderSpec.read(entry, clients));
-        var section = objections.reading(() -> new PromisesSection(file, clients));
-        var promises = section.flatMap(read -> objections.reading(read::times));
-        var objectives = section.flatMap(read ->
-                objections.reading(() -> read.objectives(file.find("leaders").isPresent())));
-        var expected = new ArrayList<ExpectedVerdict>();
-        objections.attempt(() -> file.find("expected")
-                .ifPresent(losses -> losses.map()
-                        .forEach((loss, verdict) -> objections
-                                .reading(() -> Expectations.expectation(verdict))
-                                .ifPresent(one -> expected.add(new ExpectedVerdict(losses.key(loss), one))))));
-        var silence = objections.reading(() -> file.find(SILENCE).map(StackFile::duration));
-        objections.raise(file.file(), "describes no stack", EXAMPLE);
-        var stack = new StackFile(
-                name.orElseThrow(),
-                namespace.orElseThrow().orElse(name.orElseThrow()),
-                source.orElseThrow(),
-                clients,
-                leaders,
-                promises.orElseThrow(),
-                expected,
-                silence.orElseThrow().orElse(ProbeMain.SILENCE),
-                objectives.orElseThrow());
-        expected.forEach(one -> objections.attempt(() ->
-                Expectations.demandNamed(one.loss(), one.expectation(), stack.allPromises(), ImplicitChecks.IDS)));
-        objections.raise(file.file(), "expects promises to break that it does not make", EXAMPLE);
-        return stack;
-    }
-
-    /** One entry of a mapping. */
-    record Named(String name, Yaml value) {}
-
-    private static <T> List<T> several(Yaml file, String key, Objections objections, Function<Named, T> reading) {
-        var all = new ArrayList<T>();
-        objections.attempt(() -> file.find(key)
-                .ifPresent(entries -> entries.map()
-                        .forEach((name, value) -> objections
-                                .reading(() -> reading.apply(new Named(named(entries.key(name)), value)))
-                                .ifPresent(all::add))));
-        return all;
-    }
-
-    /** A name that can be Kubernetes' as well. */
-    private static String named(Yaml name) {
-        if (!name.text().matches("[a-z0-9]([a-z0-9-]{0,38}[a-z0-9])?")) {
-            throw name.problem(
-                    "'" + name.text() + "' cannot be a name", "Use lower-case letters, digits and dashes, at most 40.");
-        }
-        return name.text();
+    /** @param directory the base of relative paths */
+    static StackFile read(Yaml file, Path directory) {
+        return new StackFileParser(file, directory).parse();
     }
 
     static Duration duration(Yaml value) {
+        var text = value.text();
         try {
-            return DurationText.parse(value.text());
+            return DurationText.parse(text);
         } catch (Problem unreadable) {
             throw value.problem(unreadable.getMessage(), unreadable.remedy());
         }

@@ -3,18 +3,12 @@ package aeterna.chaos.own;
 import aeterna.chaos.cluster.Cluster;
 import java.util.List;
 
-/**
- * Whose ways in have the nodes' ports: one stack's at a time. A testbed keeps that in an object of its own, so that the next stack can
- * take the ports over.
- */
+/** Records in a ConfigMap which stack uses a testbed's reserved node ports, so that the next stack can take them over. */
 record TakenPorts(Cluster cluster) {
     private static final String WHERE = "default";
     private static final String NAME = "aeterna-chaos-ways-in";
 
-    /**
-     * Takes them for the clients of one stack, and the ways in from a stack that had them before. The same stack with other clients is
-     * another one: each client has its port by its place in the file.
-     */
+    /** Deletes the previous stack's NodePort Services, unless it had the same clients: a client's port depends on its position. */
     void take(String namespace, List<String> clients) {
         cluster.manifest("v1", "ConfigMap", WHERE, NAME)
                 .flatMap(taken -> taken.at("data"))
@@ -44,7 +38,7 @@ record TakenPorts(Cluster cluster) {
             """.formatted(NAME, WHERE, namespace, String.join(" ", clients)));
     }
 
-    /** The Service that is a client's way in. */
+    /** The name of a client's NodePort Service. Existing testbeds have Services with this prefix. */
     static String service(String client) {
         return "chaos-way-in-" + client;
     }

@@ -12,10 +12,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/**
- * A client's way into a stack of one's own: a port of the nodes that leads to the pods behind the Service that the client names. That
- * Service itself is not touched.
- */
+/** A client's endpoint on a testbed: a NodePort Service with the selector of the user's Service, which is not modified. */
 final class WayIn implements OwnEndpoint {
     private final ClientSpec client;
     private final NamedObjects objects;
@@ -38,7 +35,9 @@ final class WayIn implements OwnEndpoint {
         var selector = service.textsAt("spec", "selector");
         if (selector.isEmpty()) {
             throw client.place()
-                    .problem("the Service '" + client.service() + "' selects no pods", "Name one that leads to pods.");
+                    .problem(
+                            "the Service '" + client.service() + "' has no selector",
+                            "Specify a Service that selects pods.");
         }
         objects.cluster().apply("""
             apiVersion: v1

@@ -77,6 +77,6 @@ final class WriteProof implements SteadyCheck {
 
     @Override
     public String toString() {
-        return client.name() + ": what is written can be read back";
+        return client.name() + ": writes can be read back";
     }
 }

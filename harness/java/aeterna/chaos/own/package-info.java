@@ -1,2 +1,5 @@
-/** A stack of one's own: described by a file, deployed or found on a testbed, and reached through the Services that it has. */
+/**
+ * Custom stacks: parses {@code stack.yaml}, deploys or finds the stack that it describes, and connects clients to its Services. It also
+ * generates the file from manifests for {@code ./chaos init}.
+ */
 package aeterna.chaos.own;

@@ -9,7 +9,7 @@ containers:
       periodSeconds: 2
     lifecycle:
       preStop:
-        # Endpoints forget a pod in a second or two: it serves until then.
+        # Keep serving until the pod is removed from the Service's endpoints, which takes 1 to 2 s.
         exec: {command: [sleep, "3"]}
     resources:
       requests: {cpu: 10m, memory: 16Mi}

@@ -23,7 +23,7 @@ spec:
   ports:
     - {port: 80, targetPort: http}
 ---
-# As Kubernetes' own library for elections writes it: the pod's name, and something of its own.
+# The usual holder format of leader election with client-go: the pod name and a unique id.
 apiVersion: coordination.k8s.io/v1
 kind: Lease
 metadata:

@@ -1,4 +1,4 @@
-# For `helm test`: no part of the stack, and it would never be Ready.
+# A `helm test` hook. It must not be deployed, because it would never become Ready.
 apiVersion: v1
 kind: Pod
 metadata:

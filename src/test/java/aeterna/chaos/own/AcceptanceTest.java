@@ -88,21 +88,20 @@ class AcceptanceTest {
 
         assertThatThrownBy(() -> demand(MANIFESTS))
                 .isInstanceOf(Problem.class)
-                .hasMessageContaining("stack.yaml is refused by the testbed, for 7 reasons:")
+                .hasMessageContaining("stack.yaml cannot be deployed on the testbed")
                 .hasMessageContaining("shop.yaml:7: the nodePort 30900 of the Service 'web' is taken by the Service"
-                        + " 'other/web'. Leave nodePort out, or write one that is free, such as 30808.")
-                .hasMessageContaining(
-                        "line 4: the client 'db' comes in by the Service 'chaos-way-in-db', whose nodePort"
-                                + " 30801 is taken by the Service 'other/db'. Delete that one,"
-                                + " `./chaos kubectl delete service db -n other`")
+                        + " 'other/web'. Remove nodePort, or use a free one, such as 30808.")
+                .hasMessageContaining("line 4: the client 'db' needs the Service 'chaos-way-in-db', whose nodePort"
+                        + " 30801 is taken by the Service 'other/db'. Delete that Service with"
+                        + " `./chaos kubectl delete service db -n other`")
                 .hasMessageContaining("shop.yaml:15: the Deployment 'web' needs the PriorityClass 'gold'")
                 .hasMessageContaining("shop.yaml:20: the Deployment 'web' needs the Secret 'logni', which is neither in"
                         + " the manifests nor in the cluster. Did you mean login?")
                 .hasMessageContaining("shop.yaml:35: the StatefulSet 'db' needs the StorageClass 'gp3'")
-                .hasMessageContaining("shop.yaml:18: the Deployment 'web' is refused: ")
+                .hasMessageContaining("shop.yaml:18: the Deployment 'web' was rejected: ")
                 .hasMessageContaining(
-                        "shop.yaml:39: the ConfigMap 'notes' is refused: namespaces \"nowhere\" not found."
-                                + " Leave the namespace out, then it comes into shop");
+                        "shop.yaml:39: the ConfigMap 'notes' was rejected: namespaces \"nowhere\" not found."
+                                + " Remove the namespace to use shop");
     }
 
     @Test
@@ -116,7 +115,7 @@ class AcceptanceTest {
                 metadata: {name: migrations}
                 spec: {template: {spec: {restartPolicy: Never}}}
                 """))
-                .hasMessage("shop.yaml:4: the Job 'migrations' is refused: spec.template: field is immutable")
+                .hasMessage("shop.yaml:4: the Job 'migrations' was rejected: spec.template: field is immutable")
                 .extracting(problem -> ((Problem) problem).remedy())
                 .asString()
                 .contains("`./chaos kubectl delete job migrations -n shop`");
@@ -175,9 +174,9 @@ class AcceptanceTest {
 
         assertThatThrownBy(() -> OwnManifests.of(StackFile.read(folder.resolve("stack.yaml")), new SystemPrograms("")))
                 .hasMessageContaining("k8s.yaml:6: the nodePort 30800 of the Service 'web' is taken by the Service"
-                        + " 'chaos-way-in-visitor', by which the client 'visitor' comes in")
+                        + " 'chaos-way-in-visitor', which the harness creates for the client 'visitor'")
                 .hasMessageContaining(
-                        "k8s.yaml:7: the nodePort 8080 of the Service 'web' is none that Kubernetes gives");
+                        "k8s.yaml:7: the nodePort 8080 of the Service 'web' is outside the range 30000-32767");
     }
 
     @Test

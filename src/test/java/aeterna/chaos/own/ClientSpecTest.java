@@ -12,10 +12,13 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.workload.ClientWork;
 import aeterna.chaos.yaml.Yaml;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClientSpecTest {
     private static StackFile file(String client) {
@@ -61,22 +64,82 @@ class ClientSpecTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-        http: web, deadline: soon                   | is no duration                | Write it like 45s
+        http: 'http://web:8080/'                      | web   | 8080 | ""
+        http: 'HTTP://Web/a?b=c@d'                    | web   | 80   | a?b=c@d
+        http: 'web.shop.svc.cluster.local:8080/a'     | web   | 8080 | a
+        http: 'web.shop:http?a=1'                     | web   | http | ?a=1
+        postgres: 'postgresql://db.shop.svc/orders'   | db    | 5432 | orders
+        redis: 'redis://cache/0', secret: null        | cache | 6379 | ""
+        tcp: 'tcp://mail:25', send: ~                 | mail  | 25   | ""
+        """)
+    void acceptsUrlsAndDnsNames(String settings, String service, String port, String path) {
+        assertThat(client(settings))
+                .extracting(
+                        ClientSpec::service,
+                        ClientSpec::port,
+                        ClientSpec::path,
+                        ClientSpec::secret,
+                        ClientSpec::exchange)
+                .containsExactly(service, port, path, Optional.empty(), TcpExchange.GREETING);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "http://other.test/${id}",
+                "web:80/${id}",
+                "//other.test/${id}",
+                "/\\other.test/${id}",
+                "/a#${id}"
+            })
+    void aWriteAndItsReadBackStayOnTheService(String path) {
+        for (var settings : List.of(
+                "http: web, write: {post: a, to: '%s'}, read: '/${id}'",
+                "http: web, write: {post: '${id}'}, read: '%s'")) {
+            assertThatThrownBy(() -> file(settings.formatted(path)))
+                    .hasMessage("shop.yaml:4: invalid path '" + path + "'");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        http: web, deadline: soon                   | 'soon'                        | 45s
         http: web, deadline: 5m                     | is too long                   | Use at most 30s
         http: web, latencyLimit: 3s                 | exceeds the deadline of 2 s   | set deadline: 3s
         postgres: db/a, deadline: 5s, every: 100ms  | more than 20 connections      | Use every: 250ms
         http: web, expect: ok                       | neither a status nor a body   | Write expect:
-        http: web, expect: {status: 42}             | from 200 to 599               | Write a number
-        http: web, send: PING                       | says nothing to http          | Leave it out
-        http: web, mentions: 2                      | for a client that writes      | Add write and read
-        redis: cache, expect: PONG                  | says nothing to redis         | Leave it out
+        http: web, expect: {status: 42}             | '42'                          | from 200 to 599
+        http: web, send: PING                       | does not apply to http        | Remove it
+        http: web, mentions: 2                      | no effect without 'write'     | Add 'write'
+        redis: cache, expect: PONG                  | does not apply to redis       | Remove it
         tcp: queue, expect: {status: 200}           | must be text                  | in double quotes
+        http: 'https://web/'                        | do not support TLS            | plain text
+        https: web                                  | 'https' is not supported      | without TLS
+        http: 'redis://web'                         | does not match the key        | http://
+        http: web.lobby                             | not a Service in the stack's  | namespace: lobby
+        http: 'web:70000'                           | invalid port                  | 65535
+        http: 'web:80//other/'                      | invalid path                  | single slash
+        http: 'web:80/${id}/other'                  | invalid path                  | single slash
+        http: 'web:80/${id}'                        | does not write                | Add 'write'
+        http: web, read: /health                    | no effect without 'write'     | path in its address
+        postgres: 'postgres://a:b@db/shop'          | contains credentials          | secret: NAME
+        postgres: 'db/shop?sslmode=require'         | parameters are not supported  | SERVICE:PORT/DATABASE
+        redis: 'cache:6379/2'                       | only database 0               | SERVICE:PORT
+        tcp: 'queue:1/a'                            | cannot have a path            | SERVICE:PORT
+        tcp: queue, secret: login                   | does not apply to tcp         | Remove it
+        redis: cache, passwordKey: pw               | no effect without 'secret'    | Add 'secret'
+        http: web, headers: {X-Name: Müller}        | not printable ASCII           | Percent-encode
+        http: web, headers: {'X Name': a}           | invalid header name           | letters
+        http: web, headers: {a: b, A: c}            | set twice                     | Keep one
+        http: web, headers: {Content-Length: 1}     | sets the header               | Remove it
+        http: web, headers: {X-Id: '${id}'}         | not replaced in headers       | body
+        http: a, secret: b, headers: {Authorization: c} | both 'secret' and         | Keep one
         """)
     void badValuesAreRefusedWithTheirLineAndAFix(String client, String cause, String fix) {
         assertThatThrownBy(() -> file(client))
                 .isInstanceOfSatisfying(
                         Problem.class,
                         problem -> assertThat(problem.getMessage() + " " + problem.remedy())
-                                .contains("shop.yaml", "line 4: ", cause, fix));
+                                .contains("shop.yaml:4: ", cause, fix));
     }
 }

@@ -1,11 +1,15 @@
 package aeterna.chaos.own;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.fakes.FakePrograms;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class OwnManifestsTest {
     private static final OwnManifests SHOP = OwnManifests.parse("shop", """
@@ -87,6 +91,36 @@ class OwnManifestsTest {
         assertThat(programs.commands().get(0))
                 .startsWith("helm template charted ")
                 .contains("--namespace charted", "charted-values.yaml");
+    }
+
+    @Test
+    void readsSubdirectoriesButNotChartsHiddenFilesOrOtherYaml(@TempDir Path directory) throws IOException {
+        write(directory, "web.yaml", "{kind: Service, metadata: {name: web}}");
+        write(directory, "worker/deep/w.yml", "{kind: Service, metadata: {name: worker}}");
+        write(directory, "stack.yaml", "stack: shop");
+        write(directory, ".git/a.yaml", "{kind: Service, metadata: {name: hidden}}");
+        write(directory, "chart/Chart.yaml", "name: chart");
+        write(directory, "chart/templates/a.yaml", "{{ not YAML");
+        Files.createSymbolicLink(directory.resolve("worker/loop"), directory);
+
+        var files = ManifestFiles.in(directory);
+
+        assertThat(files.objects()).extracting(OwnManifests::name).containsExactly("web", "worker");
+        assertThat(files.skipped()).containsExactly(directory.resolve("chart"));
+    }
+
+    @Test
+    void alternativesInSubdirectoriesAreRejected(@TempDir Path directory) throws IOException {
+        write(directory, "dev/web.yaml", "{kind: Deployment, metadata: {name: web}, spec: {replicas: 1}}");
+        write(directory, "prod/web.yaml", "{kind: Deployment, metadata: {name: web}, spec: {replicas: 3}}");
+
+        assertThatThrownBy(() -> ManifestFiles.in(directory).objects())
+                .hasMessageContainingAll("prod/web.yaml:1", "dev/web.yaml:1");
+    }
+
+    private static void write(Path directory, String name, String text) throws IOException {
+        Files.createDirectories(directory.resolve(name).getParent());
+        Files.writeString(directory.resolve(name), text);
     }
 
     @Test

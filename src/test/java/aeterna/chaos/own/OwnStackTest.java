@@ -20,8 +20,11 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Where the clients of a stack that is there already work from. */
 class OwnStackTest {
@@ -73,7 +76,7 @@ class OwnStackTest {
             applied.add(manifest);
             cluster.objects.put("Job/chaos-probe-" + probes.run() + "-1", "{\"metadata\": {\"uid\": \"1\"}}");
         };
-        assertThatThrownBy(() -> settle(stack)).hasMessage("the probes are not ready: 0 of 2 pods are there");
+        assertThatThrownBy(() -> settle(stack)).hasMessageContaining("0 of 2");
 
         assertThat(applied).hasSize(2).allSatisfy(manifest -> {
             var metadata = Yaml.parse("applied", manifest).get("metadata");
@@ -148,7 +151,25 @@ class OwnStackTest {
         assertThat(objects.endpoint(client, "cart:6379").login()).contains(new Login("", "secret", ""));
         cluster.objects.put("Secret/login", "{\"data\": {\"redis-password\": \"c2VjcmV0\"}}");
         assertThatThrownBy(() -> objects.endpoint(client, "cart:6379"))
-                .hasMessageContaining("there is no Secret 'login' with a password in the namespace shop");
+                .hasMessageContaining("no Secret 'login' with the key 'password' exists in the namespace shop");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        postgres: db/shop, username: reader, passwordKey: pw | reader | shop
+        postgres: db/shop, usernameKey: user, passwordKey: pw | app | shop
+        redis: cart, usernameKey: user, passwordKey: pw | app | ''
+        redis: cart, passwordKey: pw | '' | ''
+        """)
+    void credentialsComeFromTheNamedKeys(String settings, String user, String database) {
+        cluster.objects.put("Secret/login", "{\"data\": {\"user\": \"YXBw\", \"pw\": \"c2VjcmV0\"}}");
+        var client = ClientSection.read(
+                "db", Yaml.parse("stack.yaml", "{secret: login, " + settings + "}"), Optional.empty());
+
+        assertThat(new NamedObjects(cluster, "shop", "kubectl")
+                        .endpoint(client, "db:1")
+                        .login())
+                .contains(new Login(user, "secret", database));
     }
 
     @Test
@@ -156,9 +177,9 @@ class OwnStackTest {
         cluster.objects.remove("Service/web");
         assertThatThrownBy(() -> settle(stack(new ForeignTestbed(cluster), IMAGES)))
                 .hasMessageContaining("stack.yaml:3")
-                .hasMessageContaining("there is no Service 'web' in the namespace shop")
+                .hasMessageContaining("the Service 'web' does not exist in the namespace shop")
                 .extracting(problem -> ((Problem) problem).remedy())
-                .isEqualTo("Name one that is there: kubectl get services -n shop.");
+                .isEqualTo("List the Services with: kubectl get services -n shop.");
         assertThat(applied).isEmpty();
     }
 
@@ -166,7 +187,7 @@ class OwnStackTest {
     void withoutAnImageItIsSaidAtOnce() {
         assertThatThrownBy(() -> stack(new ForeignTestbed(cluster), Map.of()))
                 .isInstanceOf(Problem.class)
-                .hasMessage("there is no image for the clients' pods");
+                .hasMessage("no image is specified for the client pods");
     }
 
     @Test

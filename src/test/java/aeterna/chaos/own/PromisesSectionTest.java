@@ -77,12 +77,12 @@ class PromisesSectionTest {
                 "recoveryTime: 30s, latency: {after: {p99.9: 1s}} | | shop.yaml:3 | 1000 are needed within 20 s",
                 "recoveryTime: 30s, latency: {p99: 3s} | | shop.yaml:3 | Raise its deadline",
                 "recoveryTime: 30s, latency: {median: 1s} | | shop.yaml:3 | 'median' is not a percentile",
-                "recoveryTime: 30s, served again within: 20s | | shop.yaml:3 | are the same promise",
-                "recoveryTime: 30s, noDuplicateWrites: true | | shop.yaml:3 | nothing in this file can show",
+                "recoveryTime: 30s, served again within: 20s | | shop.yaml:3 | is the old spelling of 'recoveryTime'",
+                "recoveryTime: 30s, noDuplicateWrites: true | | shop.yaml:3 | provides no evidence",
                 "recoveryTime: 30s, singleLeader: maybe | | shop.yaml:3 | neither true nor false",
                 "recoveryTime: 30s | observation: {errorBudget: 0%} | shop.yaml:4 | errorBudget must be above 0%",
-                "recoveryTime: 30s | expected: {drain-node: 'BROKEN (served agian): x'} | shop.yaml:4 | called 'served agian'",
-                "recoveryTime: 30s | expected: {drain-node: 'BROKEN (errorRate): x'} | shop.yaml:4 | no promise is called 'errorRate'"
+                "recoveryTime: 30s | expected: {drain-node: 'BROKEN (served agian): x'} | shop.yaml:4 | 'served agian'",
+                "recoveryTime: 30s | expected: {drain-node: 'BROKEN (errorRate): x'} | shop.yaml:4 | 'errorRate'"
             })
     void refusesWithTheLineAndTheCause(String promises, String more, String line, String cause) {
         assertThatThrownBy(() -> read(promises, more == null ? "" : more))

@@ -8,12 +8,15 @@ import aeterna.chaos.client.EndpointSpec.Protocol;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.own.LeaderSpec.Sign;
 import aeterna.chaos.yaml.Yaml;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StackFileTest {
     private static final String SHOP = """
@@ -76,12 +79,12 @@ class StackFileTest {
 
         assertThatThrownBy(() -> StackFile.read(file, folder))
                 .isInstanceOf(Problem.class)
-                .hasMessageContaining("line 1: 'The Shop' cannot be a name")
-                .hasMessageContaining("line 2: there is no " + folder.resolve("nowhere"))
-                .hasMessageContaining("line 4: what is written is always the same")
-                .hasMessageContaining("line 5: it names no database")
-                .hasMessageContaining("line 6: the key 'smtp' is not known here")
-                .hasMessageContaining("line 8: 'primary' is no label")
+                .hasMessageContaining("line 1: invalid name 'The Shop'")
+                .hasMessageContaining("line 2: " + folder.resolve("nowhere"))
+                .hasMessageContaining("line 4: the write does not contain ${id}")
+                .hasMessageContaining("line 5: the address has no database name")
+                .hasMessageContaining("line 6: unknown key 'smtp'")
+                .hasMessageContaining("line 8: invalid label 'primary'")
                 .hasMessageContaining("line 9: ");
     }
 
@@ -103,7 +106,7 @@ class StackFileTest {
         assertThat(expected.of("shop.roll-out[web]", "shop", "k3s")).hasToString("HELD");
         assertThatThrownBy(() -> shop.demandExpectedAmong(
                         List.of("kill-pod-abruptly", "kill-pod-abruptly[web]", "power-off-node", "roll-out")))
-                .hasMessage("shop.yaml:7: the stack cannot lose 'power-of-node'")
+                .hasMessage("shop.yaml:7: unknown fault 'power-of-node' for this stack")
                 .extracting(problem -> ((Problem) problem).remedy())
                 .isEqualTo("Did you mean power-off-node?");
     }
@@ -118,8 +121,9 @@ class StackFileTest {
               roll-out: BROKEN
               evict-node: "FINE: so what"
             """), folder))
-                .hasMessageContaining("line 5: BROKEN without a reason")
-                .hasMessageContaining("line 6: 'FINE' is nothing that a run can be expected to end with");
+                .hasMessageContaining("line 5: ")
+                .hasMessageContaining("line 6: ")
+                .hasMessageContaining("'FINE'");
     }
 
     @Test
@@ -135,7 +139,82 @@ class StackFileTest {
                                 "stack: many\nclients:\n" + clients
                                         + "promises: {served again within: 1s, redundant again within: 1s}\n"),
                         folder))
-                .hasMessageContaining("9 clients, and a testbed has 8 ways in");
+                .hasMessageContaining("9 clients, and the maximum is 8");
+    }
+
+    private static final String MINIMAL = """
+        stack: shop
+        clients: {db: {postgres: "db:5432/shop", secret: db}}
+        leaders: {db: {client: db}}
+        promises: {recoveryTime: 30s, redundancyTime: 3m, noDataLoss: db, singleLeader: yes}
+        """;
+
+    private StackFile read(String text) throws IOException {
+        return StackFile.read(Files.writeString(folder.resolve("stack.yaml"), text));
+    }
+
+    /** The stack files of the second release, unchanged. */
+    @ParameterizedTest
+    @CsvSource({"website, 20, 120, 0", "feeds, 30, 180, 1"})
+    void readsReleasedFiles(String name, int recovery, int redundancy, int writers) {
+        var file = Yaml.read(Path.of("src/test/resources/stack-format-2", name + ".yaml"));
+
+        var promises = StackFile.read(file, Path.of("examples", name)).promises();
+
+        assertThat(file.get("promises").map()).containsKey("served again within");
+        assertThat(promises.served()).hasSeconds(recovery);
+        assertThat(promises.redundant()).hasSeconds(redundancy);
+        assertThat(promises.nothingLost()).hasSize(writers);
+    }
+
+    @Test
+    void clientTimeoutHasOneSpellingInAFile() throws IOException {
+        assertThat(read(MINIMAL + "clientTimeout: 1m").silence()).hasMinutes(1);
+        assertThatThrownBy(() -> read(MINIMAL + "clientTimeout: 1m\nclients end after: 1m"))
+                .hasMessageContainingAll("stack.yaml:6", "old spelling of 'clientTimeout'");
+    }
+
+    @Test
+    void nullMeansAbsentAndOneNameIsAList() throws IOException {
+        var shop = read(MINIMAL + "namespace: null\ndeploy:\nobservation: ~\nnodeTimers:");
+
+        assertThat(shop.namespace()).isEqualTo("shop");
+        assertThat(shop.source()).isEmpty();
+        assertThat(shop.nodeTimers()).isEmpty();
+        assertThat(shop.promises().nothingLost()).containsExactly("db");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        secret: db      | secret: db, expect: 200        | 2: 'expect' does not apply to postgres clients
+        secret: db      | secrte: db                     | 2: unknown key 'secrte'
+        clients:        | client:                        | 2: unknown key 'client'
+        leaders:        | leader:                        | 3: unknown key 'leader'
+        recoveryTime    | recoverytime                   | 4: unknown key 'recoverytime'
+        stack: shop     | nodeTimers: stock              | 1: the required key 'stack' is missing
+        {client: db}    | {label: 'a==b'}                | 3: invalid label 'a==b'
+        """)
+    void oneMistakeGivesOneError(String right, String wrong, String error) {
+        assertThatThrownBy(() -> read(MINIMAL.replace(right, wrong)))
+                .hasMessage(folder.resolve("stack.yaml") + ":" + error);
+    }
+
+    @Test
+    void rejectsWhatItWouldIgnore() {
+        assertThatThrownBy(() -> read(MINIMAL + "---\n" + MINIMAL)).hasMessageContaining("single YAML document");
+        assertThatThrownBy(() -> read(MINIMAL + "nodeTimers: fast")).hasMessageContaining("invalid nodeTimers 'fast'");
+        assertThatThrownBy(() -> read(MINIMAL + "deploy: {manifests: ., set: a=b}"))
+                .hasMessageContaining("only to a Helm chart");
+        assertThatThrownBy(() -> read(MINIMAL + "expected: {'loss[db]': HELD, 'packet-loss[db]': HELD}"))
+                .hasMessageContaining("names the same fault");
+    }
+
+    @Test
+    void theSizeLimitIsCheckedBeforeParsing() throws IOException {
+        var largest = MINIMAL + "#".repeat(StackFile.MAX_BYTES - MINIMAL.length());
+
+        assertThat(read(largest).name()).isEqualTo("shop");
+        assertThatThrownBy(() -> read("{" + largest)).hasMessageContaining("larger than 256 KiB");
     }
 
     @Test
@@ -145,6 +224,6 @@ class StackFileTest {
             clients: {web: {http: "web:80/"}}
             promises: {served again within: 1s, redundant again within: 1s, nothing lost: [web]}
             """), folder))
-                .hasMessageContaining("no client 'web' writes");
+                .hasMessageContaining("'web' is not a client that writes");
     }
 }

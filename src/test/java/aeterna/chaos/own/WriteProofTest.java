@@ -9,6 +9,7 @@ import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.workload.LedgerReader;
 import aeterna.chaos.yaml.Yaml;
 import java.io.IOException;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +17,7 @@ class WriteProofTest {
     private final FakeTime time = new FakeTime();
     private final FakeShop shop = new FakeShop();
     private final WriteProof proof = new WriteProof(
-            ClientSpec.read(new StackFile.Named("orders", Yaml.parse("shop.yaml", "http: web"))),
+            ClientSection.read("orders", Yaml.parse("shop.yaml", "http: web"), Optional.empty()),
             shop.endpoint(FakeShop.WRITE),
             time);
 

@@ -1,0 +1,301 @@
+package aeterna.chaos.own;
+
+import aeterna.chaos.client.EndpointSpec.Protocol;
+import aeterna.chaos.client.EndpointTraits;
+import aeterna.chaos.client.ExpectedAnswer;
+import aeterna.chaos.client.TcpEndpoint.TcpExchange;
+import aeterna.chaos.client.TemplateEndpoint;
+import aeterna.chaos.client.TemplateEndpoint.Write;
+import aeterna.chaos.model.Words;
+import aeterna.chaos.workload.Clients;
+import aeterna.chaos.yaml.Yaml;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Parses one entry of {@code clients}, and rejects every setting that would have no effect. */
+final class ClientSection {
+    static final Set<String> KEYS = Set.of(
+            "http",
+            "postgres",
+            "redis",
+            "tcp",
+            "write",
+            "read",
+            "mentions",
+            "headers",
+            "secret",
+            "username",
+            "usernameKey",
+            "passwordKey",
+            "every",
+            "deadline",
+            "latencyLimit",
+            "expect",
+            "send");
+    static final Set<String> WRITE_KEYS = Set.of("post", "put", "to", "expect");
+    static final Set<String> EXPECT_KEYS = Set.of("status", "body");
+
+    /** Resolves an outage of a second, and is light enough for two CPUs. */
+    private static final Duration DEFAULT_INTERVAL = Duration.ofMillis(100);
+
+    /** An outage shorter than the deadline shows only as slow responses, and every request may hold a thread for that long. */
+    private static final Duration MAX_DEADLINE = Duration.ofSeconds(30);
+
+    /** The HTTP client sets these itself. */
+    private static final Set<String> MANAGED_HEADERS = Set.of("connection", "content-length", "transfer-encoding");
+
+    private static final String ID = TemplateEndpoint.ID;
+
+    private ClientSection() {}
+
+    /** @param namespace the stack's namespace; empty if the file's value is invalid */
+    static ClientSpec read(String name, Yaml value, Optional<String> namespace) {
+        if (!value.isMapping()) {
+            throw value.problem(
+                    "the client '" + name + "' has no protocol", "Write it as " + name + ": {http: \"web:8080/\"}.");
+        }
+        for (var key : List.of("https", "grpc", "mysql", "kafka", "udp")) {
+            if (value.find(key).isPresent()) {
+                throw value.key(key)
+                        .problem(
+                                "the protocol '" + key + "' is not supported",
+                                "Use http, postgres, redis or tcp, on a port without TLS.");
+            }
+        }
+        var client = Section.of(value, KEYS);
+        var protocols = Arrays.stream(Protocol.values())
+                .filter(protocol -> client.has(protocol.toString()))
+                .toList();
+        if (protocols.size() != 1) {
+            throw value.problem(
+                    "the client '" + name + "' has " + (protocols.isEmpty() ? "no protocol" : "more than one protocol"),
+                    "Specify one of http, postgres, redis and tcp, such as http: \"web:8080/\".");
+        }
+        var protocol = protocols.get(0);
+        var place = client.get(protocol.toString());
+        var address = ClientAddress.read(place, protocol, namespace);
+        rejectUnused(client, protocol);
+        if (address.path().contains(ID) && !client.has("write")) {
+            throw place.problem(
+                    ID + " has no value in a client that does not write", "Add 'write' and 'read', or remove it.");
+        }
+        var deadline = client.find("deadline").map(ClientSection::deadline).orElse(Clients.DEFAULT_DEADLINE);
+        return new ClientSpec(
+                name,
+                protocol,
+                address.service(),
+                address.port(),
+                address.path(),
+                client.find("write").map(write -> write(write, "/" + address.path(), client)),
+                client.find("headers")
+                        .map(headers -> headers(headers, client.has("secret")))
+                        .orElse(Map.of()),
+                client.find("secret").map(Yaml::text),
+                every(client, protocol, deadline),
+                place,
+                deadline,
+                client.find("latencyLimit")
+                        .map(limit -> latencyLimit(limit, deadline))
+                        .orElse(deadline),
+                protocol == Protocol.HTTP ? expected(client, 599) : ExpectedAnswer.SUCCESS,
+                protocol == Protocol.TCP
+                        ? new TcpExchange(bytes(client, "send"), bytes(client, "expect"))
+                        : TcpExchange.GREETING,
+                credentials(client));
+    }
+
+    private static void rejectUnused(Section client, Protocol protocol) {
+        var unused =
+                switch (protocol) {
+                    case HTTP -> List.of("send");
+                    case TCP ->
+                        List.of(
+                                "write",
+                                "read",
+                                "mentions",
+                                "headers",
+                                "secret",
+                                "username",
+                                "usernameKey",
+                                "passwordKey");
+                    case POSTGRES, REDIS -> List.of("write", "read", "mentions", "headers", "send", "expect");
+                };
+        for (var key : unused) {
+            if (client.has(key)) {
+                throw client.get(key).problem("'" + key + "' does not apply to " + protocol + " clients", "Remove it.");
+            }
+        }
+        requireWith(client, "write", "read", "mentions");
+        requireWith(client, "secret", "username", "usernameKey", "passwordKey");
+    }
+
+    private static void requireWith(Section client, String required, String... keys) {
+        for (var key : keys) {
+            if (client.has(key) && !client.has(required)) {
+                throw client.get(key)
+                        .problem(
+                                "'" + key + "' has no effect without '" + required + "'",
+                                "Add '" + required + "', or remove '" + key + "'."
+                                        + (key.equals("read")
+                                                ? " A client that only reads requests the path in its address."
+                                                : ""));
+            }
+        }
+    }
+
+    private static ClientCredentials credentials(Section client) {
+        if (client.has("username") && client.has("usernameKey")) {
+            throw client.get("usernameKey").problem("both 'username' and 'usernameKey' are set", "Keep one of them.");
+        }
+        return new ClientCredentials(
+                client.find("username").map(Yaml::text),
+                client.find("usernameKey").map(Yaml::text),
+                client.find("passwordKey").map(Yaml::text).orElse(ClientCredentials.DEFAULT.passwordKey()));
+    }
+
+    private static Map<String, String> headers(Yaml headers, boolean authenticated) {
+        var seen = new HashSet<String>();
+        headers.map().forEach((name, value) -> {
+            var lower = name.toLowerCase(Locale.ROOT);
+            var key = headers.key(name);
+            if (!lower.matches("[a-z0-9!#$%&'*+.^_`|~-]+")) {
+                throw key.problem("invalid header name '" + name + "'", "Use letters, digits and dashes.");
+            }
+            if (!value.text().matches("[\\t -~]*")) {
+                throw value.problem(
+                        "the value of the header '" + name + "' is not printable ASCII",
+                        "Percent-encode other characters, and remove line breaks.");
+            }
+            if (value.text().contains(ID)) {
+                throw value.problem(ID + " is not replaced in headers", "Use it in the body or the path of the write.");
+            }
+            if (!seen.add(lower)) {
+                throw key.problem("the header '" + name + "' is set twice", "Keep one. Header names ignore case.");
+            }
+            if (MANAGED_HEADERS.contains(lower)) {
+                throw key.problem("the client sets the header '" + name + "' itself", "Remove it.");
+            }
+            if (authenticated && lower.equals("authorization")) {
+                throw key.problem("both 'secret' and the header '" + name + "' are set", "Keep one of them.");
+            }
+        });
+        return headers.textMap();
+    }
+
+    private static Duration deadline(Yaml value) {
+        var deadline = StackFile.duration(value);
+        if (deadline.compareTo(MAX_DEADLINE) > 0) {
+            throw value.problem(
+                    "the deadline of " + value.text() + " is too long",
+                    "Use at most " + MAX_DEADLINE.toSeconds() + "s.");
+        }
+        return deadline;
+    }
+
+    private static Duration latencyLimit(Yaml value, Duration deadline) {
+        var limit = StackFile.duration(value);
+        if (limit.compareTo(deadline) > 0) {
+            throw value.problem(
+                    "the latency limit of " + value.text() + " exceeds the deadline of " + Words.of(deadline),
+                    "Lower it, or set deadline: " + value.text() + " or more.");
+        }
+        return limit;
+    }
+
+    /** A stated deadline means that responses may take that long, so all requests that start meanwhile must fit under the cap. */
+    private static Duration every(Section client, Protocol protocol, Duration deadline) {
+        var stated = client.find("every").map(StackFile::duration);
+        if (!client.has("deadline")) {
+            return stated.orElse(DEFAULT_INTERVAL);
+        }
+        var most =
+                protocol == Protocol.POSTGRES ? EndpointTraits.DATABASE_IN_PROBE : EndpointTraits.DEFAULT.maxInFlight();
+        var least = Duration.ofMillis((deadline.toMillis() + most - 1) / most);
+        if (stated.filter(every -> every.compareTo(least) < 0).isPresent()) {
+            throw client.get("every")
+                    .problem(
+                            "with a deadline of " + Words.of(deadline) + ", this interval needs more than " + most
+                                    + " connections at once",
+                            "Use every: " + least.toMillis() + "ms or more, or a shorter deadline.");
+        }
+        return stated.orElse(least.compareTo(DEFAULT_INTERVAL) > 0 ? least : DEFAULT_INTERVAL);
+    }
+
+    private static ExpectedAnswer expected(Section parent, int highestStatus) {
+        return parent.find("expect")
+                .map(value -> {
+                    if (!value.isMapping() || value.map().isEmpty()) {
+                        throw value.problem(
+                                "'expect' has neither a status nor a body",
+                                "Write expect: {status: 200, body: TEXT}. Either key is optional.");
+                    }
+                    var expect = Section.of(value, EXPECT_KEYS);
+                    return new ExpectedAnswer(
+                            expect.find("status")
+                                    .map(status -> status.number(200, highestStatus))
+                                    .orElse(0),
+                            expect.find("body").map(Yaml::text).orElse(""));
+                })
+                .orElse(ExpectedAnswer.SUCCESS);
+    }
+
+    private static String bytes(Section client, String key) {
+        return client.find(key)
+                .map(value -> {
+                    if (!value.isText() || value.text().chars().anyMatch(character -> character > 0xFF)) {
+                        throw value.problem(
+                                "'" + key + "' of a tcp client must be text with one byte for each character",
+                                "Write it in double quotes, with \\xNN for other bytes, such as \"PING\\r\\n\".");
+                    }
+                    return value.text();
+                })
+                .orElse("");
+    }
+
+    private static int mentions(Yaml value) {
+        if (!value.text().matches("any|[1-9][0-9]{0,2}")) {
+            throw value.problem(
+                    "invalid value '" + value.text() + "' for 'mentions'",
+                    "Specify how often the response to 'read' contains one stored value, such as 2, or 'any' if that varies.");
+        }
+        return value.text().equals("any") ? Write.ANY_MENTIONS : Integer.parseInt(value.text());
+    }
+
+    private static Write write(Yaml value, String path, Section client) {
+        var write = Section.of(value, WRITE_KEYS);
+        if (write.has("post") == write.has("put")) {
+            throw value.problem(
+                    "'write' needs either 'post' or 'put'",
+                    "Specify one of them with the request body, such as post: '" + ID + "'.");
+        }
+        var method = write.has("put") ? "put" : "post";
+        var body = write.get(method);
+        var to = write.find("to")
+                .map(other -> ClientAddress.httpPath(other, other.text()))
+                .orElse(path);
+        if (!body.text().contains(ID) && !to.contains(ID)) {
+            throw body.problem(
+                    "the write does not contain " + ID,
+                    "Put " + ID + " in the body or the path, where the value belongs.");
+        }
+        var read = client.get("read");
+        if (!ClientAddress.httpPath(read, read.text()).contains(ID)) {
+            throw read.problem(
+                    "the path '" + read.text() + "' does not contain " + ID,
+                    "Specify the path that returns a written value, such as \"/orders/" + ID + "\".");
+        }
+        return new Write(
+                method.toUpperCase(Locale.ROOT),
+                to,
+                body.text(),
+                read.text(),
+                expected(write, 399),
+                client.find("mentions").map(ClientSection::mentions).orElse(0));
+    }
+}

@@ -1,0 +1,72 @@
+package aeterna.chaos.own;
+
+import aeterna.chaos.model.Nearest;
+import aeterna.chaos.yaml.Objections;
+import aeterna.chaos.yaml.Yaml;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** A mapping of a stack file with a fixed set of keys. A key whose value is null counts as absent. */
+final class Section {
+    /** The spellings of formats 1 to 3, by their current key. */
+    static final Map<String, String> DEPRECATED = Map.of(
+            "recoveryTime", "served again within",
+            "redundancyTime", "redundant again within",
+            "noDataLoss", "nothing lost",
+            "clientTimeout", "clients end after");
+
+    private final Yaml mapping;
+
+    private Section(Yaml mapping) {
+        this.mapping = mapping;
+    }
+
+    /** Rejects unknown keys before anything is read, because a mistyped key would also be reported as missing. */
+    static Section of(Yaml mapping, Set<String> keys) {
+        var objections = new Objections();
+        for (var key : mapping.keys()) {
+            var name = key.text();
+            if (!keys.contains(name) && keys.stream().noneMatch(known -> name.equals(DEPRECATED.get(known)))) {
+                objections.add(
+                        key,
+                        "unknown key '" + name + "'",
+                        Nearest.to(name, keys).isEmpty()
+                                ? "Valid keys: " + String.join(", ", new TreeSet<>(keys)) + "."
+                                : Nearest.remedy(name, keys));
+            }
+        }
+        objections.raise(mapping.file(), "has unknown keys", StackFile.REFERENCE);
+        return new Section(mapping);
+    }
+
+    Optional<Yaml> find(String key) {
+        var old = Optional.ofNullable(DEPRECATED.get(key)).flatMap(mapping::find);
+        if (old.isPresent() && mapping.find(key).isPresent()) {
+            throw old.get()
+                    .problem(
+                            "'" + DEPRECATED.get(key) + "' is the old spelling of '" + key + "', and both are set",
+                            "Keep only '" + key + "'.");
+        }
+        return old.or(() -> mapping.find(key))
+                .filter(value -> value.at().isPresent() && !value.textAt().equals(Optional.of("~")));
+    }
+
+    boolean has(String key) {
+        return find(key).isPresent();
+    }
+
+    Yaml get(String key) {
+        return find(key)
+                .orElseThrow(() -> mapping.problem("the required key '" + key + "' is missing", StackFile.REFERENCE));
+    }
+
+    /** The items of a list. A single value counts as a list of one. */
+    List<Yaml> list(String key) {
+        return find(key)
+                .map(value -> value.isList() ? value.list() : List.of(value))
+                .orElse(List.of());
+    }
+}
