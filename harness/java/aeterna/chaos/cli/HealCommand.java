@@ -63,7 +63,7 @@ final class HealCommand implements Runnable {
     private static void healMachines(Testbed testbed, PrintStream out) {
         for (Machine machine : Healing.of(testbed.machines()).heal()) {
             out.printf(
-                    "healed %s: it was %s%n",
+                    "restored node %s, which was %s%n",
                     machine.node(),
                     (machine.power() == Machine.Power.ON
                                     ? machine.network().name()

@@ -198,7 +198,7 @@ final class AllureResults {
 
     private static StepResult finding(Finding finding, long at) {
         return new StepResult()
-                .setName(finding.promise() + ": " + finding.verdict())
+                .setName(finding.label() + ": " + finding.verdict())
                 .setStage(Stage.FINISHED)
                 .setStatus(status(finding.verdict()))
                 .setStatusDetails(new StatusDetails().setMessage(finding.because()))

@@ -90,7 +90,7 @@ final class ExperimentSection {
     }
 
     private void promise(Finding finding) {
-        page.raw("<tr><th scope=\"row\">").text(finding.promise()).raw("<br>");
+        page.raw("<tr><th scope=\"row\">").text(finding.label()).raw("<br>");
         page.element("small", "", finding.id()).raw("</th><td>");
         verdictBadge.badge(finding.verdict());
         if (finding.reason() != Reason.NONE) {
@@ -123,9 +123,9 @@ final class ExperimentSection {
                 + number + "\"></figure>\n");
         page.raw("<script type=\"text/plain\" id=\"t" + number + "\">")
                 .raw(timeline.get().packed())
+                .raw("</script>\n")
                 .raw(
-                        "</script>\n"
-                                + "<noscript><p>The timeline requires JavaScript. The tables contain the same data.</p></noscript>\n");
+                        "<noscript><p>The timeline requires JavaScript. The tables contain the same data.</p></noscript>\n");
     }
 
     /** Such as {@code The timeline shows 4 of 31 pods, which changed state or were leaders. Unchanged pods: 27.} */

@@ -7,6 +7,7 @@ import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Phase;
+import aeterna.chaos.model.PromiseLabels;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,6 +95,8 @@ final class FaultSection {
     private static String outOfReach(List<String> promises) {
         return promises.isEmpty()
                 ? ""
-                : ". These promises cannot be met with the configured timers: " + String.join(", ", promises);
+                : ". These promises cannot be met with the configured timers: "
+                        + String.join(
+                                ", ", promises.stream().map(PromiseLabels::of).toList());
     }
 }

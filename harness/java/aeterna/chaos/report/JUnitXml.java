@@ -154,7 +154,7 @@ final class JUnitXml {
         history.all(Finding.class)
                 .forEach(finding -> lines.append(finding.verdict())
                         .append(": ")
-                        .append(finding.promise())
+                        .append(finding.label())
                         .append(": ")
                         .append(finding.because())
                         .append('\n'));

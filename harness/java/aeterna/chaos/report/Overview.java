@@ -3,6 +3,7 @@ package aeterna.chaos.report;
 import aeterna.chaos.html.Html;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.PromiseLabels;
 import aeterna.chaos.model.Series;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
@@ -74,7 +75,8 @@ final class Overview {
             }
             series.expected()
                     .brokenBesides(history)
-                    .forEach(promise -> page.element("p", "class=\"deviation\"", "Unexpectedly BROKEN: " + promise));
+                    .forEach(promise -> page.element(
+                            "p", "class=\"deviation\"", "Unexpectedly BROKEN: " + PromiseLabels.of(promise)));
             page.element("code", "", VerdictLine.again(history.began().setting()));
             series.histories().stream().filter(series::repeated).forEach(this::repeated);
             page.raw("</div></li>\n");
@@ -177,7 +179,7 @@ final class Overview {
             return Stream.of(new Margin(
                     part,
                     VerdictBadge.style(finding.verdict()),
-                    experiment + ": " + finding.promise() + ": "
+                    experiment + ": " + finding.label() + ": "
                             + Words.of(finding.measured().get())));
         }
     }

@@ -5,6 +5,7 @@ import aeterna.chaos.attribution.StarvedTime;
 import aeterna.chaos.html.Html;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.PromiseLabels;
 import aeterna.chaos.model.Series;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
@@ -42,8 +43,9 @@ final class Recovery {
             page.element(
                             "p",
                             "class=\"quiet\"",
-                            "The outage lasted " + Words.of(split.outage().measured())
-                                    + ". Timers account for at least " + Words.of(split.waited())
+                            "The outage lasted " + Timeline.words(split.outage())
+                                    + ". The stages include its measurement error. Timers account for at least "
+                                    + Words.of(split.waited())
                                     + ". CPU starvation added " + Words.of(split.starved())
                                     + (StarvedTime.measured(history)
                                             ? "."
@@ -58,7 +60,7 @@ final class Recovery {
                 .raw("\n");
         series.measured()
                 .forEach((promise, times) -> Spread.of(times).ifPresent(spread -> {
-                    page.element("h3", "", promise + ", over " + spread.trials() + " trials")
+                    page.element("h3", "", PromiseLabels.of(promise) + ", over " + spread.trials() + " trials")
                             .raw("\n");
                     page.element(
                             "p",

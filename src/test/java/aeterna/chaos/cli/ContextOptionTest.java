@@ -81,14 +81,15 @@ class ContextOptionTest {
         assertThat(run(2, "doctor", stack))
                 .contains(
                         "not allowed to get namespaces kube-system, list nodes, get namespaces shop, get pods in shop")
-                .contains("missing     cannot be seen: Asked[verb=get, namespace=shop,")
+                .contains("missing     cannot be checked: Asked[verb=get, namespace=shop,")
                 .doesNotContain("Failure executing");
 
         server.grant(grant);
         server.namespaces.put("aeterna-chaos", Map.of());
         assertThat(run(2, "doctor", stack))
-                .contains("the namespace shop has no label aeterna.chaos/allowed=true. Its owner allows it: kubectl"
-                        + " label");
+                .contains(
+                        "the namespace shop has no label aeterna.chaos/allowed=true. Ask its owner to allow faults: kubectl"
+                                + " label");
 
         server.namespaces.put("shop", Map.of("aeterna.chaos/allowed", "true"));
         assertThat(run(0, "doctor", stack)).doesNotContain("missing").contains("2 pods of 1 workloads");
@@ -109,7 +110,8 @@ class ContextOptionTest {
         assertThat(run(0, "rbac", stack)).doesNotContain("chaos-mesh.org");
         var grant = run(0, "rbac", stack, "latency", "loss[web]");
         assertThat(grant)
-                .contains("resources: [networkchaos], verbs: [create]}  # delaying what pods send, losing some of what")
+                .contains(
+                        "resources: [networkchaos], verbs: [create]}  # injecting network latency, injecting packet loss")
                 .contains("annotations: {chaos-mesh.org/inject: enabled}")
                 .doesNotContain("podchaos");
 

@@ -128,7 +128,7 @@ class ServiceReportTest {
                         "class=\"promises\"",
                         "healthyAtEnd",
                         "unhealthy",
-                        "served again within 30 s",
+                        "recovery time at most 30 s",
                         "not evaluated",
                         "class=\"clients\"",
                         "proves &lt;connections&gt; only")
