@@ -128,7 +128,7 @@ public record Attribution(Outage outage, List<Share> shares) {
     @Override
     public String toString() {
         if (shares.size() == 1) {
-            return "meanwhile nobody was seen to fail, nor to take over";
+            return "no pod failure or failover was observed during the outage";
         }
         var dominant = dominant();
         return Words.of(dominant.took()) + " of it to " + dominant.name()

@@ -51,7 +51,7 @@ final class Marks {
     /** The stages whose end was seen; reconnecting ends with the outage. No stage ends before the one before it. */
     Map<Stage, StageMark> all() {
         var stageMarks = new EnumMap<Stage, StageMark>(Stage.class);
-        stageMarks.put(Stage.RECONNECT, new StageMark(outage.to(), outage.client() + " was answered"));
+        stageMarks.put(Stage.RECONNECT, new StageMark(outage.to(), outage.client() + " got a response"));
         var before = outage.to();
         // Roles are asked for once a second and may be known later than what follows from them: a later stage's end
         // bounds it.
@@ -111,7 +111,7 @@ final class Marks {
                 .filter(pod -> victims.contains(name(pod.pod())) && (!pod.ready() || pod.gone()))
                 .findFirst()
                 .map(pod -> new StageMark(
-                        pod.at(), name(pod.pod()) + (pod.gone() ? " was known to be gone" : " was not Ready")));
+                        pod.at(), name(pod.pod()) + (pod.gone() ? " was terminating or deleted" : " was not Ready")));
         return Stream.concat(unready.stream(), expired().stream())
                 .filter(stageMark -> stageMark.at() <= before)
                 .min(Comparator.comparing(StageMark::timer).thenComparingLong(StageMark::at));
@@ -130,8 +130,8 @@ final class Marks {
                 return Optional.of(
                         over <= lock.at() && !earlier.ttl().isZero()
                                 ? new StageMark(
-                                        Math.max(act, over), "the lease of " + earlier.holder() + " had run out", true)
-                                : new StageMark(lock.at(), earlier.holder() + " gave up its lease"));
+                                        Math.max(act, over), "the lease of " + earlier.holder() + " expired", true)
+                                : new StageMark(lock.at(), earlier.holder() + " released its lease"));
             }
         }
         return Optional.empty();
@@ -179,7 +179,8 @@ final class Marks {
             } else if (empty.contains(route.service()) && victims.containsAll(route.ready())) {
                 return Optional.of(new StageMark(
                         route.at(),
-                        route.service() + " goes to " + String.join(", ", route.ready()) + " again: nobody took over"));
+                        route.service() + " routes to " + String.join(", ", route.ready())
+                                + " again, without a failover"));
             }
         }
         return Optional.empty();
@@ -205,7 +206,7 @@ final class Marks {
                     && !route.ready().isEmpty()
                     && !victim
                     && elsewhere.add(route.service())) {
-                last = new StageMark(route.at(), route.service() + " goes to " + String.join(", ", route.ready()));
+                last = new StageMark(route.at(), route.service() + " routes to " + String.join(", ", route.ready()));
             }
         }
         return Optional.ofNullable(last);

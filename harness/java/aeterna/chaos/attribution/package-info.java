@@ -1,2 +1,2 @@
-/** Which stage of a recovery took how long, from the history alone. */
+/** Splits an outage into the stages of its recovery, using only the history. */
 package aeterna.chaos.attribution;

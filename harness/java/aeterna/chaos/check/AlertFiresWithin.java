@@ -35,7 +35,10 @@ record AlertFiresWithin(String name, Duration within) implements Promise {
         var act = history.injectedAt();
         var end = history.began(Phase.READ_BACK);
         if (act.isEmpty() || end.isEmpty() || !Alerts.watched(history)) {
-            return Finding.of(this, Verdict.VOID, "the history has no act or no end, or Alertmanager never answered");
+            return Finding.of(
+                    this,
+                    Verdict.VOID,
+                    "no fault was injected, the run is incomplete, or Alertmanager never responded");
         }
         var fired = Alerts.of(history).all().stream()
                 .filter(firing -> firing.name().equals(name) && firing.from() > act.getAsLong())
@@ -48,7 +51,7 @@ record AlertFiresWithin(String name, Duration within) implements Promise {
                                     this,
                                     looked.compareTo(within) > 0 ? Verdict.BROKEN : Verdict.VOID,
                                     looked,
-                                    "it never fired, in " + Words.of(looked))
+                                    "the alert did not fire in " + Words.of(looked))
                             .whenBroken(Reason.NEVER_HAPPENED));
         }
         var took = Duration.ofNanos(fired.get().from() - act.getAsLong());
@@ -56,7 +59,7 @@ record AlertFiresWithin(String name, Duration within) implements Promise {
                 this,
                 took.compareTo(within) > 0 ? Verdict.BROKEN : Verdict.HELD,
                 took,
-                "it fired after " + Words.of(took) + ", promised " + Words.of(within) + ": "
+                "the alert fired after " + Words.of(took) + ", promised " + Words.of(within) + ": "
                         + fired.get().labels());
     }
 

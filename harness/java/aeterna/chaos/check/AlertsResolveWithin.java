@@ -34,7 +34,7 @@ record AlertsResolveWithin(Duration within) implements Promise {
         var end = history.began(Phase.READ_BACK);
         var fired = Alerts.of(history).all();
         if (healed.isEmpty() || end.isEmpty() || fired.isEmpty()) {
-            return Finding.of(this, Verdict.VOID, "nothing was healed, or no alert fired");
+            return Finding.of(this, Verdict.VOID, "no fault was removed, or no alert fired");
         }
         var open = fired.stream().filter(firing -> firing.to().isEmpty()).findFirst();
         if (open.isPresent()) {
@@ -43,7 +43,8 @@ record AlertsResolveWithin(Duration within) implements Promise {
                             this,
                             looked.compareTo(within) > 0 ? Verdict.BROKEN : Verdict.VOID,
                             looked,
-                            open.get().name() + " still fired at the end, " + Words.of(looked) + " after healing")
+                            open.get().name() + " was still firing at the end, " + Words.of(looked)
+                                    + " after the fault was removed")
                     .whenBroken(Reason.NEVER_HAPPENED);
         }
         var last = fired.stream()
@@ -57,7 +58,8 @@ record AlertsResolveWithin(Duration within) implements Promise {
                 this,
                 took.compareTo(within) > 0 ? Verdict.BROKEN : Verdict.HELD,
                 took,
-                last + " was the last to end, " + Words.of(took) + " after healing, promised " + Words.of(within));
+                last + " resolved last, " + Words.of(took) + " after the fault was removed, promised "
+                        + Words.of(within));
     }
 
     @Override

@@ -22,7 +22,7 @@ final class ClientCoverage {
     private static Optional<String> why(History history, Predicate<Client> concerned) {
         var act = history.injectedAt();
         if (act.isEmpty() || history.began(Phase.READ_BACK).isEmpty()) {
-            return Optional.of("the history has no act, or no end");
+            return Optional.of("no fault was injected, or the run is incomplete");
         }
         var clients = history.users().stream().filter(concerned).toList();
         if (clients.isEmpty()) {
@@ -34,7 +34,7 @@ final class ClientCoverage {
             if (last.isEmpty()
                     || last.getAsLong() < history.judgedUntil(client) - patience
                     || last.getAsLong() < act.getAsLong()) {
-                return Optional.of(client + " stopped working before the end");
+                return Optional.of(client + " stopped sending requests before the observation ended");
             }
         }
         return Optional.empty();

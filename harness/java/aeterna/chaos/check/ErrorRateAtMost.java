@@ -22,7 +22,7 @@ record ErrorRateAtMost(double share) implements Promise {
     ErrorRateAtMost {
         if (!(share >= 0 && share < 1)) {
             throw new IllegalArgumentException(
-                    "an error rate is a share from 0 to below 1, such as 0.01 for 1 %, not " + share);
+                    "an error rate must be at least 0 and below 1, such as 0.01 for 1 %, not " + share);
         }
     }
 
@@ -84,7 +84,7 @@ record ErrorRateAtMost(double share) implements Promise {
             return Finding.of(this, Verdict.BROKEN, because).withReason(Reason.ERRORS);
         }
         return all.stream().anyMatch(failures -> failures.rate(failures.bad() + failures.unseen()) > share)
-                ? Finding.of(this, Verdict.VOID, because + "; more failed while the prober itself stalled")
+                ? Finding.of(this, Verdict.VOID, because + "; more requests failed while the load generator stalled")
                         .withReason(Reason.PROBER_STALLED)
                 : Finding.of(this, Verdict.HELD, because);
     }

@@ -35,12 +35,13 @@ record EvenlySpread(Topology topology, String workload) implements Promise {
         var end = history.began(Phase.READ_BACK);
         var pods = Pods.at(history, end.orElse(Long.MAX_VALUE)).ready(workload);
         if (end.isEmpty() || pods.isEmpty()) {
-            return Finding.of(this, Verdict.VOID, "the history has no end, or no pod of " + workload + " at it");
+            return Finding.of(
+                    this, Verdict.VOID, "the run is incomplete, or no pod of " + workload + " was Ready at its end");
         }
         var perZone = new TreeMap<Zone, Integer>();
         topology.perZone(pods, PodSeen::node).forEach((zone, there) -> perZone.put(zone, there.size()));
         var even = Collections.max(perZone.values()) - Collections.min(perZone.values()) <= 1;
-        return Finding.of(this, even ? Verdict.HELD : Verdict.BROKEN, "Ready in each zone at the end: " + perZone);
+        return Finding.of(this, even ? Verdict.HELD : Verdict.BROKEN, "Ready pods per zone at the end: " + perZone);
     }
 
     @Override

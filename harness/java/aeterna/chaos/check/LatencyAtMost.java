@@ -25,7 +25,8 @@ import java.util.Optional;
 record LatencyAtMost(double percentile, Duration most, LatencyPeriod period) implements Promise {
     LatencyAtMost {
         if (!(percentile > 0 && percentile < 100)) {
-            throw new IllegalArgumentException("a percentile is above 0 and below 100, such as 99, not " + percentile);
+            throw new IllegalArgumentException(
+                    "a percentile must be above 0 and below 100, such as 99, not " + percentile);
         }
     }
 
@@ -58,8 +59,8 @@ record LatencyAtMost(double percentile, Duration most, LatencyPeriod period) imp
     @Override
     public Optional<String> unjudgeable(Client client, JudgeSettings settings, Duration timeout) {
         if (most.compareTo(client.deadline()) >= 0) {
-            return Optional.of(client + " gives up after " + Words.of(client.deadline())
-                    + ", so it never sees a latency above " + Words.of(most) + ". Raise its deadline");
+            return Optional.of(client + " times out after " + Words.of(client.deadline())
+                    + ", so it cannot measure a latency above " + Words.of(most) + ". Raise its deadline");
         }
         return RequestRate.tooLowFor(
                 needed(), period == LatencyPeriod.AFTER ? settings.quiet(client) : timeout, client);

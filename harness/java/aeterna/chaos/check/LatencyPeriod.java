@@ -12,7 +12,7 @@ public enum LatencyPeriod {
     THROUGHOUT,
     /** From the fault until the quiet period that ends the observation. */
     DURING,
-    /** That quiet period. */
+    /** The quiet period that ends the observation. */
     AFTER;
 
     /** One client's requests in this period. */

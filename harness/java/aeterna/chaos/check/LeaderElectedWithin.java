@@ -33,7 +33,7 @@ record LeaderElectedWithin(String component, Duration within) implements Promise
     public Finding judge(History history) {
         var act = history.injectedAt();
         if (act.isEmpty()) {
-            return Finding.of(this, Verdict.VOID, "the history has no act");
+            return Finding.of(this, Verdict.VOID, "no fault was injected");
         }
         var from = act.getAsLong();
         var elections = history.all(Entry.RoleChanged.class)
@@ -42,7 +42,7 @@ record LeaderElectedWithin(String component, Duration within) implements Promise
                 .toList();
         var before = elections.stream().filter(change -> change.at() < from).findFirst();
         if (before.isEmpty()) {
-            return Finding.of(this, Verdict.VOID, "no leader of " + component + " was seen before the act");
+            return Finding.of(this, Verdict.VOID, "no leader of " + component + " was seen before the fault");
         }
         var elected = elections.stream().filter(change -> change.at() > from).findFirst();
         if (elected.isEmpty()) {

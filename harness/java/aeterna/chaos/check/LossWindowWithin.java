@@ -41,7 +41,7 @@ record LossWindowWithin(Duration window) implements Promise {
         var unproven = NoAcknowledgedWriteLost.unproven(this, ledger);
         if (ledger.lost().isEmpty()) {
             return unproven.orElseGet(() -> Finding.of(
-                    this, Verdict.HELD, Duration.ZERO, "all " + acknowledged + " acknowledged writes are there"));
+                    this, Verdict.HELD, Duration.ZERO, "all " + acknowledged + " acknowledged writes were read back"));
         }
 
         var lost = new HashSet<>(ledger.lost());
@@ -60,7 +60,7 @@ record LossWindowWithin(Duration window) implements Promise {
                         this,
                         kept ? Verdict.HELD : Verdict.BROKEN,
                         width,
-                        lost.size() + " of " + acknowledged + " acknowledged writes are lost, acknowledged within "
+                        lost.size() + " of " + acknowledged + " acknowledged writes are lost, in a window of "
                                 + width.toMillis() + " ms")
                 .whenBroken(Reason.DATA_LOST);
     }

@@ -31,12 +31,12 @@ record NeverFewerReady(String workload, int least) implements Promise {
     public Finding judge(History history) {
         var act = history.injectedAt();
         if (act.isEmpty()) {
-            return Finding.of(this, Verdict.VOID, "the history has no act");
+            return Finding.of(this, Verdict.VOID, "no fault was injected");
         }
         var pods = Pods.at(history, act.getAsLong());
         var fewest = pods.ready(workload).size();
         if (fewest < least) {
-            return Finding.of(this, Verdict.VOID, "only " + fewest + " were seen Ready before the act");
+            return Finding.of(this, Verdict.VOID, "only " + fewest + " pods were Ready before the fault");
         }
         var end = history.began(Phase.READ_BACK).orElse(Long.MAX_VALUE);
         var when = act.getAsLong();
@@ -57,7 +57,7 @@ record NeverFewerReady(String workload, int least) implements Promise {
         return Finding.of(
                 this,
                 fewest < least ? Verdict.BROKEN : Verdict.HELD,
-                "at the fewest " + fewest + " were Ready"
+                "the lowest number of Ready pods was " + fewest
                         + (when == act.getAsLong() ? "" : ", " + After.act(history, when)));
     }
 

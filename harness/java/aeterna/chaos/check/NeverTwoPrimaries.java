@@ -53,10 +53,7 @@ record NeverTwoPrimaries(String endpoint) implements Promise {
         // If writes were tried and none succeeded, no second primary acknowledged any.
         var silent = !telling.isEmpty() && !later.isEmpty() && later.stream().noneMatch(Op::ok);
         if (!silent && (act.isEmpty() || telling.stream().noneMatch(op -> op.sent() > act.getAsLong()))) {
-            return Finding.of(
-                    this,
-                    Verdict.VOID,
-                    "no acknowledgement after the act says which instance gave it, on which timeline");
+            return Finding.of(this, Verdict.VOID, "no acknowledgement after the fault names its instance and timeline");
         }
         var primaries = Primary.of(telling);
         for (var one : primaries) {
@@ -67,8 +64,8 @@ record NeverTwoPrimaries(String endpoint) implements Promise {
                                     this,
                                     Verdict.BROKEN,
                                     Duration.ofNanos(overlap),
-                                    one + " and " + other + " both acknowledged writes for "
-                                            + Words.of(Duration.ofNanos(overlap)) + " at least")
+                                    one + " and " + other + " both acknowledged writes for at least "
+                                            + Words.of(Duration.ofNanos(overlap)))
                             .withReason(Reason.SPLIT_BRAIN);
                 }
             }
@@ -76,7 +73,7 @@ record NeverTwoPrimaries(String endpoint) implements Promise {
         return Finding.of(
                 this,
                 Verdict.HELD,
-                (primaries.size() == 1 ? "only " : "one after the other: ")
+                (primaries.size() == 1 ? "only " : "one primary at a time: ")
                         + primaries.stream().map(Primary::toString).collect(Collectors.joining(", ")));
     }
 

@@ -45,7 +45,7 @@ record NewPodReadyWithin(Duration within) implements Promise {
         Map<String, Integer> lost = new HashMap<>();
         for (var pod : act.get().planned().hit().pods()) {
             if (!ownerOf.containsKey(pod)) {
-                return Finding.of(this, Verdict.VOID, pod + " was not seen before it was hit");
+                return Finding.of(this, Verdict.VOID, pod + " was not observed before the fault");
             }
             lost.merge(ownerOf.get(pod), 1, Integer::sum);
         }

@@ -46,20 +46,20 @@ record NoAcknowledgedWriteLost() implements Promise {
                     .withReason(Reason.DATA_LOST);
         }
         return unproven(this, ledger)
-                .orElseGet(
-                        () -> Finding.of(this, Verdict.HELD, "all " + acknowledged + " acknowledged writes are there"));
+                .orElseGet(() ->
+                        Finding.of(this, Verdict.HELD, "all " + acknowledged + " acknowledged writes were read back"));
     }
 
     /** A VOID finding if the ledger cannot show that a promise about writes was kept. */
     static Optional<Finding> unproven(Promise promise, Ledger ledger) {
         if (!ledger.complete()) {
-            return Optional.of(
-                    Finding.of(promise, Verdict.VOID, "never read back: the writes of " + list(ledger.unread()))
-                            .withReason(Reason.UNREADABLE));
+            return Optional.of(Finding.of(
+                            promise, Verdict.VOID, "the writes of " + list(ledger.unread()) + " could not be read back")
+                    .withReason(Reason.UNREADABLE));
         }
         return ledger.acknowledged().isEmpty()
                 ? Optional.of(
-                        Finding.of(promise, Verdict.VOID, "no write was acknowledged, so that none could be lost"))
+                        Finding.of(promise, Verdict.VOID, "no write was acknowledged, so data loss was not tested"))
                 : Optional.empty();
     }
 

@@ -38,13 +38,13 @@ record NoCollateralRestarts(List<String> but) implements Promise {
     public Finding judge(History history) {
         var act = history.first(Entry.Injecting.class);
         if (act.isEmpty()) {
-            return Finding.of(this, Verdict.VOID, "the history has no act");
+            return Finding.of(this, Verdict.VOID, "no fault was injected");
         }
         var from = act.get().at();
         var blastRadius = act.get().planned().hit();
         var before = Pods.at(history, from).byUid();
         if (before.isEmpty()) {
-            return Finding.of(this, Verdict.VOID, "no pod was seen before the act");
+            return Finding.of(this, Verdict.VOID, "no pod was observed before the fault");
         }
         var end = history.began(Phase.READ_BACK).orElse(Long.MAX_VALUE);
         var seen = history.all(PodSeen.class)
@@ -66,7 +66,7 @@ record NoCollateralRestarts(List<String> but) implements Promise {
                         || !pod.owner().startsWith("ReplicaSet/"))
                 .forEach(pod -> {
                     if (pod.gone()) {
-                        harmed.add(pod.pod() + " went");
+                        harmed.add(pod.pod() + " terminated");
                     } else if (pod.restarts() > before.get(pod.uid()).restarts()) {
                         harmed.add(pod.pod() + " restarted");
                     }
@@ -78,7 +78,9 @@ record NoCollateralRestarts(List<String> but) implements Promise {
         return Finding.of(
                 this,
                 harmed.isEmpty() ? Verdict.HELD : Verdict.BROKEN,
-                harmed.isEmpty() ? "all " + before.size() + " pods stayed as they were" : String.join(", ", harmed));
+                harmed.isEmpty()
+                        ? "no collateral restart among " + before.size() + " pods"
+                        : String.join(", ", harmed));
     }
 
     @Override

@@ -51,7 +51,8 @@ record NothingAcknowledgedDuringFault() implements Promise {
         }
         return writes.isEmpty()
                 ? Finding.of(this, Verdict.VOID, "no write was sent while the witness saw the fault in place")
-                : Finding.of(this, Verdict.HELD, "what was cut off acknowledged none of " + writes.size() + " writes");
+                : Finding.of(
+                        this, Verdict.HELD, "the isolated primary acknowledged none of " + writes.size() + " writes");
     }
 
     @Override

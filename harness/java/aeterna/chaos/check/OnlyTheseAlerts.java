@@ -36,7 +36,7 @@ record OnlyTheseAlerts(List<String> expected) implements Promise {
     @Override
     public Finding judge(History history) {
         if (!Alerts.watched(history)) {
-            return Finding.of(this, Verdict.VOID, "Alertmanager never answered");
+            return Finding.of(this, Verdict.VOID, "Alertmanager never responded");
         }
         var labels = Alerts.of(history).all().stream()
                 .filter(firing -> !expected.contains(firing.name()))
@@ -54,12 +54,12 @@ record OnlyTheseAlerts(List<String> expected) implements Promise {
         return Finding.of(
                 this,
                 others.isEmpty() ? Verdict.HELD : Verdict.BROKEN,
-                others.isEmpty() ? "no other fired" : "fired as well: " + String.join("; ", others));
+                others.isEmpty() ? "no unexpected alert fired" : "unexpected alerts: " + String.join("; ", others));
     }
 
     /** A rule that fires for every volume would hide the other rules; the timeline has them all. */
     private static String oneOf(SortedSet<String> labels) {
-        return labels.first() + (labels.size() == 1 ? "" : " and " + (labels.size() - 1) + " more of that name");
+        return labels.first() + (labels.size() == 1 ? "" : " and " + (labels.size() - 1) + " more with that name");
     }
 
     @Override

@@ -41,15 +41,15 @@ record OnlyTheseStayPending(List<String> bound, List<String> free) implements Pr
         var act = history.first(Entry.Injecting.class);
         var healed = history.healedAt();
         if (act.isEmpty() || act.get().planned().hit().nodes().isEmpty() || healed.isEmpty()) {
-            return Finding.of(this, Verdict.VOID, "no node was hit, or the fault never ended");
+            return Finding.of(this, Verdict.VOID, "no node was hit, or the fault was never removed");
         }
         var expected = expected(history, act.get());
         var waiting = waiting(history, healed.getAsLong());
         return Finding.of(
                 this,
                 waiting.equals(expected) ? Verdict.HELD : Verdict.BROKEN,
-                "waiting when the fault ended: " + said(waiting)
-                        + (waiting.equals(expected) ? "" : "; bound to what was hit: " + said(expected)));
+                "not Ready when the fault was removed: " + said(waiting)
+                        + (waiting.equals(expected) ? "" : "; bound to the affected nodes: " + said(expected)));
     }
 
     @Override

@@ -27,7 +27,7 @@ record PolicyEnforced() implements Promise {
         var healed = history.healedAt();
         var end = history.began(Phase.READ_BACK);
         if (act.isEmpty() || healed.isEmpty() || end.isEmpty()) {
-            return Finding.of(this, Verdict.VOID, "the history has no act, or no end");
+            return Finding.of(this, Verdict.VOID, "no fault was injected and removed, or the run is incomplete");
         }
         var looks = history.all(Entry.PolicyProbed.class)
                 .filter(look -> look.at() <= end.getAsLong())
@@ -40,7 +40,8 @@ record PolicyEnforced() implements Promise {
             return Finding.of(
                     this,
                     Verdict.VOID,
-                    "probed " + before + " times before, " + during + " during and " + after + " after: too few");
+                    "too few connection attempts: " + before + " before, " + during + " during and " + after
+                            + " after the fault");
         }
         var admitted = looks.stream()
                 .filter(look -> !look.probed().admittedBy().isEmpty())
@@ -49,11 +50,12 @@ record PolicyEnforced() implements Promise {
                         this,
                         Verdict.BROKEN,
                         look.probed().who() + " was " + look.probed() + ", "
-                                + (look.at() < act.getAsLong() ? "before the act" : After.act(history, look.at()))))
+                                + (look.at() < act.getAsLong() ? "before the fault" : After.act(history, look.at()))))
                 .orElseGet(() -> Finding.of(
                         this,
                         Verdict.HELD,
-                        "refused " + before + " times before, " + during + " during and " + after + " after"));
+                        "all connection attempts were refused: " + before + " before, " + during + " during and "
+                                + after + " after the fault"));
     }
 
     @Override

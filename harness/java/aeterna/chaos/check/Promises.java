@@ -7,24 +7,24 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Everything that can be promised. */
+/** Creates the promises that an experiment can assert. {@code docs/promise-reference.md} says when each is BROKEN or VOID. */
 public final class Promises {
     private Promises() {}
 
     /**
-     * From the first bad request, every client is within its error budget for good after that long. The removal of the fault is a
-     * second event with the same limit. An outage that lasts until the fault is removed is never HELD.
+     * Recovery time (RTO): from the first bad request until every client stays within its error budget. Removing the fault is a second
+     * event with the same limit. An outage that lasts until the fault is removed is never HELD.
      */
     public static Promise servedAgainWithin(Duration limit) {
         return new ServedAgainWithin(limit);
     }
 
-    /** No client's outages add up to more. */
+    /** The sum of each client's outages is within the limit. */
     public static Promise totalDowntimeAtMost(Duration limit) {
         return new TotalDowntimeAtMost(limit);
     }
 
-    /** No client has a larger share of bad requests during the observation: 0.01 is 1 %. */
+    /** Each client's share of bad requests during the observation is within the limit: 0.01 means 1 %. */
     public static Promise errorRateAtMost(double share) {
         return new ErrorRateAtMost(share);
     }
@@ -34,32 +34,32 @@ public final class Promises {
         return latencyAtMost(percentile, limit, LatencyPeriod.THROUGHOUT);
     }
 
-    /** The same for a part of the observation. */
+    /** As {@link #latencyAtMost(double, Duration)}, for one period of the observation. */
     public static Promise latencyAtMost(double percentile, Duration limit, LatencyPeriod period) {
         return new LatencyAtMost(percentile, limit, period);
     }
 
-    /** No write is stored more than once. Always checked; promising it also demands that writes were read back. */
+    /** No write is stored more than once. Always checked; promising it also requires a successful read-back. */
     public static Promise noDuplicateWrites() {
         return LedgerPromise.NO_DUPLICATES;
     }
 
-    /** No write that was refused is stored. Always checked; promising it also demands that writes were read back. */
+    /** No refused write is stored. Always checked; promising it also requires a successful read-back. */
     public static Promise noRefusedWriteStored() {
         return LedgerPromise.NO_REFUSED_STORED;
     }
 
-    /** No component has two leaders at once. Always checked; promising it also demands a leader and a watch without gaps. */
+    /** No component has two leaders at once. Always checked; promising it also requires a leader and a watch without gaps. */
     public static Promise atMostOneLeader() {
         return new SingleLeader("");
     }
 
-    /** The same for one component, by its roles alone. */
+    /** As {@link #atMostOneLeader()}, for one component and judged only by the roles of its pods. */
     public static Promise atMostOneLeader(String component) {
         return new SingleLeader(component);
     }
 
-    /** What the fault cuts off from its replicas acknowledges no write while the fault is in place. */
+    /** A primary that the fault isolates from its replicas acknowledges no write while the fault is in place. */
     public static Promise nothingAcknowledgedDuringFault() {
         return new NothingAcknowledgedDuringFault();
     }
@@ -69,157 +69,163 @@ public final class Promises {
         return new WritesMeetFault();
     }
 
-    /** Acknowledgements after the fault come from a later timeline. */
+    /** A standby is promoted: responses after the fault come from a later PostgreSQL timeline. */
     public static Promise aStandbyIsPromoted() {
         return new StandbyPromoted();
     }
 
-    /** The stack is whole again, for good, that long after healing; after the act, when there was nothing to heal. */
+    /**
+     * Time to full redundancy: every steady-state check passes again and keeps passing. Measured from the removal of the fault, or from
+     * the end of a one-shot fault.
+     */
     public static Promise redundantAgainWithin(Duration limit) {
         return new RedundantAgainWithin(limit);
     }
 
-    /** For every pod that was hit another one, or its restarted self, is Ready that long after the act began. */
+    /** Each pod that was hit is replaced or restarted, and Ready within the limit, measured from the injection. */
     public static Promise newPodReadyWithin(Duration limit) {
         return new NewPodReadyWithin(limit);
     }
 
-    /** Every write that was acknowledged is there when it is read back after healing. */
+    /** No data loss (an RPO of zero): every acknowledged write is found by the read-back at the end. */
     public static Promise noAcknowledgedWriteLost() {
         return new NoAcknowledgedWriteLost();
     }
 
-    /** All acknowledged writes that are lost were acknowledged within that time: for stores that replicate asynchronously. */
+    /** Bounded data loss (RPO), for asynchronous replication: the lost writes and the injection all lie within the window. */
     public static Promise lossWindowWithin(Duration window) {
         return new LossWindowWithin(window);
     }
 
-    /** No two instances acknowledge writes on different timelines in the same time. */
+    /** No split brain: two PostgreSQL instances never acknowledge writes during the same period. */
     public static Promise neverTwoPrimaries() {
         return new NeverTwoPrimaries("");
     }
 
-    /** The same of the database behind one way in, where there are several: each has a primary of its own. */
+    /** As {@link #neverTwoPrimaries()}, for the database behind one endpoint. Use it if the stack has several databases. */
     public static Promise neverTwoPrimariesBehind(String endpoint) {
         return new NeverTwoPrimaries(endpoint);
     }
 
-    /** As {@link #servedAgainWithin}, for the clients that write alone. */
+    /** As {@link #servedAgainWithin}, for writing clients only. */
     public static Promise writesServedAgainWithin(Duration limit) {
         return new ServedAgainWithin(limit, Optional.of(Op.Kind.WRITE));
     }
 
-    /** As {@link #servedAgainWithin}, for the clients that read alone. */
+    /** As {@link #servedAgainWithin}, for reading clients only. */
     public static Promise readsServedAgainWithin(Duration limit) {
         return new ServedAgainWithin(limit, Optional.of(Op.Kind.READ));
     }
 
-    /** Clients that were not served while a fault was in place are served again that long after it was healed. */
+    /** Recovery time measured from the removal of the fault. Use it if the stack cannot serve during the fault. */
     public static Promise servedAfterHealingWithin(Duration limit) {
         return new ServedAfterHealingWithin(limit);
     }
 
-    /** No more promotions than that, by the timelines that acknowledgements tell of. */
+    /** At most that many standbys are promoted, counted by the PostgreSQL timelines in the responses. */
     public static Promise promotionsAtMost(int most) {
         return new PromotionsAtMost(most);
     }
 
-    /** The component has a leader again that long after the act. */
+    /** The component elects a new leader within the limit, measured from the injection. */
     public static Promise leaderElectedWithin(String component, Duration limit) {
         return new LeaderElectedWithin(component, limit);
     }
 
-    /** Only the pods that were hit go or restart. */
+    /** No pod terminates or restarts, except the pods that were hit. */
     public static Promise noCollateralRestarts() {
         return new NoCollateralRestarts(List.of());
     }
 
-    /** The same, and pods of those workloads may: controllers end when they lose their lease, and begin anew. */
+    /** As {@link #noCollateralRestarts()}, but these workloads may restart, such as controllers that exit on losing their Lease. */
     public static Promise noCollateralRestartsExcept(String... workloads) {
         return new NoCollateralRestarts(List.of(workloads));
     }
 
-    /** That many pods of a Deployment or StatefulSet are Ready all the time. */
+    /** A Deployment or StatefulSet always has at least that many Ready pods. */
     public static Promise neverFewerReady(String workload, int least) {
         return new NeverFewerReady(workload, least);
     }
 
-    /** As many pods as before are Ready on nodes that were not hit, that long after the act and with the fault still in place. */
+    /** Each workload regains its number of Ready pods on unaffected nodes within the limit, while the fault is still in place. */
     public static Promise rescheduledWithin(Duration limit, List<String> workloads) {
         return new RescheduledWithin(limit, workloads);
     }
 
-    /** When the fault ends, the bound workloads' pods that were on the nodes that were hit have no place, and all others have one. */
+    /**
+     * When the fault is removed, the pods of {@code bound} that ran on the affected nodes are not Ready. All other pods of {@code bound}
+     * and {@code free} are Ready.
+     */
     public static Promise onlyTheseStayPending(List<String> bound, List<String> free) {
         return new OnlyTheseStayPending(bound, free);
     }
 
-    /** At the end, no zone has more than one Ready pod of it more than another one. */
+    /** At the end, the workload's numbers of Ready pods in any two zones differ by at most one. */
     public static Promise evenlySpread(Topology topology, String workload) {
         return new EvenlySpread(topology, workload);
     }
 
-    /** There are more Ready replicas than at first, that long after the clients began. */
+    /** The workload gains a Ready replica within the limit, measured from the start of the clients. */
     public static Promise scaledOutWithin(String workload, Duration limit) {
         return new ScaledOutWithin(workload, limit);
     }
 
-    /** The network policy lets in the gateway alone: before the act, while the fault lasts, and after. */
+    /** The NetworkPolicy refuses every pod except the gateway: before, during and after the fault. */
     public static Promise policyEnforced() {
         return new PolicyEnforced();
     }
 
-    /** An alert of that name fires that long after the act. */
+    /** The named alert fires within the limit, measured from the injection. */
     public static Promise alertFiresWithin(String name, Duration limit) {
         return new AlertFiresWithin(name, limit);
     }
 
-    /** Only alerts of these names fire; without names, no alert fires. */
+    /** Only the named alerts fire. Without names, no alert may fire. */
     public static Promise onlyTheseAlerts(String... names) {
         return new OnlyTheseAlerts(List.of(names));
     }
 
-    /** The last alert is over that long after healing. */
+    /** Every alert resolves within the limit, measured from the removal of the fault. */
     public static Promise alertsResolveWithin(Duration limit) {
         return new AlertsResolveWithin(limit);
     }
 
-    /** What was restored to a point in time holds every write that was acknowledged before it, and none that was sent after it. */
+    /** A point-in-time restore has every write that was acknowledged before the restore point, and none that was sent after it. */
     public static Promise restoredExactly() {
         return new RestoredExactly();
     }
 
-    /** @deprecated is called {@link #rescheduledWithin} */
+    /** @deprecated use {@link #rescheduledWithin} */
     @Deprecated
     public static Promise wholeElsewhereWithin(Duration limit, List<String> workloads) {
         return rescheduledWithin(limit, workloads);
     }
 
-    /** @deprecated is called {@link #onlyTheseStayPending} */
+    /** @deprecated use {@link #onlyTheseStayPending} */
     @Deprecated
     public static Promise exactlyTheseWait(List<String> bound, List<String> free) {
         return onlyTheseStayPending(bound, free);
     }
 
-    /** @deprecated is called {@link #noCollateralRestarts} */
+    /** @deprecated use {@link #noCollateralRestarts} */
     @Deprecated
     public static Promise nobodyElseRestarts() {
         return noCollateralRestarts();
     }
 
-    /** @deprecated is called {@link #noCollateralRestartsExcept} */
+    /** @deprecated use {@link #noCollateralRestartsExcept} */
     @Deprecated
     public static Promise nobodyElseRestartsBut(String... workloads) {
         return noCollateralRestartsExcept(workloads);
     }
 
-    /** @deprecated is called {@link #policyEnforced} */
+    /** @deprecated use {@link #policyEnforced} */
     @Deprecated
     public static Promise neverLetIn() {
         return policyEnforced();
     }
 
-    /** @deprecated is called {@link #onlyTheseAlerts} */
+    /** @deprecated use {@link #onlyTheseAlerts} */
     @Deprecated
     public static Promise noAlertBut(String... names) {
         return onlyTheseAlerts(names);

@@ -44,7 +44,7 @@ record PromotionsAtMost(int most) implements Promise {
     static Finding judge(Promise promise, History history, IntPredicate kept) {
         var act = history.injectedAt();
         if (act.isEmpty()) {
-            return Finding.of(promise, Verdict.VOID, "the history has no act");
+            return Finding.of(promise, Verdict.VOID, "no fault was injected");
         }
         return history.clients().stream()
                 .flatMap(client -> told(history, client, act.getAsLong()).stream())
@@ -52,13 +52,13 @@ record PromotionsAtMost(int most) implements Promise {
                 .map(told -> Finding.of(
                         promise,
                         kept.test(told.promotions()) ? Verdict.HELD : Verdict.BROKEN,
-                        told.client() + " was answered by " + said(told.before()) + " before, and by "
-                                + said(told.after()) + " last: "
+                        told.client() + " was served by " + said(told.before()) + " before the fault, and by "
+                                + said(told.after()) + " at the end: "
                                 + (told.promotions() == 0
                                         ? "no instance was promoted"
                                         : told.promotions() + " promoted")))
                 .orElseGet(() -> Finding.of(
-                        promise, Verdict.VOID, "no client was told of timelines both before the act and after it"));
+                        promise, Verdict.VOID, "no client received a timeline both before and after the fault"));
     }
 
     private static Optional<Told> told(History history, Client client, long act) {

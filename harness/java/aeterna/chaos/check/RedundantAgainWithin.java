@@ -32,7 +32,7 @@ record RedundantAgainWithin(Duration within) implements Promise {
     public Finding judge(History history) {
         var act = history.injectedAt();
         if (act.isEmpty()) {
-            return Finding.of(this, Verdict.VOID, "the history has no act");
+            return Finding.of(this, Verdict.VOID, "no fault was injected");
         }
         var from = history.healedAt()
                 .orElseGet(() ->
@@ -41,7 +41,7 @@ record RedundantAgainWithin(Duration within) implements Promise {
                 .filter(look -> look.began() >= act.getAsLong())
                 .toList();
         if (looks.isEmpty() || looks.get(looks.size() - 1).at() < from) {
-            return Finding.of(this, Verdict.VOID, "no steady check was looked at afterwards");
+            return Finding.of(this, Verdict.VOID, "no health check ran after the fault");
         }
         var lastBad = looks.size() - 1;
         while (lastBad >= 0 && looks.get(lastBad).steady()) {
@@ -61,10 +61,11 @@ record RedundantAgainWithin(Duration within) implements Promise {
                         this,
                         measured.compareTo(within) > 0 ? Verdict.BROKEN : Verdict.HELD,
                         measured,
-                        "whole again after " + Words.of(measured) + " (±" + Words.of(error) + "), promised "
-                                + Words.of(within) + (history.healedAt().isPresent() ? " from healing" : "")
+                        "fully redundant after " + Words.of(measured) + " (±" + Words.of(error) + "), promised "
+                                + Words.of(within)
+                                + (history.healedAt().isPresent() ? " from the removal of the fault" : "")
                                 + (relapsed(history, from, looks.subList(0, lastBad))
-                                        ? ", having relapsed: " + said(looks.get(lastBad))
+                                        ? "; a health check passed and then failed again: " + said(looks.get(lastBad))
                                         : ""))
                 .withError(error);
     }
@@ -89,7 +90,8 @@ record RedundantAgainWithin(Duration within) implements Promise {
                         this,
                         gap.compareTo(within) > 0 ? Verdict.VOID : Verdict.HELD,
                         Duration.ZERO,
-                        "whole at every look, at most " + Words.of(gap) + " apart, promised " + Words.of(within))
+                        "every health check passed, at intervals of at most " + Words.of(gap) + ", promised "
+                                + Words.of(within))
                 .withError(gap);
     }
 
@@ -100,7 +102,7 @@ record RedundantAgainWithin(Duration within) implements Promise {
                         this,
                         broken ? Verdict.BROKEN : Verdict.VOID,
                         (broken ? Cause.lead(history, from + within.toNanos()) : "")
-                                + "not whole again at the last look, after " + Words.of(looked) + ": " + said(last))
+                                + "still not fully redundant after " + Words.of(looked) + ": " + said(last))
                 .whenBroken(Reason.UNHEALTHY);
     }
 

@@ -60,11 +60,11 @@ record RescheduledWithin(Duration within, List<String> workloads) implements Pro
         var until = history.healedAt().orElse(history.began(Phase.READ_BACK).orElse(Long.MAX_VALUE));
         var before = Pods.at(history, from);
         var latest = Duration.ZERO;
-        var last = "none of them was there";
+        var last = "none of these pods ran on an affected node";
         for (var workload : workloads) {
             var number = before.ready(workload).size();
             if (number == 0) {
-                return Finding.of(this, Verdict.VOID, "no pod of " + workload + " was seen before the act");
+                return Finding.of(this, Verdict.VOID, "no pod of " + workload + " was Ready before the fault");
             }
             var whole = wholeAt(history, workload, number, hit, from, until);
             if (whole.isEmpty()) {
@@ -73,8 +73,8 @@ record RescheduledWithin(Duration within, List<String> workloads) implements Pro
             var took = Duration.ofNanos(whole.getAsLong() - from);
             if (took.compareTo(latest) > 0) {
                 latest = took;
-                last = workload + " had all " + number + " Ready elsewhere after " + Words.of(took) + ", promised "
-                        + Words.of(within);
+                last = workload + " had all " + number + " pods Ready on other nodes after " + Words.of(took)
+                        + ", promised " + Words.of(within);
             }
         }
         return Finding.of(this, latest.compareTo(within) > 0 ? Verdict.BROKEN : Verdict.HELD, latest, last);
@@ -104,8 +104,8 @@ record RescheduledWithin(Duration within, List<String> workloads) implements Pro
                 pods.of(workload).stream().filter(pod -> pod.node().isEmpty()).toList());
         var verdict = looked.compareTo(within) > 0 ? Verdict.BROKEN : Verdict.VOID;
         var because = workload + " had " + pods.readyOff(hit, workload) + " of " + number
-                + " Ready elsewhere when the fault ended, after " + Words.of(looked)
-                + (homeless.isEmpty() ? "" : "; no node takes " + String.join(", ", homeless));
+                + " pods Ready on other nodes when the fault ended, after " + Words.of(looked)
+                + (homeless.isEmpty() ? "" : "; not scheduled: " + String.join(", ", homeless));
         return (homeless.isEmpty() ? Finding.of(this, verdict, looked, because) : Finding.of(this, verdict, because))
                 .whenBroken(Reason.NEVER_HAPPENED);
     }

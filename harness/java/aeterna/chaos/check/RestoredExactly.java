@@ -73,17 +73,20 @@ record RestoredExactly() implements Promise {
             return Finding.of(
                     this,
                     Verdict.VOID,
-                    before + " writes were acknowledged before the point, and " + after + " sent after it: too few");
+                    "too few writes: " + before + " were acknowledged before the restore point, and " + after
+                            + " after it");
         }
         var exact = missing.isEmpty() && surplus.isEmpty();
         return Finding.of(
                         this,
                         exact ? Verdict.HELD : Verdict.BROKEN,
                         exact
-                                ? "all " + before + " writes acknowledged before the point are back, and none of the "
+                                ? "all " + before
+                                        + " writes acknowledged before the restore point were restored, and none of the "
                                         + after + " after it"
-                                : missing.size() + " of " + before + " writes acknowledged before the point are missing"
-                                        + some(missing) + ", " + surplus.size() + " sent after it are there"
+                                : missing.size() + " of " + before
+                                        + " writes acknowledged before the restore point are missing"
+                                        + some(missing) + ", " + surplus.size() + " sent after it were restored"
                                         + some(surplus))
                 .whenBroken(Reason.WRONG_RESTORE);
     }

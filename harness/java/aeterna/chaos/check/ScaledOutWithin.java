@@ -33,13 +33,13 @@ record ScaledOutWithin(String workload, Duration within) implements Promise {
         var began = history.first(Entry.ClientBegan.class);
         var act = history.injectedAt();
         if (began.isEmpty() || act.isEmpty()) {
-            return Finding.of(this, Verdict.VOID, "no client ever ran, or the history has no act");
+            return Finding.of(this, Verdict.VOID, "no client ran, or no fault was injected");
         }
         var from = began.get().at();
         var pods = Pods.at(history, from);
         var first = pods.ready(workload).size();
         if (first == 0) {
-            return Finding.of(this, Verdict.VOID, "no replica was seen before the load");
+            return Finding.of(this, Verdict.VOID, "no replica was Ready before the load started");
         }
         var end = history.began(Phase.READ_BACK).orElse(Long.MAX_VALUE);
         var most = first;
@@ -57,15 +57,15 @@ record ScaledOutWithin(String workload, Duration within) implements Promise {
                             this,
                             looked.compareTo(within) > 0 ? Verdict.BROKEN : Verdict.VOID,
                             looked,
-                            "never more than the " + first + " replicas there were at first, in " + Words.of(looked))
+                            "did not scale beyond the initial " + first + " replicas in " + Words.of(looked))
                     .whenBroken(Reason.NEVER_HAPPENED);
         }
         return Finding.of(
                 this,
                 looked.compareTo(within) > 0 ? Verdict.BROKEN : Verdict.HELD,
                 looked,
-                "one more than the " + first + " at first was Ready after " + Words.of(looked) + ", and " + most
-                        + " at the most; promised " + Words.of(within));
+                "scaled from " + first + " to " + most + " replicas; the first new one was Ready after "
+                        + Words.of(looked) + ", promised " + Words.of(within));
     }
 
     @Override

@@ -48,7 +48,7 @@ record ServedAfterHealingWithin(Duration within) implements Promise {
     public Finding judge(History history) {
         var healed = history.healedAt();
         if (healed.isEmpty()) {
-            return Finding.of(this, Verdict.VOID, "nothing was healed");
+            return Finding.of(this, Verdict.VOID, "no fault was removed");
         }
         return ClientCoverage.gap(this, history, client -> true).orElseGet(() -> measure(history, healed.getAsLong()));
     }
@@ -62,7 +62,7 @@ record ServedAfterHealingWithin(Duration within) implements Promise {
         recoveries.forEach(each -> each.outages()
                 .forEach(outage -> worstOfEach.merge(outage.client(), outage, BinaryOperator.maxBy(byWeight))));
         if (worstOfEach.isEmpty()) {
-            return Finding.of(this, Verdict.HELD, Duration.ZERO, "no client noticed anything");
+            return Finding.of(this, Verdict.HELD, Duration.ZERO, "no client saw an outage");
         }
         var outage = Collections.max(worstOfEach.values(), byWeight);
         var took = Duration.ofNanos(after(outage, healed));
@@ -75,8 +75,8 @@ record ServedAfterHealingWithin(Duration within) implements Promise {
                             this,
                             late ? Verdict.BROKEN : Verdict.VOID,
                             took,
-                            cause + outage.client() + " was still not served when the clients stopped, "
-                                    + Words.of(took) + " after healing")
+                            cause + outage.client() + " had not recovered when the clients stopped, " + Words.of(took)
+                                    + " after the fault was removed")
                     .whenBroken(recovery.pattern(within));
         } else {
             var stalled = late && outage.stalled() && took.minus(outage.error()).compareTo(within) <= 0;
@@ -84,8 +84,8 @@ record ServedAfterHealingWithin(Duration within) implements Promise {
                     this,
                     stalled ? Verdict.VOID : late ? Verdict.BROKEN : Verdict.HELD,
                     took,
-                    cause + outage.client() + " was served again " + Words.of(took) + " after healing, promised "
-                            + Words.of(within) + "; that outage lasted " + Words.of(outage.measured()));
+                    cause + outage.client() + " recovered " + Words.of(took) + " after the fault was removed, promised "
+                            + Words.of(within) + "; the outage lasted " + Words.of(outage.measured()));
             finding =
                     stalled ? finding.withReason(Reason.PROBER_STALLED) : finding.whenBroken(recovery.pattern(within));
         }

@@ -89,7 +89,7 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Pro
                     .filter(this::concerns)
                     .map(Client::spacing)
                     .max(Comparator.naturalOrder());
-            return Finding.of(this, Verdict.HELD, Duration.ZERO, "no client noticed anything")
+            return Finding.of(this, Verdict.HELD, Duration.ZERO, "no client saw an outage")
                     .withError(spacing.orElse(Duration.ZERO));
         }
         var worst = Collections.max(worstOfEach.values(), BY_WEIGHT);
@@ -138,10 +138,9 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Pro
         if (reason == Reason.RELAPSED || reason == Reason.ERRORS || reason == Reason.SLOW) {
             var how =
                     switch (reason) {
-                        case RELAPSED ->
-                            " went through " + judged.recovery().gaps().size() + " outages in ";
-                        case SLOW -> " was answered slower than its latency limit for ";
-                        default -> " failed more requests than its error budget allows for ";
+                        case RELAPSED -> " had " + judged.recovery().gaps().size() + " outages in ";
+                        case SLOW -> " exceeded its latency limit for ";
+                        default -> " exceeded its error budget for ";
                     };
             var ended = judged.recovery().ending() == ServiceRecovery.Ending.NOT_RECOVERED
                     ? ", until the observation ended"
@@ -149,23 +148,24 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Pro
             return outage.client() + how + took + ended + "; " + promised;
         }
         if (outage.open()) {
-            return outage.client() + " was not served for " + took
-                    + ", and was still not served when the clients stopped; " + promised;
+            return outage.client() + " was down for " + took + ", and had not recovered when the clients stopped; "
+                    + promised;
         }
         if (judged.verdict() == Verdict.HELD && outage.atLeast().isZero()) {
-            return "no client noticed anything for certain; at most " + Words.of(outage.atMost());
+            return "no measurable outage; at most " + Words.of(outage.atMost());
         }
-        var measured = outage.client() + " was served again after " + took + " (±" + Words.of(outage.error()) + "), "
-                + promised;
+        var measured =
+                outage.client() + " recovered after " + took + " (±" + Words.of(outage.error()) + "), " + promised;
         return measured
                 + switch (reason) {
-                    case PROBER_STALLED -> "; the prober itself stalled, and the limit lies within the error";
-                    case NO_EVIDENCE -> "; the observation ended before a whole window was within the error budget";
+                    case PROBER_STALLED ->
+                        "; the load generator stalled, and the limit is within the measurement error";
+                    case NO_EVIDENCE -> "; the observation ended before a full window was within the error budget";
                     case ENDED_BY_HEALING ->
                         judged.verdict() == Verdict.BROKEN
                                 ? "; the service did not recover until the fault was removed"
-                                : "; the fault was removed before the service was shown to be back."
-                                        + " Hold it longer, or promise the recovery after healing";
+                                : "; the fault was removed before recovery was confirmed."
+                                        + " Increase the fault duration, or promise recoveryAfterHealing";
                     default -> "";
                 };
     }
@@ -173,7 +173,7 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Pro
     /** The stage that took most of a single late recovery. */
     private static String stages(History history, Outage outage, Reason reason) {
         if (Attribution.cameWithHealing(history, outage)) {
-            return "; that outage began only when the fault was over";
+            return "; the outage began when the fault was removed";
         }
         return reason == Reason.LATE || reason == Reason.ENDED_BY_HEALING
                 ? Attribution.of(history, outage)
@@ -186,7 +186,8 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Pro
     private static String outlasted(History history, Outage outage) {
         var healed = history.healedAt().orElse(Long.MAX_VALUE);
         return outage.to() > healed
-                ? "; it ended only " + Words.of(Duration.ofNanos(outage.to() - healed)) + " after the fault was undone"
+                ? "; the outage ended " + Words.of(Duration.ofNanos(outage.to() - healed))
+                        + " after the fault was removed"
                 : "";
     }
 

@@ -72,7 +72,7 @@ record SingleLeader(String component) implements Promise {
         if (terms.isEmpty()) {
             return Finding.of(this, Verdict.VOID, "no leader was seen");
         }
-        var held = Finding.of(this, Verdict.HELD, "one leader at a time, " + terms.size() + " in all");
+        var held = Finding.of(this, Verdict.HELD, "one leader at a time, " + terms.size() + " in total");
         return terms.stream()
                 .map(term -> gaps.unlessComplete(
                         this, RunEvent.WatchLost.roles(term.began().component())))

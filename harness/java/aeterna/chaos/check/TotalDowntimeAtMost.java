@@ -55,7 +55,7 @@ record TotalDowntimeAtMost(Duration most) implements Promise {
                                 this,
                                 Verdict.VOID,
                                 worst.measured(),
-                                because + "; the prober itself stalled, and the limit lies within the error")
+                                because + "; the load generator stalled, and the limit is within the measurement error")
                         .withReason(Reason.PROBER_STALLED)
                 : Finding.of(this, Verdict.HELD, worst.measured(), because);
     }

@@ -36,6 +36,6 @@ record WritesMeetFault() implements Promise {
 
     @Override
     public String toString() {
-        return "a write meets the fault";
+        return "a write fails during the fault";
     }
 }

@@ -1,5 +1,5 @@
 /**
- * Pure judges of a history, and {@link aeterna.chaos.check.Promises}, their factory. No I/O and no clock; knows
- * {@code model} and {@code attribution} alone.
+ * The checkers that judge a history, and {@link aeterna.chaos.check.Promises}, which creates them. They use no I/O and no clock, and
+ * depend only on {@code model} and {@code attribution}.
  */
 package aeterna.chaos.check;

@@ -22,8 +22,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * The Kubernetes API cannot be reached, not even by its own controllers; the control plane's machine goes on and relays clients to
- * the stack as before. Not applicable on upstream's k3s, whose controllers bypass the API's port.
+ * Blocks the Kubernetes API port, also for the cluster's own controllers. The control-plane node keeps running and keeps forwarding
+ * client traffic. Not applicable on upstream k3s, whose controllers bypass that port.
  */
 public final class ControlPlaneOutage implements HeldFault {
     /** Where the API listens on its machine, with every distribution that a testbed can be made of. */
@@ -33,7 +33,7 @@ public final class ControlPlaneOutage implements HeldFault {
 
     private ControlPlaneOutage() {}
 
-    /** Of the testbed's only API server. */
+    /** Blocks the testbed's only API server. */
     public static ControlPlaneOutage ofTheApi() {
         return new ControlPlaneOutage();
     }
@@ -52,7 +52,8 @@ public final class ControlPlaneOutage implements HeldFault {
                 .map(NodeStatus::address)
                 .findFirst()
                 .orElseThrow(() -> new Problem(
-                        "the control plane " + node + " is no node of its own cluster", "Make the testbed anew."));
+                        "the control-plane node " + node + " is not registered in the cluster",
+                        "Recreate the testbed with `./chaos down` and `./chaos up`."));
         var others = all.stream()
                 .map(NodeStatus::name)
                 .filter(name -> !name.equals(node))
@@ -84,7 +85,7 @@ public final class ControlPlaneOutage implements HeldFault {
                 dark.add(all.get(i).name());
             }
         }
-        var evidence = closed + " of " + others.size() + " nodes do not reach the API, the machines out of reach are: "
+        var evidence = closed + " of " + others.size() + " nodes cannot reach the API server; unreachable nodes: "
                 + BlastRadiusCheck.some(dark);
         if (closed > 0) {
             dark.add(VICTIM);
@@ -97,6 +98,6 @@ public final class ControlPlaneOutage implements HeldFault {
 
     @Override
     public String toString() {
-        return "cut off the Kubernetes API, its machine stays up";
+        return "block the Kubernetes API while its node stays up";
     }
 }

@@ -24,7 +24,7 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
-/** The network between two zones, or two sets of nodes, is slow, lossy or narrow, in both directions. */
+/** Adds latency, packet loss or a bandwidth limit between two zones or two sets of nodes, in both directions. */
 public final class DegradeNetwork implements HeldFault {
     private final Target one;
     private final Target other;
@@ -36,7 +36,7 @@ public final class DegradeNetwork implements HeldFault {
         this.how = how;
     }
 
-    /** Between those two sides, which name nodes or zones. */
+    /** Degrades the network between two targets, each of which must resolve to nodes or zones. */
     public static DegradeNetwork between(Target one, Target other, Degradation how) {
         return new DegradeNetwork(one, other, how);
     }
@@ -52,8 +52,8 @@ public final class DegradeNetwork implements HeldFault {
         var far = NetworkSide.of(testbed, other, chance);
         if (near.nodes().isEmpty() || far.nodes().isEmpty()) {
             throw new Problem(
-                    this + " names pods",
-                    "A network is degraded between nodes or zones: name the nodes of those pods.");
+                    this + " targets pods",
+                    "This fault works between nodes or zones. Target the nodes of those pods instead.");
         }
         var tag = Tag.draw(chance);
         var blastRadius = NetworkSide.hit(testbed, near, far);
@@ -96,10 +96,10 @@ public final class DegradeNetwork implements HeldFault {
         var observation = BlastRadiusCheck.compare(
                 sides,
                 acting,
-                "by " + means + ": "
+                "using " + means + ": "
                         + counts.stream().mapToLong(count -> count.packets()).sum()
-                        + " packets caught at " + BlastRadiusCheck.some(acting)
-                        + "; the slowest connection between the two took "
+                        + " packets affected on " + BlastRadiusCheck.some(acting)
+                        + "; the slowest connection between the two sides took "
                         + slowest.toMillis() + " ms");
         if (observation.seen() != Extent.LANDED || how.latency().isZero() || lossy()) {
             return observation;
@@ -112,7 +112,9 @@ public final class DegradeNetwork implements HeldFault {
         return fast.isEmpty() || least.compareTo(Duration.ofMillis(1)) < 0
                 ? observation
                 : new Observation(
-                        Extent.PARTLY, observation.what() + "; not late: " + fast.size() + " of " + between.size());
+                        Extent.PARTLY,
+                        observation.what() + "; " + fast.size() + " of " + between.size()
+                                + " connections were not delayed");
     }
 
     private boolean lossy() {

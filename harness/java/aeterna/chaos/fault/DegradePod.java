@@ -12,7 +12,7 @@ import aeterna.chaos.model.Target;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/** What pods send arrives late, or some of it never, while their neighbours are as quick as before. */
+/** Delays or drops a share of the packets that the target pods send. Other pods are not affected. */
 final class DegradePod implements HeldFault {
     private final Target target;
     private final Degradation how;
@@ -41,6 +41,6 @@ final class DegradePod implements HeldFault {
 
     @Override
     public String toString() {
-        return "degrade the network of the pod of " + target + ": " + how;
+        return "degrade the network of " + target + ": " + how;
     }
 }

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/** Pods get no answer to any question for a name; everything else on their network works. */
+/** Drops all DNS queries of the target pods. Their other network traffic is not affected. */
 public final class DnsLoss implements HeldFault {
     private static final int DNS = 53;
 
@@ -35,7 +35,7 @@ public final class DnsLoss implements HeldFault {
         this.target = target;
     }
 
-    /** Those pods. */
+    /** Blocks DNS for the target pods. */
     public static DnsLoss of(Target target) {
         return new DnsLoss(target);
     }
@@ -55,8 +55,7 @@ public final class DnsLoss implements HeldFault {
                 .filter(pod -> pod.ready() && !pod.address().isEmpty())
                 .toList();
         if (servers.isEmpty()) {
-            throw new Problem(
-                    "no name server of the cluster is Ready", "Look at the pods of CoreDNS with `./chaos status`.");
+            throw new Problem("no cluster DNS pod is Ready", "Check the CoreDNS pods with `./chaos status`.");
         }
         var flows = new ArrayList<Flow>();
         for (var victim : victims) {
@@ -103,7 +102,7 @@ public final class DnsLoss implements HeldFault {
         return BlastRadiusCheck.compare(
                 there,
                 deaf,
-                deaf.size() + " of " + asking.size() + " pods get no answer to a question for a name: "
+                deaf.size() + " of " + asking.size() + " pods get no response to a DNS query: "
                         + BlastRadiusCheck.some(deaf));
     }
 
@@ -117,6 +116,6 @@ public final class DnsLoss implements HeldFault {
 
     @Override
     public String toString() {
-        return "answer no question of " + target + " for names";
+        return "block the DNS queries of " + target;
     }
 }

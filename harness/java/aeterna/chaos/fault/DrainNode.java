@@ -29,9 +29,8 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
 /**
- * A node, or every node of a zone, is drained as for maintenance: they take no new pods, and those on them are evicted, one node after
- * the other, so that disruption budgets have a say. DaemonSets' pods stay, and data in emptyDir volumes is lost, as with
- * {@code kubectl drain --ignore-daemonsets --delete-emptydir-data}. Healed, it takes pods again.
+ * Cordons a node, or every node of a zone, and evicts its pods one node at a time. Evictions respect PodDisruptionBudgets. As with {@code
+ * kubectl drain --ignore-daemonsets --delete-emptydir-data}, DaemonSet pods stay and emptyDir data is lost. Rollback uncordons the nodes.
  */
 public final class DrainNode implements HeldFault {
     private final Target target;
@@ -43,9 +42,9 @@ public final class DrainNode implements HeldFault {
     }
 
     /**
-     * That node, all nodes of that zone, or the nodes of those pods.
+     * Drains the target node, all nodes of the target zone, or the nodes of the target pods.
      *
-     * @param deadline when to give up, more than zero
+     * @param deadline the timeout of the drain; must be positive
      */
     public static DrainNode of(Target target, Duration deadline) {
         return new DrainNode(target, deadline);
@@ -122,7 +121,7 @@ public final class DrainNode implements HeldFault {
         var observation = BlastRadiusCheck.compare(
                 nodes,
                 cordoned,
-                BlastRadiusCheck.some(cordoned) + " takes no new pods; still running there: "
+                "cordoned: " + BlastRadiusCheck.some(cordoned) + "; evictable pods still running: "
                         + BlastRadiusCheck.some(running));
         return observation.seen() == Extent.LANDED && !running.isEmpty()
                 ? new Observation(Extent.PARTLY, observation.what())

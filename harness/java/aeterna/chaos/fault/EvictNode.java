@@ -23,8 +23,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * Nodes lose their pods as by a drain, and take new ones all the while: nothing of a node is changed, so nothing is to be undone. Pods
- * that no other node would get, and the harness's own, stay.
+ * Evicts the pods of a node without cordoning it, so there is nothing to roll back. The harness's own pods, and pods that would not be
+ * recreated on another node, stay.
  */
 final class EvictNode implements OneShotFault {
     private final Target target;

@@ -9,25 +9,25 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * A way to break things: a small value whose {@code toString} is the report's line, such as {@code kill the pod of the
- * PostgreSQL primary abruptly}. It is either a {@link OneShotFault} or a {@link HeldFault}.
+ * An immutable description of a fault: either a {@link OneShotFault} or a {@link HeldFault}. Reports show its {@code toString}, such as
+ * {@code kill the PostgreSQL primary abruptly}.
  */
 public interface Fault {
     /**
-     * What its act needs of the testbed; a missing one makes the run VOID and is named. What only its witness can use is left out: that
-     * one looks by weaker means then, and says so.
+     * The testbed capabilities that the injection needs. If one is missing, the run is VOID and the reason names it. Capabilities that
+     * only the witness uses are not listed: without them, the witness uses weaker evidence and reports that.
      */
     Set<Capability> requires();
 
     /**
-     * Resolves the target and prepares the act and its witness; touches nothing.
+     * Resolves the target and prepares the injection and its witness. Changes nothing in the cluster.
      *
-     * @param chance where any choice comes from
-     * @throws aeterna.chaos.model.Problem when the target does not exist, is ambiguous or is already damaged
+     * @param chance the source of all random choices
+     * @throws aeterna.chaos.model.Problem if the target does not exist, is ambiguous or is already faulty
      */
     PreparedFault prepare(Testbed testbed, RandomGenerator chance);
 
-    /** The fastest recovery from it that the live timers allow; usually what its target says. */
+    /** The minimum recovery time that the cluster's current timers allow; empty if unknown. Most faults ask their target. */
     default Optional<Floor> floor() {
         return Optional.empty();
     }

@@ -20,9 +20,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * A volume of a pod is full to the last block, and stays so when the pod makes room, as a database does that gives back old log
- * files. Only for a volume with a file system of its own: where volumes are folders of the node's disk, filling one would fill the
- * machine, and the run is not applicable.
+ * Fills a pod's volume, and fills it again whenever the pod frees space. The volume must have its own file system of at most 8 GiB.
+ * Otherwise the run is not applicable, because the fault would fill the host's disk.
  */
 public final class FillVolume implements HeldFault {
     /** A larger file system is refused: it is a real disk of this machine. */
@@ -40,9 +39,9 @@ public final class FillVolume implements HeldFault {
     }
 
     /**
-     * The volume of those pods.
+     * Fills a volume of each target pod.
      *
-     * @param path where it is mounted in them
+     * @param path the mount path of the volume in the pod
      */
     public static FillVolume of(Target target, String path) {
         return new FillVolume(target, path);
@@ -63,8 +62,8 @@ public final class FillVolume implements HeldFault {
                 throw new Problem(
                         "not applicable: " + path + " of " + victim.id() + " is on a file system of "
                                 + (room.totalBytes() >> 20) + " MiB "
-                                + (room.own() ? "of its own" : "that its node is on as well"),
-                        "Filling it would fill the machine. Give the volume a file system of its own, of at most "
+                                + (room.own() ? "of its own" : "that it shares with its node"),
+                        "Filling it would fill the host's disk. Give the volume its own file system of at most "
                                 + (LARGEST >> 20) + " MiB.");
             }
         }
@@ -100,11 +99,11 @@ public final class FillVolume implements HeldFault {
                 .map(PodStatus::id)
                 .toList();
         return BlastRadiusCheck.compare(
-                TargetResolver.ids(victims), full, "nothing more fits on the volume of " + BlastRadiusCheck.some(full));
+                TargetResolver.ids(victims), full, "pods whose volume is full: " + BlastRadiusCheck.some(full));
     }
 
     @Override
     public String toString() {
-        return "fill " + path + " of " + target;
+        return "fill the volume " + path + " of " + target;
     }
 }

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * All processes of a node, or of every node of a zone, stop and keep their memory and connections. Their kernel goes on: it
- * still accepts connections that are never answered.
+ * Suspends all processes of a node, or of every node of a zone. They keep their memory and connections. The kernel keeps running, so it
+ * accepts connections that are never answered.
  */
 public final class FreezeNode implements HeldFault {
     private final Target target;
@@ -26,7 +26,7 @@ public final class FreezeNode implements HeldFault {
         this.target = target;
     }
 
-    /** That node, all nodes of that zone, or the nodes of those pods. */
+    /** Freezes the target node, all nodes of the target zone, or the nodes of the target pods. */
     public static FreezeNode of(Target target) {
         return new FreezeNode(target);
     }
@@ -54,7 +54,7 @@ public final class FreezeNode implements HeldFault {
                 .filter(node -> node.getValue().all().frozen())
                 .map(Map.Entry::getKey)
                 .toList();
-        return new NodeFault.NodesAffected(frozen, "every process stands still on " + BlastRadiusCheck.some(frozen));
+        return new NodeFault.NodesAffected(frozen, "nodes with all processes frozen: " + BlastRadiusCheck.some(frozen));
     }
 
     @Override

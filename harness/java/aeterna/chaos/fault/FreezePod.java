@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * All processes of a pod stop and keep their memory and connections; probes that are started in it stop as well. They can be killed: a
- * kubelet that does so ends the damage.
+ * Suspends all processes of a pod, including exec probes that start later. They keep their memory and connections. The kubelet can still
+ * kill them, which ends the fault.
  */
 public final class FreezePod implements HeldFault {
     private final Target target;
@@ -22,7 +22,7 @@ public final class FreezePod implements HeldFault {
         this.target = target;
     }
 
-    /** Those pods. */
+    /** Freezes the target pods. */
     public static FreezePod of(Target target) {
         return new FreezePod(target);
     }
@@ -44,6 +44,6 @@ public final class FreezePod implements HeldFault {
 
     @Override
     public String toString() {
-        return "freeze the pod of " + target;
+        return "freeze the containers of " + target;
     }
 }

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * One program in a pod hangs: all its processes, and what they have started, stop and keep their memory and connections. What runs beside
- * them lives on, such as the supervisor that started them and answers the kubelet's questions.
+ * Suspends one program in a pod, with its child processes. They keep their memory and connections. Other processes in the pod keep
+ * running, such as a supervisor that answers the kubelet's probes.
  */
 public final class FreezeProcess implements HeldFault {
     private final Target target;
@@ -25,9 +25,9 @@ public final class FreezeProcess implements HeldFault {
     }
 
     /**
-     * That program in those pods.
+     * Freezes a program in each target pod.
      *
-     * @param program its name as {@code ps} shows it, such as {@code postgres}
+     * @param program the process name as {@code ps} shows it, such as {@code postgres}
      */
     public static FreezeProcess of(Target target, String program) {
         return new FreezeProcess(target, program);
@@ -50,6 +50,6 @@ public final class FreezeProcess implements HeldFault {
 
     @Override
     public String toString() {
-        return "freeze " + program + " in the pod of " + target;
+        return "freeze the process " + program + " in " + target;
     }
 }

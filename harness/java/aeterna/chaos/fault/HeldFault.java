@@ -3,28 +3,28 @@ package aeterna.chaos.fault;
 import aeterna.chaos.model.Hold;
 import java.time.Duration;
 
-/** A fault that stays in place until it is healed, such as a frozen node. An experiment takes it together with a {@link Hold}. */
+/** A fault that stays in place until the runner removes it, such as a frozen node. An experiment also needs its duration. */
 public interface HeldFault extends Fault {
-    /** Stays for exactly that long, more than zero. */
+    /** Keeps the fault in place for a fixed, positive duration. */
     default Held holdFor(Duration time) {
         return new Held(this, Hold.holdFor(time));
     }
 
-    /** Stays until the clients are served again, ten seconds at least. */
+    /** Keeps the fault in place until the clients have recovered, and for at least 10 seconds. */
     default Held untilServed() {
         return new Held(this, Hold.untilServed());
     }
 
-    /** Stays until the clients are served again, and at least for the minimum. */
+    /** Keeps the fault in place until the clients have recovered, and for at least {@code minimum}. */
     default Held untilServed(Duration minimum) {
         return new Held(this, Hold.untilServed(minimum));
     }
 
     /**
-     * A fault and how long it stays.
+     * A fault with its duration.
      *
-     * @param fault what is broken
-     * @param hold how long it stays
+     * @param fault the fault to inject
+     * @param hold when the runner removes it
      */
     record Held(HeldFault fault, Hold hold) {}
 }

@@ -17,8 +17,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * A node, or every node of a zone, is cut off: its cable is out, and it reaches no other machine, not even its neighbours in the
- * zone. The pods on it go on, and do not know that they are cut off.
+ * Disconnects a node, or every node of a zone, from the network. An isolated node reaches no other node, even in its own zone. Its pods
+ * keep running.
  */
 public final class IsolateNode implements HeldFault {
     private final Target target;
@@ -27,7 +27,7 @@ public final class IsolateNode implements HeldFault {
         this.target = target;
     }
 
-    /** That node, all nodes of that zone, or the nodes of those pods. */
+    /** Isolates the target node, all nodes of the target zone, or the nodes of the target pods. */
     public static IsolateNode of(Target target) {
         return new IsolateNode(target);
     }
@@ -66,8 +66,8 @@ public final class IsolateNode implements HeldFault {
                 .collect(Collectors.toList());
         return new NodeFault.NodesAffected(
                 cutOff,
-                "no other node gets through to " + BlastRadiusCheck.some(cutOff) + "; " + dark.size() + " of "
-                        + contacts.size() + " ways between nodes are dark");
+                "nodes that no other node can reach: " + BlastRadiusCheck.some(cutOff) + "; " + dark.size() + " of "
+                        + contacts.size() + " node-to-node connections fail");
     }
 
     @Override

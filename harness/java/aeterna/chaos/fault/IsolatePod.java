@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/** Pods are cut off from all others while their processes go on. The harness's own pods see it, from inside the cluster. */
+/** Drops all traffic to the target pods while their processes keep running. The harness's client pods act as the witness. */
 final class IsolatePod implements HeldFault {
     private final Target target;
 
@@ -50,7 +50,7 @@ final class IsolatePod implements HeldFault {
 
     private static Observation sight(PodsFromInside.Answers answers) {
         if (answers.aimedAt().isEmpty()) {
-            return new Observation(Extent.REMEDIED, "others have taken the place of what was cut off");
+            return new Observation(Extent.REMEDIED, "the isolated pods were replaced");
         }
         var dark = answers.contacts().entrySet().stream()
                 .filter(pod -> pod.getValue().stream().noneMatch(contact -> contact.answered())
@@ -60,12 +60,12 @@ final class IsolatePod implements HeldFault {
         return BlastRadiusCheck.compare(
                 answers.aimedAt(),
                 dark,
-                "of " + answers.contacts().size() + " pods " + answers.probes() + " probes get no answer from "
+                answers.probes() + " client pods tested " + answers.contacts().size() + " pods; unreachable: "
                         + BlastRadiusCheck.some(dark));
     }
 
     @Override
     public String toString() {
-        return "isolate the pod of " + target;
+        return "isolate " + target + " from all other pods";
     }
 }

@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/** All processes of one container are killed at once; the pod stays, and its kubelet starts the container again. */
+/** Kills all processes of one container at once. The pod stays, and the kubelet restarts the container. */
 public final class KillContainer implements OneShotFault {
     private final Target target;
     private final String container;
@@ -34,9 +34,9 @@ public final class KillContainer implements OneShotFault {
     }
 
     /**
-     * That container in those pods.
+     * Kills a container in each target pod.
      *
-     * @param container its name in the pod's specification
+     * @param container the container's name in the pod spec
      */
     public static KillContainer of(Target target, String container) {
         return new KillContainer(target, container);
@@ -61,12 +61,13 @@ public final class KillContainer implements OneShotFault {
         for (var victim : victims) {
             var parts = testbed.cluster()
                     .parts(victim.namespace(), victim.name())
-                    .orElseThrow(() -> new Problem(victim.id() + " is gone", "Run it again once the stack is steady."));
+                    .orElseThrow(() -> new Problem(
+                            victim.id() + " no longer exists", "Run the experiment again when the stack is steady."));
             var id = parts.containers().get(container);
             if (id == null) {
                 throw new Problem(
-                        victim.id() + " runs no container '" + container + "'",
-                        "Name one of " + String.join(", ", parts.containers().keySet()) + ".");
+                        victim.id() + " has no running container '" + container + "'",
+                        "Use one of: " + String.join(", ", parts.containers().keySet()) + ".");
             }
             doomed.put(victim.id(), id);
             parts.containers().forEach((name, other) -> {
@@ -106,7 +107,7 @@ public final class KillContainer implements OneShotFault {
         return BlastRadiusCheck.compare(
                 doomed.keySet(),
                 gone,
-                "no process of the container's old id is left in " + BlastRadiusCheck.some(gone) + evidence);
+                "no process of the old container is left in: " + BlastRadiusCheck.some(gone) + evidence);
     }
 
     /** Adds who else restarted, as far as the API server can be asked: it may be away itself, and no process says so. */
@@ -115,7 +116,7 @@ public final class KillContainer implements OneShotFault {
             gone.addAll(before.elsewhere(testbed.cluster().pods()));
             return "";
         } catch (RuntimeException silent) {
-            return "; who else restarted is not known: " + silent.getMessage();
+            return "; restarts of other pods could not be checked: " + silent.getMessage();
         }
     }
 

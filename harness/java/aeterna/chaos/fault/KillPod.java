@@ -18,11 +18,11 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * A pod dies. Gracefully: it is deleted, with its hooks and its own time to say goodbye. Abruptly: all its processes are
- * killed at once on its machine, then its object is removed.
+ * Kills a pod. A graceful kill deletes it, so its preStop hooks and its termination grace period apply. An abrupt kill sends SIGKILL to
+ * all its processes and then deletes the Pod object.
  *
- * <p>Removing the object alone, even with no grace, would not be abrupt: the kubelet that learns of it still runs hooks and
- * sends SIGTERM first, and a database would hand over in good order.
+ * <p>Deleting the object with a grace period of zero is not abrupt: the kubelet still runs hooks and sends SIGTERM first, and a database
+ * would hand over cleanly.
  */
 public final class KillPod implements OneShotFault {
     private final Target target;
@@ -33,19 +33,19 @@ public final class KillPod implements OneShotFault {
         this.failureMode = failureMode;
     }
 
-    /** Who dies; say how. */
+    /** Selects the pods to kill. Continue with {@link How#gracefully()} or {@link How#abruptly()}. */
     public static How of(Target target) {
         return new How(target);
     }
 
-    /** The ways to die. */
+    /** The choice between a graceful and an abrupt kill. */
     public record How(Target target) {
-        /** As {@code kubectl delete pod} and evictions do it. */
+        /** Deletes the pod, as {@code kubectl delete pod} or an eviction does. */
         public KillPod gracefully() {
             return new KillPod(target, FailureMode.ANNOUNCED);
         }
 
-        /** As a crash or the kernel's memory killer does it. */
+        /** Kills the pod's processes without warning, as a crash or the OOM killer does. */
         public KillPod abruptly() {
             return new KillPod(target, FailureMode.ABRUPT);
         }
@@ -72,7 +72,7 @@ public final class KillPod implements OneShotFault {
 
     @Override
     public String toString() {
-        return "kill the pod of " + target + (failureMode == FailureMode.ABRUPT ? " abruptly" : " gracefully");
+        return "kill " + target + (failureMode == FailureMode.ABRUPT ? " abruptly" : " gracefully");
     }
 
     private record KilledPods(Testbed testbed, List<PodStatus> victims, Witness witness, boolean abrupt)

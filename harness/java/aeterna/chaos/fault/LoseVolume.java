@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
-/** A pod loses its claimed volumes with all data in them, and dies of it at once; its owner starts it again on empty ones. */
+/** Deletes a pod's PersistentVolumeClaims and kills the pod. Its controller recreates it with empty volumes. */
 public final class LoseVolume implements OneShotFault {
     private final Target target;
 
@@ -32,7 +32,7 @@ public final class LoseVolume implements OneShotFault {
         this.target = target;
     }
 
-    /** The volumes of those pods. */
+    /** Deletes the volumes of the target pods. */
     public static LoseVolume of(Target target) {
         return new LoseVolume(target);
     }
@@ -57,7 +57,7 @@ public final class LoseVolume implements OneShotFault {
         victims.forEach(victim -> doomed.addAll(claims(testbed, victim)));
         for (var victim : victims) {
             if (claims(testbed, victim).isEmpty()) {
-                throw new Problem(victim.id() + " claims no volume", "Aim at something that keeps data.");
+                throw new Problem(victim.id() + " has no PersistentVolumeClaim", "Target a pod that has one.");
             }
         }
         var spared = new TreeMap<String, Claim>();
@@ -102,7 +102,9 @@ public final class LoseVolume implements OneShotFault {
             }
         }
         var volumes = BlastRadiusCheck.compare(
-                doomed.stream().map(Claim::name).toList(), lost, "gone are the volumes " + BlastRadiusCheck.some(lost));
+                doomed.stream().map(Claim::name).toList(),
+                lost,
+                "deleted PersistentVolumeClaims: " + BlastRadiusCheck.some(lost));
         var words = volumes.what() + "; " + pods.what();
         if (volumes.seen() == Extent.ELSEWHERE || pods.seen() == Extent.ELSEWHERE) {
             return new Observation(Extent.ELSEWHERE, words);
@@ -112,6 +114,6 @@ public final class LoseVolume implements OneShotFault {
 
     @Override
     public String toString() {
-        return "lose the volume of " + target;
+        return "delete the volumes of " + target;
     }
 }

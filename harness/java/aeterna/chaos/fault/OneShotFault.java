@@ -1,4 +1,4 @@
 package aeterna.chaos.fault;
 
-/** A fault that is over once done, such as a killed pod: nothing stays in place and nothing is to be undone. */
+/** A fault that is complete once injected, such as a pod kill. It has no duration and no rollback. */
 public interface OneShotFault extends Fault {}

@@ -26,9 +26,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * Packets between two sides are dropped without a word, in both directions or in one; each side still reaches everybody
- * else. A side is nodes with everything on them, a zone, or single pods. In one direction, a connection cannot be made
- * either way, for it takes both; what differs is who believes what.
+ * Silently drops the packets between two sides, in one direction or both. A side is a zone, a set of nodes or a set of pods. Each side
+ * still reaches the rest of the cluster. A one-way partition also prevents new TCP connections in both directions.
  */
 public final class Partition implements HeldFault {
     private final Target one;
@@ -41,12 +40,12 @@ public final class Partition implements HeldFault {
         this.bothWays = bothWays;
     }
 
-    /** Neither side hears the other. */
+    /** Drops the packets in both directions. */
     public static Partition between(Target one, Target other) {
         return new Partition(one, other, true);
     }
 
-    /** What the first side sends does not arrive at the second; the second's packets still arrive at the first. */
+    /** Drops the packets from {@code sender} to {@code receiver} only. */
     public static Partition from(Target sender, Target receiver) {
         return new Partition(sender, receiver, false);
     }
@@ -99,7 +98,7 @@ public final class Partition implements HeldFault {
         var observation = BlastRadiusCheck.compare(
                 inWords(wanted),
                 dark,
-                dark.size() + " of " + contacts.size() + " ways are dark: " + BlastRadiusCheck.some(dark));
+                dark.size() + " of " + contacts.size() + " connections fail: " + BlastRadiusCheck.some(dark));
         if (observation.seen() != Extent.LANDED) {
             return observation;
         }
@@ -112,7 +111,7 @@ public final class Partition implements HeldFault {
                 ? observation
                 : new Observation(
                         Extent.PARTLY,
-                        observation.what() + "; packets are dropped at " + TargetResolver.inWords(blocking));
+                        observation.what() + "; packets are dropped on " + TargetResolver.inWords(blocking));
     }
 
     private static SortedSet<String> inWords(Set<Reachability.Route> routes) {
@@ -121,6 +120,6 @@ public final class Partition implements HeldFault {
 
     @Override
     public String toString() {
-        return bothWays ? "partition " + one + " from " + other : "drop what " + one + " sends to " + other;
+        return bothWays ? "partition " + one + " from " + other : "drop the packets from " + one + " to " + other;
     }
 }

@@ -14,9 +14,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * A machine, or every machine of a zone, is paused by what it runs on, as for a snapshot or a move: nothing on it runs, and nothing
- * answers, not even its kernel. When it goes on, it knows nothing of the time between. (The kernel's own timers do: connections on which
- * it was sending may have ended.)
+ * Freezes and isolates a node, or every node of a zone, as a hypervisor does for a snapshot or a migration. Nothing on the node runs or
+ * responds, not even its kernel. Kernel timers do continue, so connections with unsent data may time out.
  */
 public final class PauseNode implements HeldFault {
     private final Target target;
@@ -25,7 +24,7 @@ public final class PauseNode implements HeldFault {
         this.target = target;
     }
 
-    /** That node, all nodes of that zone, or the nodes of those pods. */
+    /** Pauses the target node, all nodes of the target zone, or the nodes of the target pods. */
     public static PauseNode of(Target target) {
         return new PauseNode(target);
     }
@@ -60,6 +59,6 @@ public final class PauseNode implements HeldFault {
 
     @Override
     public String toString() {
-        return "pause the machine of " + target;
+        return "pause " + target + " (processes and network)";
     }
 }

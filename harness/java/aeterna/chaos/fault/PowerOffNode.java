@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * A node, or every node of a zone, loses its power, and gets it back when healed. The machine below keeps its page cache:
- * what the node had written and not yet synced is not lost, so nothing about durability follows from it.
+ * Powers off a node, or every node of a zone. Rollback powers it on. The host keeps its page cache, so unsynced writes survive: this
+ * fault does not test durability.
  */
 public final class PowerOffNode implements HeldFault {
     private final Target target;
@@ -26,7 +26,7 @@ public final class PowerOffNode implements HeldFault {
         this.target = target;
     }
 
-    /** That node, all nodes of that zone, or the nodes of those pods. */
+    /** Powers off the target node, all nodes of the target zone, or the nodes of the target pods. */
     public static PowerOffNode of(Target target) {
         return new PowerOffNode(target);
     }
@@ -54,7 +54,7 @@ public final class PowerOffNode implements HeldFault {
                 .filter(node -> node.getValue().all().processes() == 0)
                 .map(Map.Entry::getKey)
                 .toList();
-        return new NodeFault.NodesAffected(off, "not one process left on " + BlastRadiusCheck.some(off));
+        return new NodeFault.NodesAffected(off, "nodes without any process: " + BlastRadiusCheck.some(off));
     }
 
     @Override

@@ -26,8 +26,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * A fault that is over once done, again and again: each time it hits the pod or node that has its target's role at that moment,
- * and must have landed before the next.
+ * Repeats a one-shot fault. The target is resolved again each time, so the fault follows a role such as the primary. Each injection must
+ * be verified before the next one starts.
  */
 public final class Repeatedly implements OneShotFault {
     /** Between two looks at whether one has landed. */
@@ -43,7 +43,7 @@ public final class Repeatedly implements OneShotFault {
 
     private Repeatedly(List<OneShotFault> faults, int times, Duration every, boolean inRounds) {
         if (times < 2 || times > 100 || every.isNegative() || every.isZero()) {
-            throw new IllegalArgumentException("a repetition takes 2 to 100 times, and a pause above zero");
+            throw new IllegalArgumentException("a repeated fault needs 2 to 100 injections and a positive pause");
         }
         this.inRounds = inRounds;
         this.faults = List.copyOf(faults);
@@ -52,11 +52,11 @@ public final class Repeatedly implements OneShotFault {
     }
 
     /**
-     * That fault.
+     * Repeats one fault.
      *
-     * @param times how often, 2 to 100
-     * @param every the pause before the next, more than zero; while no pod has that role, it waits for as long again
-     * @throws IllegalArgumentException when a number is out of its range
+     * @param times the number of injections, 2 to 100
+     * @param every the pause between injections; must be positive. If no pod has the target's role, up to ten more pauses follow
+     * @throws IllegalArgumentException if a number is out of range
      */
     public static Repeatedly of(OneShotFault fault, int times, Duration every) {
         return oneOf(List.of(fault), times, every);
@@ -72,7 +72,7 @@ public final class Repeatedly implements OneShotFault {
         return of(fault, times, every);
     }
 
-    /** Each time one of those faults, chosen by chance: the same seed draws the same ones in the same order. */
+    /** Injects a randomly chosen fault each time. The same seed gives the same sequence. */
     public static Repeatedly oneOf(List<OneShotFault> faults, int times, Duration every) {
         return new Repeatedly(faults, times, every, false);
     }
@@ -80,7 +80,7 @@ public final class Repeatedly implements OneShotFault {
     /** As {@link #oneOf(List, int, Duration)}, but no fault is repeated before all have had their turn, so each occurs at least once. */
     public static Repeatedly eachOf(List<OneShotFault> faults, int times, Duration every) {
         if (times < faults.size()) {
-            throw new IllegalArgumentException(faults.size() + " faults cannot each occur in " + times + " times");
+            throw new IllegalArgumentException(faults.size() + " faults cannot each occur in " + times + " injections");
         }
         return new Repeatedly(faults, times, every, true);
     }
@@ -168,12 +168,13 @@ public final class Repeatedly implements OneShotFault {
                 preparedFault.witness()::look,
                 seen -> seen.seen() == Extent.LANDED || seen.seen() == Extent.ELSEWHERE);
         if (last.seen() != Extent.LANDED) {
-            throw new Problem("one of them did not land when repeated: " + last, "Look at the run's history.");
+            throw new Problem(
+                    "a repeated injection did not take effect: " + last, "Check the timeline in the run's report.");
         }
     }
 
     private Observation sight(Observation last, int landed) {
-        var words = landed + " of " + times + " landed; " + last.what();
+        var words = landed + " of " + times + " injections verified; " + last.what();
         if (last.seen() == Extent.LANDED && landed < times) {
             return new Observation(Extent.PARTLY, words);
         }

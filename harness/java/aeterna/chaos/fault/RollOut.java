@@ -18,10 +18,7 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
-/**
- * A Deployment gets a new revision: every pod of it is replaced, as fast as its strategy allows. Landed when none of the old ones is
- * left; that takes as long as new ones take to be Ready.
- */
+/** Restarts a Deployment, as {@code kubectl rollout restart} does. The fault is complete when no pod of the old revision is left. */
 public final class RollOut implements OneShotFault {
     private final Target target;
 
@@ -29,7 +26,7 @@ public final class RollOut implements OneShotFault {
         this.target = target;
     }
 
-    /** Of the Deployment that those pods belong to. */
+    /** Restarts the Deployment that owns the target pods. */
     public static RollOut of(Target pods) {
         return new RollOut(pods);
     }
@@ -43,7 +40,7 @@ public final class RollOut implements OneShotFault {
     public PreparedFault prepare(Testbed testbed, RandomGenerator chance) {
         var one = TargetResolver.pods(testbed, target, chance).get(0);
         if (!one.owner().startsWith("ReplicaSet/")) {
-            throw new Problem(one.id() + " belongs to no Deployment", "Aim at pods of one.");
+            throw new Problem(one.id() + " does not belong to a Deployment", "Target the pods of a Deployment.");
         }
         var victims = testbed.cluster().pods().stream()
                 .filter(pod -> pod.namespace().equals(one.namespace())
@@ -83,6 +80,6 @@ public final class RollOut implements OneShotFault {
 
     @Override
     public String toString() {
-        return "roll out a new revision of " + target;
+        return "restart the Deployment that owns " + target;
     }
 }

@@ -18,10 +18,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 
-/**
- * A node has to make do with little processor time, and threads that never rest compete for it. The limit is what keeps the
- * machine below, and so the other nodes, out of it.
- */
+/** Limits a node's CPU and runs busy threads that compete for it. The limit protects the host and the other nodes. */
 public final class StressCpu implements HeldFault {
     private final Target target;
     private final int threads;
@@ -34,15 +31,15 @@ public final class StressCpu implements HeldFault {
     }
 
     /**
-     * That node, all nodes of that zone, or the nodes of those pods.
+     * Stresses the target node, all nodes of the target zone, or the nodes of the target pods.
      *
-     * @param threads how many never rest, 1 to 64
-     * @param millicores what the node may use in all, in thousandths of a processor, 50 to 64000
-     * @throws IllegalArgumentException when a number is out of its range
+     * @param threads the number of busy threads, 1 to 64
+     * @param millicores the CPU limit of each node, 50 to 64000
+     * @throws IllegalArgumentException if a number is out of range
      */
     public static StressCpu of(Target target, int threads, int millicores) {
         if (threads < 1 || threads > 64 || millicores < 50 || millicores > 64_000) {
-            throw new IllegalArgumentException("processor stress takes 1 to 64 threads and 50 to 64000 millicores");
+            throw new IllegalArgumentException("CPU stress needs 1 to 64 threads and 50 to 64000 millicores");
         }
         return new StressCpu(target, threads, millicores);
     }
@@ -77,11 +74,12 @@ public final class StressCpu implements HeldFault {
                 .map(Map.Entry::getKey)
                 .toList();
         return BlastRadiusCheck.compare(
-                nodes, starving, "threads are kept waiting on " + BlastRadiusCheck.some(starving));
+                nodes, starving, "nodes with CPU throttling: " + BlastRadiusCheck.some(starving));
     }
 
     @Override
     public String toString() {
-        return "stress the processor of " + target + ": " + threads + " threads, " + millicores + " millicores for all";
+        return "stress the CPU of " + target + ": " + threads + " threads, node limited to " + millicores
+                + " millicores";
     }
 }

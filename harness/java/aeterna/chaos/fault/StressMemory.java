@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/** Memory of a node is in use. Refused when the machine below would run short of it. */
+/** Allocates memory on a node. The fault is refused if the host would have less than 2 GiB left. */
 public final class StressMemory implements HeldFault {
     /** What the machine below must have left for everybody else. */
     private static final long SPARE = 2L << 30;
@@ -32,14 +32,14 @@ public final class StressMemory implements HeldFault {
     }
 
     /**
-     * That node, all nodes of that zone, or the nodes of those pods.
+     * Stresses the target node, all nodes of the target zone, or the nodes of the target pods.
      *
-     * @param mebibytes how much on each of them, 64 to 65536
-     * @throws IllegalArgumentException when it is out of its range
+     * @param mebibytes the memory to allocate on each node, 64 to 65536
+     * @throws IllegalArgumentException if it is out of range
      */
     public static StressMemory of(Target target, int mebibytes) {
         if (mebibytes < 64 || mebibytes > 65_536) {
-            throw new IllegalArgumentException("memory stress takes 64 to 65536 MiB");
+            throw new IllegalArgumentException("memory stress needs 64 to 65536 MiB");
         }
         return new StressMemory(target, mebibytes);
     }
@@ -58,9 +58,8 @@ public final class StressMemory implements HeldFault {
         var wanted = ((long) mebibytes << 20) * nodes.size();
         if (free < wanted + SPARE) {
             throw new Problem(
-                    this + " would take " + (wanted >> 20) + " MiB of the " + (free >> 20)
-                            + " MiB that the machine has left",
-                    "Take less: " + (SPARE >> 20) + " MiB must stay for everybody else.");
+                    this + " needs " + (wanted >> 20) + " MiB, and the host has " + (free >> 20) + " MiB available",
+                    "Allocate less memory: " + (SPARE >> 20) + " MiB must remain available.");
         }
         return new PreparedAct(
                 new Injected(TargetResolver.hit(testbed, nodes), List.of(new Undo.EndStrain(tag, nodes))),
@@ -81,7 +80,8 @@ public final class StressMemory implements HeldFault {
         return BlastRadiusCheck.compare(
                 nodes,
                 fuller,
-                "at least " + (least >> 20) + " MiB more are in use on " + BlastRadiusCheck.some(fuller));
+                "nodes whose memory usage rose by at least " + (least >> 20) + " MiB: "
+                        + BlastRadiusCheck.some(fuller));
     }
 
     @Override

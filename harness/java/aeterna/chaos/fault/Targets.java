@@ -23,18 +23,18 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * Where targets are: the node of the primary, the zone with most replicas, the replica in zone b. Resolved at the last
- * moment like the roles that they are made from; the same seed on the same testbed picks the same ones.
+ * Builds targets by location, such as the node of the primary or the zone with the most replicas. A target is resolved just before the
+ * injection. The same seed on the same testbed gives the same choice.
  *
- * @param testbed whose nodes and zones
+ * @param testbed the testbed whose nodes and zones are meant
  */
 public record Targets(Testbed testbed) {
-    /** On that testbed. */
+    /** The targets of that testbed. */
     public static Targets on(Testbed testbed) {
         return new Targets(testbed);
     }
 
-    /** A zone of the topology, by its name or its order: {@link aeterna.chaos.model.Topology#zone}. */
+    /** A zone, by name or by position: see {@link aeterna.chaos.model.Topology#zone}. */
     public Target zone(String name) {
         var zone = testbed.topology().zone(name).name();
         return new Where(zone, Optional.empty(), (pods, chance) -> {
@@ -49,7 +49,7 @@ public record Targets(Testbed testbed) {
         };
     }
 
-    /** As {@link #zone(String)}; its floor is at least that of each of those, such as a leader, who has a pod there. */
+    /** As {@link #zone(String)}. The minimum recovery time also covers each of {@code residents} that has a pod in the zone. */
     public Target zone(String name, Target... residents) {
         var zone = zone(name);
         return new Where(zone.toString(), Optional.empty(), (pods, chance) -> zone.resolve(chance)) {
@@ -67,7 +67,7 @@ public record Targets(Testbed testbed) {
         };
     }
 
-    /** A worker of the topology, by its name. */
+    /** A worker node, by name. */
     public Target node(String name) {
         return new Where(
                 name,
@@ -76,9 +76,9 @@ public record Targets(Testbed testbed) {
                         List.of(), List.of(testbed.topology().node(name).name()), List.of()));
     }
 
-    /** Any worker, chosen by chance. */
+    /** A randomly chosen worker node. */
     public Target anyWorker() {
-        return new Where("a worker", Optional.empty(), (pods, chance) -> {
+        return new Where("a worker node", Optional.empty(), (pods, chance) -> {
             var workers = testbed.topology().workers();
             return BlastRadius.of(
                     List.of(),
@@ -87,7 +87,7 @@ public record Targets(Testbed testbed) {
         });
     }
 
-    /** The nodes that those pods run on. */
+    /** The nodes that run the target pods. */
     public Target nodeOf(Target who) {
         return new Where(
                 "the node of " + who,
@@ -96,7 +96,7 @@ public record Targets(Testbed testbed) {
                         List.of(), pods.stream().map(PodStatus::node).toList(), List.of()));
     }
 
-    /** The zones that those pods run in. */
+    /** One randomly chosen target pod. */
     public Target zoneOf(Target who) {
         return new Where(
                 "the zone of " + who,
@@ -107,7 +107,7 @@ public record Targets(Testbed testbed) {
                         pods.stream().map(this::zoneOf).distinct().toList()));
     }
 
-    /** The zone in which most of those pods run; of several, one chosen by chance. */
+    /** The zone that runs the most target pods. A tie is broken at random. */
     public Target majorityZoneOf(Target who) {
         return new Where("the majority zone of " + who, Optional.of(who), (pods, chance) -> {
             var counts = new TreeMap<String, Integer>();
@@ -121,14 +121,14 @@ public record Targets(Testbed testbed) {
         });
     }
 
-    /** Those of the pods that run in that zone. */
+    /** The target pods that run in the given zone. */
     public Target in(String zone, Target who) {
         return new Where(who + " in " + zone, Optional.of(who), (pods, chance) -> {
             var there = pods.stream().filter(pod -> zoneOf(pod).equals(zone)).toList();
             if (there.isEmpty()) {
                 throw new Problem(
-                        "nobody is " + who + " in " + zone,
-                        "They are in "
+                        "the target '" + who + "' has no pod in " + zone,
+                        "Its pods are in "
                                 + BlastRadiusCheck.some(
                                         pods.stream().map(this::zoneOf).toList()) + ".");
             }
@@ -150,7 +150,7 @@ public record Targets(Testbed testbed) {
                 .zone()
                 .map(Zone::name)
                 .orElseThrow(() -> new Problem(
-                        pod.id() + " runs on " + pod.node() + ", which is in no zone", "Aim at its node instead."));
+                        pod.id() + " runs on " + pod.node() + ", which has no zone label", "Target its node instead."));
     }
 
     private class Where implements Target {

@@ -17,8 +17,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * Several faults as one: all at once, or one after another with a pause between them; healed all at once, from the last to
- * the first. Those that are over once done may be among them, next to at least one that stays.
+ * Combines faults, either at once or in sequence. The runner removes them together, in reverse order. At least one must be a {@link
+ * HeldFault}.
  */
 public final class Together implements HeldFault {
     private final List<Fault> faults;
@@ -26,21 +26,22 @@ public final class Together implements HeldFault {
 
     private Together(List<Fault> faults, Duration between) {
         if (faults.size() < 2 || faults.stream().noneMatch(HeldFault.class::isInstance)) {
-            throw new IllegalArgumentException("a combination takes two faults, at least one of which stays");
+            throw new IllegalArgumentException(
+                    "a combination needs at least two faults, and one of them must be a HeldFault");
         }
         this.faults = List.copyOf(faults);
         this.between = between;
     }
 
-    /** As fast as one act follows the other. */
+    /** Injects the faults without a pause between them. */
     public static Together of(Fault... faults) {
         return new Together(List.of(faults), Duration.ZERO);
     }
 
     /**
-     * One after another.
+     * Injects the faults one after another.
      *
-     * @param between the pause after each, more than zero
+     * @param between the pause between two injections; must be positive
      */
     public static Together inSequence(Duration between, Fault... faults) {
         return new Together(List.of(faults), between);
@@ -103,6 +104,6 @@ public final class Together implements HeldFault {
         return faults.stream()
                 .map(Fault::toString)
                 .collect(Collectors.joining(
-                        between.isZero() ? ", and at once " : ", and " + Words.of(between) + " later "));
+                        between.isZero() ? ", and at the same time " : ", and " + Words.of(between) + " later "));
     }
 }

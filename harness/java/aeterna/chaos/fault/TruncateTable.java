@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 /**
- * A table of a PostgreSQL database is emptied by mistake: it is done in good order, and replicated at once to every standby that could
- * take over. Only a backup has what was in it.
+ * Truncates a PostgreSQL table, as an operator error would. Replication empties it on every standby too, so only a backup still has the
+ * rows.
  */
 public final class TruncateTable implements OneShotFault {
     private final Target target;
@@ -34,14 +34,15 @@ public final class TruncateTable implements OneShotFault {
     }
 
     /**
-     * A table, by way of the instance that takes writes.
+     * Truncates a table on the primary.
      *
-     * @param table its name, made of letters, digits and underscores
-     * @throws IllegalArgumentException when it is not
+     * @param table an unquoted name of lowercase letters, digits and underscores
+     * @throws IllegalArgumentException if the name has other characters
      */
     public static TruncateTable of(Target primary, String database, String table) {
         if (!table.matches("[a-z_][a-z0-9_]*")) {
-            throw new IllegalArgumentException("'" + table + "' is no plain name of a table");
+            throw new IllegalArgumentException(
+                    "invalid table name '" + table + "': use lowercase letters, digits and underscores");
         }
         return new TruncateTable(primary, database, table);
     }
@@ -74,9 +75,7 @@ public final class TruncateTable implements OneShotFault {
                 .map(PodStatus::id)
                 .toList();
         return BlastRadiusCheck.compare(
-                TargetResolver.ids(instances),
-                emptied,
-                table + " is in another file on " + BlastRadiusCheck.some(emptied));
+                TargetResolver.ids(instances), emptied, table + " was truncated on: " + BlastRadiusCheck.some(emptied));
     }
 
     private String file(Testbed testbed, PodStatus pod) {
@@ -91,6 +90,6 @@ public final class TruncateTable implements OneShotFault {
 
     @Override
     public String toString() {
-        return "truncate the table " + table + " by way of " + target;
+        return "truncate the table " + table + " on " + target;
     }
 }

@@ -1,5 +1,5 @@
 /**
- * The ways to break things, one file each; {@link aeterna.chaos.fault.FaultKind} lists them. A new one takes its file and a line there:
- * what to start from is in {@link aeterna.chaos.fault.parts}.
+ * The faults, one class each, and {@link aeterna.chaos.fault.Targets}, which selects what they hit. {@link aeterna.chaos.fault.FaultKind}
+ * lists them, and {@link aeterna.chaos.fault.parts} has the building blocks for a new fault.
  */
 package aeterna.chaos.fault;

@@ -62,8 +62,8 @@ public final class HistoryFile implements AutoCloseable {
             }
             if (entries.isEmpty() && !(entry instanceof Entry.Began)) {
                 throw new Problem(
-                        file + " does not begin with the beginning of a run",
-                        "Its beginning was cut off: fetch the whole file.");
+                        file + " does not start with the first entry of a run",
+                        "The start of the file is missing. Copy the complete file again.");
             }
             entries.add(entry);
         }
@@ -107,8 +107,8 @@ public final class HistoryFile implements AutoCloseable {
                 lost = true;
             } else if (!lost && entries.isEmpty()) {
                 damage.add(new Problem(
-                        file + " does not begin with the beginning of a run",
-                        "Its beginning was cut off: fetch the whole file."));
+                        file + " does not start with the first entry of a run",
+                        "The start of the file is missing. Copy the complete file again."));
                 lost = true;
             }
             if (!lost) {

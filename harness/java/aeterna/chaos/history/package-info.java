@@ -1,2 +1,2 @@
-/** The histories of a run in one append-only file, written as things are seen and read back for reports. */
+/** Stores the histories of a run in one append-only file, and reads them back for reports. */
 package aeterna.chaos.history;

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * What is broken, or may be: a file in which every act is announced, fsynced, before it is done, and signed off once it
- * is undone. What is announced and not signed off is healed by the watcher, the next run or {@code ./chaos heal}.
+ * The rollback journal. Each fault is recorded and synced before its injection, and signed off after its rollback. The watcher, the next
+ * run or {@code ./chaos heal} rolls back the faults that are not signed off.
  */
 public final class Journal {
     private final Path file;
@@ -155,11 +155,11 @@ public final class Journal {
     private static void demandNone(List<RuntimeException> failures) {
         if (!failures.isEmpty()) {
             var problem = new Problem(
-                    "not everything could be undone: "
+                    "the rollback is incomplete: "
                             + String.join(
                                     "; ",
                                     failures.stream().map(Throwable::getMessage).toList()),
-                    "Put that right and run ./chaos heal, or remove the testbed with ./chaos down.");
+                    "Fix the cause and run ./chaos heal, or delete the testbed with ./chaos down.");
             failures.forEach(problem::addSuppressed);
             throw problem;
         }
@@ -172,7 +172,7 @@ public final class Journal {
         } catch (IOException unwritable) {
             throw new Problem(
                     "cannot write the journal " + file + ": " + unwritable.getMessage(),
-                    "Make room on the disk; nothing is broken that is not in the journal.",
+                    "Free some disk space. A fault is never injected before it is in the journal.",
                     unwritable);
         }
     }

@@ -102,7 +102,7 @@ public final class OrphanHealer {
             }
         });
         if (!whole) {
-            log.accept("gave up after " + PATIENCE.toMinutes() + " min: ./chaos heal has to undo the rest");
+            log.accept("gave up after " + PATIENCE.toMinutes() + " min: run ./chaos heal to finish the rollback");
         }
         return whole;
     }
@@ -120,7 +120,7 @@ public final class OrphanHealer {
             var found = opened.isPresent() ? opened : provider.find(testbed);
             opened = Optional.empty();
             if (found.isEmpty()) {
-                log.accept("the testbed is gone, and what was broken with it");
+                log.accept("the testbed no longer exists, so there is nothing to roll back");
                 return true;
             }
             try (var there = found.get()) {
@@ -135,7 +135,7 @@ public final class OrphanHealer {
         time.pause(LATE);
         journal.heal(testbed.name(), healer)
                 .forEach(announced ->
-                        log.accept("undone: " + announced.fault() + " (announced " + announced.wallTime() + ")"));
+                        log.accept("rolled back: " + announced.fault() + " (injected " + announced.wallTime() + ")"));
         return journal.open(testbed.name()).isEmpty();
     }
 
@@ -144,7 +144,7 @@ public final class OrphanHealer {
         var trouble = failed instanceof Problem ? failed.getMessage() : failed.toString();
         if (!trouble.equals(lastTrouble)) {
             lastTrouble = trouble;
-            log.accept("not undone yet: " + trouble);
+            log.accept("not rolled back yet: " + trouble);
         }
     }
 }

@@ -29,14 +29,14 @@ public record ResidueAudit(Testbed testbed) {
     private static List<Residue> traces(Machine machine) {
         var residues = new ArrayList<Residue>();
         switch (machine.power()) {
-            case OFF -> residues.add(new Residue(Residue.Kind.POWER, machine.node(), "it is off"));
-            case FROZEN -> residues.add(new Residue(Residue.Kind.FROZEN, machine.node(), "the whole machine"));
+            case OFF -> residues.add(new Residue(Residue.Kind.POWER, machine.node(), "the node is powered off"));
+            case FROZEN -> residues.add(new Residue(Residue.Kind.FROZEN, machine.node(), "the entire node"));
             case ON -> {
                 // As it should be.
             }
         }
         if (machine.network() == Machine.Network.CUT_OFF) {
-            residues.add(new Residue(Residue.Kind.CABLE, machine.node(), "it is cut off"));
+            residues.add(new Residue(Residue.Kind.CABLE, machine.node(), "the node is disconnected"));
         }
         return residues;
     }

@@ -20,7 +20,7 @@ public record WatcherLog(Path file) {
         } catch (IOException unreadable) {
             throw new Problem(
                     "the watcher's log " + file + " cannot be read: " + unreadable.getMessage(),
-                    "Make it readable, or remove it.",
+                    "Fix its permissions, or delete it.",
                     unreadable);
         }
     }
@@ -34,8 +34,8 @@ public record WatcherLog(Path file) {
                         file, file.resolveSibling(file.getFileName() + ".told"), StandardCopyOption.REPLACE_EXISTING);
             } catch (IOException stays) {
                 throw new Problem(
-                        "the watcher's log " + file + " cannot be put aside: " + stays.getMessage(),
-                        "Make its folder writable.",
+                        "the watcher's log " + file + " cannot be renamed: " + stays.getMessage(),
+                        "Allow writes to its directory.",
                         stays);
             }
         }

@@ -1,2 +1,2 @@
-/** Undo records: written and fsynced before the act, replayed until everything is whole again. */
+/** The rollback journal: rollback steps are synced to disk before a fault is injected, and replayed until it is removed. */
 package aeterna.chaos.journal;

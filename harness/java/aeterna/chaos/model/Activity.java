@@ -4,13 +4,13 @@ package aeterna.chaos.model;
 public enum Activity {
     TESTBED("testbed"),
     IMAGES("images"),
-    DEPLOY("deploy, until steady"),
+    DEPLOY("deployment until steady state"),
     REPAIR("waits and repairs between experiments"),
     CHECKS("checks before the fault"),
     BASELINE("baseline"),
     FAULT("inject, confirm and remove the fault"),
-    HOLD("hold the fault, or wait until served"),
-    RECOVERY("recovery, until redundant"),
+    HOLD("fault duration and client recovery"),
+    RECOVERY("recovery to full redundancy"),
     OBSERVATION("observation"),
     READ_BACK("read-back"),
     EVIDENCE("evidence and verdict");

@@ -7,11 +7,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Who is hit: a target resolved to names, and after the act the blast radius.
+ * The pods, nodes and zones that a fault hits.
  *
  * @param pods as {@code namespace/name}
- * @param nodes by node name
- * @param zones by zone name
+ * @param nodes node names
+ * @param zones zone names
  */
 public record BlastRadius(SortedSet<String> pods, SortedSet<String> nodes, SortedSet<String> zones) {
     public BlastRadius {

@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.Optional;
 
 /**
- * How much a fault may hit at most: looked at before anything is touched.
+ * The largest blast radius that an experiment allows. The runner checks it before the injection.
  *
- * @param pods how many pods by name, zero or more; those that go down with a node are not counted
- * @param nodes how many nodes, zero or more
- * @param zones how many whole zones, zero or more
+ * @param pods the number of targeted pods, zero or more; pods on a targeted node do not count
+ * @param nodes the number of nodes, zero or more
+ * @param zones the number of entire zones, zero or more
  */
 public record BlastRadiusLimit(int pods, int nodes, int zones) {
-    /** Two of three zones with the four nodes of both, which takes any quorum away and leaves something to heal from. */
+    /** The default: 8 pods, 4 nodes and 2 zones. That is enough to break any quorum in three zones, and leaves one zone running. */
     public static final BlastRadiusLimit USUAL = new BlastRadiusLimit(8, 4, 2);
 
     /**
@@ -19,11 +19,11 @@ public record BlastRadiusLimit(int pods, int nodes, int zones) {
      */
     public BlastRadiusLimit {
         if (pods < 0 || nodes < 0 || zones < 0) {
-            throw new IllegalArgumentException("a bound is made of numbers of zero or more");
+            throw new IllegalArgumentException("a blast radius limit must not be negative");
         }
     }
 
-    /** What of it a hit exceeds, in words; empty when it stays within. */
+    /** Describes the limits that a blast radius exceeds; empty if it exceeds none. */
     public Optional<String> exceededBy(BlastRadius blastRadius) {
         var exceeded = new ArrayList<String>();
         note(exceeded, blastRadius.pods().size(), pods, "pods");
@@ -34,7 +34,7 @@ public record BlastRadiusLimit(int pods, int nodes, int zones) {
 
     private static void note(ArrayList<String> exceeded, int hit, int bound, String what) {
         if (hit > bound) {
-            exceeded.add(hit + " " + what + " of at most " + bound);
+            exceeded.add(hit + " " + what + " (limit " + bound + ")");
         }
     }
 }

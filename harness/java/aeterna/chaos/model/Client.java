@@ -36,8 +36,8 @@ public record Client(
      */
     public Client {
         if (spacing.isNegative() || spacing.isZero() || deadline.isNegative() || deadline.isZero() || cap < 1) {
-            throw new IllegalArgumentException(
-                    "the client '" + name + "' needs a spacing and a deadline above zero and a cap of at least 1");
+            throw new IllegalArgumentException("the client '" + name
+                    + "' needs a positive request interval, a positive deadline and an in-flight limit of at least 1");
         }
         // Older histories know of no other clients than those from outside.
         vantage = vantage == null ? "" : vantage;

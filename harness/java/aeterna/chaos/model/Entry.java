@@ -193,7 +193,7 @@ public sealed interface Entry permits Op, Finding, RunEvent, Entry.Timed {
 
         @Override
         public String what() {
-            return "answers";
+            return "responds";
         }
     }
 
@@ -235,7 +235,7 @@ public sealed interface Entry permits Op, Finding, RunEvent, Entry.Timed {
 
         @Override
         public String what() {
-            return "over " + labels;
+            return "resolved " + labels;
         }
     }
 

@@ -11,13 +11,13 @@ public enum FailureMode {
     /** Its processes are gone at once, and start again in the same pod. */
     RESTARTED("container killed"),
     /** Its machine stops answering, and the kernel with it: only timeouts notice. */
-    SILENT("machine off or cut off"),
+    SILENT("node powered off or isolated"),
     /** All processes of its machine stand still, the kubelet's too, above a kernel that goes on accepting connections. */
-    FROZEN("machine frozen, its kernel alive"),
+    FROZEN("node frozen, kernel running"),
     /** All processes of its pod stand still, on a machine that lives. */
     HUNG("pod hangs"),
     /** Its own processes stand still, and what supervises them in the same pod lives on. */
-    HUNG_INSIDE("process hangs, its supervisor alive");
+    HUNG_INSIDE("process hangs, supervisor running");
 
     private final String words;
 

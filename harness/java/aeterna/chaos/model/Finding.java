@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * What a checker found about one promise.
  *
- * @param promise the promise's words
+ * @param promise the promise's stored text; show {@link #label()} to users
  * @param verdict whether it was kept
  * @param limit what was promised; empty for a promise that has no number
  * @param measured what was seen; empty when nothing could be measured

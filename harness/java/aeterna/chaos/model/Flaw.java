@@ -62,7 +62,7 @@ public record Flaw(Kind kind, String object, String what) implements Comparable<
          */
         public Kind {
             if (!id.matches("[a-z][a-z0-9]*(-[a-z0-9]+)*")) {
-                throw new IllegalArgumentException("'" + id + "' is not words in lower case with dashes");
+                throw new IllegalArgumentException("'" + id + "' must be lowercase words joined by dashes");
             }
         }
 
@@ -71,19 +71,19 @@ public record Flaw(Kind kind, String object, String what) implements Comparable<
             verbs.put(PENDING, "stays Pending");
             verbs.put(BUDGET_BLOCKS, "blocks every eviction");
             verbs.put(BUDGETS_OVERLAP, "can never be evicted");
-            verbs.put(NO_BUDGET, "has no budget");
+            verbs.put(NO_BUDGET, "has no PodDisruptionBudget");
             verbs.put(SELECTS_NOTHING, "selects nothing");
             verbs.put(DROPPED, "is dropped");
-            verbs.put(CLOSED_PORT, "opens a port that nobody listens on");
+            verbs.put(CLOSED_PORT, "opens a port on which no process listens");
             verbs.put(NO_ROOM, "cannot be updated");
-            verbs.put(CANNOT_SCALE, "cannot scale as far as it may");
-            verbs.put(ZONE_LOSS, "does not survive the loss of a zone");
+            verbs.put(CANNOT_SCALE, "cannot scale to its maximum");
+            verbs.put(ZONE_LOSS, "does not survive a zone failure");
             verbs.put(WRITES_STOP, "stops writing");
             verbs.put(ONE_COPY, "keeps one copy");
             verbs.put(ALERT_NEVER_FIRES, "can never fire");
-            verbs.put(ALERT_FIRES, "fires although nothing is broken");
-            verbs.put(NOT_WATCHED, "is not watched");
-            verbs.put(UNSTEADY, "does not hold");
+            verbs.put(ALERT_FIRES, "fires on a healthy stack");
+            verbs.put(NOT_WATCHED, "is not monitored");
+            verbs.put(UNSTEADY, "fails");
             return Collections.unmodifiableMap(verbs);
         }
 

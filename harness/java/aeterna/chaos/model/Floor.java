@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The fastest recovery that the live timers allow, computed before the run.
+ * The minimum recovery time that the cluster's current timers allow, computed before the fault.
  *
- * @param parts what it is the sum of, in the order in which they pass
+ * @param parts the waits that it is the sum of, in order
  */
 public record Floor(List<Part> parts) {
     /** How long a part takes that never ends by itself: a century. */
@@ -94,7 +94,7 @@ public record Floor(List<Part> parts) {
         return this
                 + guilty().map(Part::setting)
                         .filter(setting -> !setting.isEmpty())
-                        .map(setting -> " (" + (never() ? "" : "most of it by ") + setting + ")")
+                        .map(setting -> " (" + (never() ? "" : "mostly due to ") + setting + ")")
                         .orElse("");
     }
 }

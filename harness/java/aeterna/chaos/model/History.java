@@ -7,9 +7,9 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * Everything seen in one run, in the order in which it was written down; verdicts and reports are computed from it alone.
+ * Everything recorded in one run, in order. Verdicts and reports are computed only from it.
  *
- * @param entries beginning with {@link Entry.Began}
+ * @param entries the entries, starting with {@link Entry.Began}
  */
 public record History(List<Entry> entries) {
     /**
@@ -18,7 +18,7 @@ public record History(List<Entry> entries) {
     public History {
         entries = List.copyOf(entries);
         if (entries.isEmpty() || !(entries.get(0) instanceof Entry.Began)) {
-            throw new IllegalArgumentException("a history begins with the beginning of a run");
+            throw new IllegalArgumentException("a history must start with a Began entry");
         }
     }
 
@@ -109,9 +109,9 @@ public record History(List<Entry> entries) {
                 .orElseGet(() -> new Entry.Judged(
                         entries.get(entries.size() - 1).at(),
                         Verdict.VOID,
-                        "the history ends before it was judged, in the step: "
+                        "the history ends before the verdict, in the phase: "
                                 + last(Entry.PhaseBegan.class)
-                                        .map(began -> began.phase().toString())
+                                        .map(began -> began.phase().label())
                                         .orElse("none")));
     }
 

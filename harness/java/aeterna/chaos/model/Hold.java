@@ -3,10 +3,10 @@ package aeterna.chaos.model;
 import java.time.Duration;
 
 /**
- * How long a fault stays in place.
+ * The duration of a fault.
  *
- * @param kind when it ends
- * @param minimum how long it stays at least; zero for one-shot faults alone
+ * @param kind when the runner removes the fault
+ * @param minimum the shortest duration; zero only for one-shot faults
  */
 public record Hold(Kind kind, Duration minimum) {
     /** The least that a fault stays which waits for service, so that clients meet it even when they are served at once. */
@@ -27,7 +27,8 @@ public record Hold(Kind kind, Duration minimum) {
      */
     public Hold {
         if (minimum.isNegative() || minimum.isZero() != (kind == Kind.ONE_SHOT)) {
-            throw new IllegalArgumentException("a held fault stays longer than zero, a one-shot fault does not stay");
+            throw new IllegalArgumentException(
+                    "the duration must be positive for a HeldFault, and zero for a one-shot fault");
         }
     }
 
@@ -36,17 +37,17 @@ public record Hold(Kind kind, Duration minimum) {
         return new Hold(Kind.ONE_SHOT, Duration.ZERO);
     }
 
-    /** Stays for exactly that long, more than zero, whether clients are served or not. */
+    /** A fixed, positive duration, whether or not the clients recover. */
     public static Hold holdFor(Duration time) {
         return new Hold(Kind.FIXED, time);
     }
 
-    /** Stays until the clients are served again, ten seconds at least. */
+    /** Until the clients have recovered, and at least 10 seconds. */
     public static Hold untilServed() {
         return untilServed(LEAST);
     }
 
-    /** Stays until the clients are served again, and at least for the minimum, which is more than zero. */
+    /** Until the clients have recovered, and at least {@code minimum}, which must be positive. */
     public static Hold untilServed(Duration minimum) {
         return new Hold(Kind.UNTIL_SERVED, minimum);
     }
@@ -60,8 +61,8 @@ public record Hold(Kind kind, Duration minimum) {
     public String toString() {
         return switch (kind) {
             case ONE_SHOT -> "one-shot";
-            case FIXED -> "held for " + Words.of(minimum);
-            case UNTIL_SERVED -> "held until served, at least " + Words.of(minimum);
+            case FIXED -> "in place for " + Words.of(minimum);
+            case UNTIL_SERVED -> "in place until clients recover, at least " + Words.of(minimum);
         };
     }
 }

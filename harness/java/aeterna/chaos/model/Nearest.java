@@ -51,8 +51,8 @@ public final class Nearest {
             return "There are none.";
         }
         return known.size() <= FEW
-                ? "Known are: " + String.join(", ", known.stream().sorted().toList()) + "."
-                : "The nearest are "
+                ? "Valid names: " + String.join(", ", known.stream().sorted().toList()) + "."
+                : "The closest names are "
                         + ranked(word, known)
                                 .limit(SUGGESTIONS)
                                 .map(Candidate::name)

@@ -1,9 +1,9 @@
 package aeterna.chaos.model;
 
-/** Watches the cluster during a run and writes down what it sees, such as {@link Entry.PodSeen}. */
+/** Watches the cluster during a run and records what it sees, such as {@link Entry.PodSeen}. */
 @FunctionalInterface
 public interface Observer {
-    /** Begins to watch, what is there already included; closing the returned watch ends it. */
+    /** Records the current state and then every change, until the returned watch is closed. */
     Watch watch(Recorder recorder);
 
     /** A watch under way. */

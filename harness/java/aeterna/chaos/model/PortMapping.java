@@ -31,8 +31,8 @@ public record PortMapping(int hostPort, int containerPort) {
                 .filter(free)
                 .findFirst()
                 .orElseThrow(() -> new Problem(
-                        "neither port " + port + " of 127.0.0.1 is free nor any a multiple of " + STEP + " away",
-                        "End some of the programs that listen there (ss -ltnp lists them)."));
+                        "port " + port + " on 127.0.0.1 is in use, and so is every alternative in steps of " + STEP,
+                        "Stop a program that listens on one of them. `ss -ltnp` lists the programs."));
     }
 
     private static int next(int port) {

@@ -18,6 +18,6 @@ public record Probed(String who, int doors, List<String> admittedBy) {
     public String toString() {
         return admittedBy.isEmpty()
                 ? "refused by " + doors + " replicas"
-                : "let in by " + String.join(", ", admittedBy);
+                : "admitted by " + String.join(", ", admittedBy);
     }
 }

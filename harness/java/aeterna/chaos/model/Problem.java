@@ -1,9 +1,9 @@
 package aeterna.chaos.model;
 
 /**
- * Something the user or the environment must put right before the harness can go on; ends the command with exit code 2.
+ * An error in the input or the environment that the user must fix. It ends the command with exit code 2.
  *
- * <p>Its message says what was wrong and where; {@link #remedy()} what to do about it.
+ * <p>The message says what is wrong and where, and {@link #remedy()} says how to fix it.
  */
 public final class Problem extends RuntimeException {
     private static final long serialVersionUID = 1L;

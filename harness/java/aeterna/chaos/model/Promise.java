@@ -3,7 +3,7 @@ package aeterna.chaos.model;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What is asserted of a run. Its {@code toString} is the line in the report; made by {@code check.Promises}. */
+/** An assertion about a run, created by {@code check.Promises}. Histories store its {@code toString}; reports show its label. */
 public interface Promise {
     /** Its name in expectations, baselines and {@code summary.json}. It does not change with the wording or the limit. */
     default String id() {
@@ -38,14 +38,14 @@ public interface Promise {
         return Duration.ZERO;
     }
 
-    /** The number in it, such as 30 s; empty when it has none. Patience is another word and another number. */
+    /** The promised time limit, such as 30 s; empty if there is none. It is independent of the experiment's timeout. */
     Optional<Duration> limit();
 
-    /** How soon after the act it wants clients served again; empty when it is not about that. No floor above it lets it be kept. */
+    /** The promised recovery time; empty for other promises. It cannot be kept if it is below the minimum recovery time. */
     default Optional<Duration> servedWithin() {
         return Optional.empty();
     }
 
-    /** Judges a finished run from its history alone: no I/O, no clock, the same answer every time. */
+    /** Judges a finished run. The result must depend only on the history: no I/O and no clock. */
     Finding judge(History history);
 }

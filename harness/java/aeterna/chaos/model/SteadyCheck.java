@@ -2,12 +2,12 @@ package aeterna.chaos.model;
 
 import java.util.function.Supplier;
 
-/** One thing that is so while the stack is whole. Its {@code toString} names it in progress lines and reports. */
+/** A health check that passes while the stack is in its steady state. Progress lines and reports show its {@code toString}. */
 public interface SteadyCheck {
-    /** Looks once, now; an exception counts as "not so, because it could not be seen". */
+    /** Runs the check once. An exception counts as a failed check. */
     Look look();
 
-    /** A check of that name. */
+    /** Creates a check with that name. */
     static SteadyCheck named(String name, Supplier<Look> looking) {
         return new SteadyCheck() {
             @Override
@@ -23,10 +23,10 @@ public interface SteadyCheck {
     }
 
     /**
-     * What a look found.
+     * The result of a check.
      *
-     * @param steady whether it is so
-     * @param seen what was seen, such as {@code 2 of 3 ready, aeterna-postgres-2 is pending since 12:00:07}
+     * @param steady whether the check passed
+     * @param seen the observed state, such as {@code 2 of 3 ready, aeterna-postgres-2 is pending since 12:00:07}
      */
     record Look(boolean steady, String seen) {}
 }

@@ -3,17 +3,17 @@ package aeterna.chaos.model;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** What to hit, by role, zone or ordinal and never by a random pod name. Its {@code toString} is what the report says. */
+/** Selects the pods, nodes or zones that a fault hits, by role or location. Reports show its {@code toString}. */
 public interface Target {
     /**
-     * Resolves the role to names, at the last moment.
+     * Resolves the target to names, just before the injection.
      *
-     * @param chance where any choice comes from: the same seed on the same testbed picks the same ones
-     * @throws Problem when no pod has that role now, or several have
+     * @param chance the source of all random choices; the same seed on the same testbed gives the same result
+     * @throws Problem if no pod has the role, or if several pods have a role that must be unique
      */
     BlastRadius resolve(RandomGenerator chance);
 
-    /** The fastest recovery from losing the target that the live timers allow; empty when it is not known. */
+    /** The minimum recovery time after the target fails in that way; empty if unknown. */
     default Optional<Floor> floor(FailureMode failureMode) {
         return Optional.empty();
     }

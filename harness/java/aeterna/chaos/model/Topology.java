@@ -34,16 +34,16 @@ public record Topology(String name, int apiPort, List<Node> nodes, List<PortMapp
         nodes = List.copyOf(nodes);
         ports = List.copyOf(ports);
         if (nodes.isEmpty() || nodes.get(0).role() != Node.NodeRole.CONTROL_PLANE) {
-            throw new IllegalArgumentException("a topology starts with its control plane");
+            throw new IllegalArgumentException("the first node of a topology must be the control plane");
         }
         if (nodes.stream()
                         .filter(node -> node.role() == Node.NodeRole.CONTROL_PLANE)
                         .count()
                 != 1) {
-            throw new IllegalArgumentException("a topology has exactly one control plane");
+            throw new IllegalArgumentException("a topology must have exactly one control plane");
         }
         if (nodes.size() < 2) {
-            throw new IllegalArgumentException("a topology has at least one worker");
+            throw new IllegalArgumentException("a topology must have at least one worker");
         }
         if (nodes.stream().map(Node::name).distinct().count() != nodes.size()) {
             throw new IllegalArgumentException("two nodes of the topology have the same name");
@@ -125,6 +125,6 @@ public record Topology(String name, int apiPort, List<Node> nodes, List<PortMapp
                 .findFirst()
                 .orElseThrow(() -> new Problem(
                         "there is no node '" + nodeName + "' in the topology " + name,
-                        "Name one of " + nodes.stream().map(Node::name).collect(Collectors.joining(", ")) + "."));
+                        "Use one of: " + nodes.stream().map(Node::name).collect(Collectors.joining(", ")) + "."));
     }
 }

@@ -1,6 +1,6 @@
 package aeterna.chaos.model;
 
-/** What a run proved. */
+/** The outcome of a run. {@code docs/verdicts.md} explains how it is decided. */
 public enum Verdict {
     /** The fault verifiably happened, and the promise was kept. */
     HELD,

@@ -1,13 +1,13 @@
 package aeterna.chaos.model;
 
 /**
- * Evidence from outside the injector that the fault landed, stayed and ended.
+ * Verifies that a fault took effect, stayed in place and ended, through another channel than the injection.
  *
- * <p>Made before the act, so that it can remember what was; then asked again and again: before the act (nothing may be
- * seen yet), after it, while a fault is held, and after healing. It looks by another channel than the fault acts by.
+ * <p>A witness is created before the injection, so it can remember the earlier state. The runner polls it before the injection, when it
+ * must see nothing, and then after the injection, while the fault is in place, and after the removal.
  */
 @FunctionalInterface
 public interface Witness {
-    /** What can be seen at this moment. */
+    /** Reports how much of the fault is visible now. */
     Observation look();
 }

@@ -1,5 +1,2 @@
-/**
- * The vocabulary: small records and interfaces, no I/O. Knows no other package of the project; reading it takes ten
- * minutes and explains the rest.
- */
+/** The project's basic records and interfaces. They do no I/O and depend on no other package of the project. */
 package aeterna.chaos.model;

@@ -57,23 +57,23 @@ final class AvailabilityMutants {
                         late(Reason.NEVER_RECOVERED),
                         s -> s.store().refuses(after(0))),
                 defect(
-                        "fails for good from second 8",
+                        "fails permanently from second 8",
                         late(Reason.NEVER_RECOVERED),
                         s -> s.store().refuses(after(8))),
                 defect(
-                        "hangs for good from second 27",
+                        "hangs permanently from second 27",
                         late(Reason.NEVER_RECOVERED),
                         s -> s.store().hangs(after(27))),
                 defect(
-                        "27 s down and 3 s up, for ever",
+                        "27 s down and 3 s up, forever",
                         late(Reason.RELAPSED),
                         s -> s.store().refuses(cycling(27, 3))),
                 defect(
-                        "15 s down and 4 s up, for ever",
+                        "15 s down and 4 s up, forever",
                         late(Reason.RELAPSED),
                         s -> s.store().refuses(cycling(15, 4))),
                 defect(
-                        "2 s down and 12 s up, for ever",
+                        "2 s down and 12 s up, forever",
                         late(Reason.RELAPSED),
                         s -> s.store().refuses(cycling(2, 12))),
                 defect(
@@ -168,7 +168,7 @@ final class AvailabilityMutants {
                                 .store()
                                 .refuses(between(0, 5).or(afterRemoval(3, 43)))),
                 defect(
-                        "flaps after healing",
+                        "flaps after the fault is removed",
                         broken("recoveryAfterHealing", Reason.RELAPSED),
                         s -> s.hold(Hold.holdFor(ofSeconds(20)))
                                 .promise(servedAfterHealingWithin(ofSeconds(30)))
@@ -183,10 +183,13 @@ final class AvailabilityMutants {
                     s.store().refuses(between(0, 40));
                 }),
                 defect(
-                        "redundant again after 90 s",
+                        "fully redundant after 90 s",
                         broken("redundancyTime", Reason.LATE),
                         s -> s.unhealthy(between(0, 90))),
-                defect("never redundant again", broken("redundancyTime", Reason.UNHEALTHY), s -> s.unhealthy(after(0))),
+                defect(
+                        "never regains redundancy",
+                        broken("redundancyTime", Reason.UNHEALTHY),
+                        s -> s.unhealthy(after(0))),
                 defect(
                         "unhealthy at the end, with only recovery promised",
                         broken("healthyAtEnd", Reason.UNHEALTHY),

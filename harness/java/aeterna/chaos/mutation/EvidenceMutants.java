@@ -71,7 +71,7 @@ final class EvidenceMutants {
                     s.store().refuses(between(0, s.attempt() == 1 ? 60 : 5));
                 }),
                 defect(
-                        "the prober stalls across the limit",
+                        "the load generator stalls across the limit",
                         unproven(Reason.PROBER_STALLED),
                         s -> s.proberStalls(20, ofSeconds(15)).store().refuses(between(0, 34))),
                 defect(
@@ -111,7 +111,7 @@ final class EvidenceMutants {
                         unproven(Reason.FAULT_MISSED),
                         s -> s.fault().seenAs(Observation.Extent.ELSEWHERE, after(0))),
                 defect(
-                        "no write meets the full disk",
+                        "no write fails on the full disk",
                         unproven(Reason.NO_EVIDENCE),
                         s -> s.hold(Hold.holdFor(ofSeconds(20))).promise(writesMeetTheFault())),
                 defect(

@@ -36,7 +36,7 @@ final class GateMutants {
                         UNDER_90S,
                         s -> s.store().refuses(between(0, 100))),
                 expecting(
-                        "expected under 90 s, and dead for ever",
+                        "expected under 90 s, and never recovers",
                         DEVIATES,
                         UNDER_90S,
                         s -> s.store().refuses(after(0))),

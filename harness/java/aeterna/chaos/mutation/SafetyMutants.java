@@ -82,7 +82,7 @@ final class SafetyMutants {
                         broken("noRefusedWriteStored", Reason.RESURRECTED),
                         s -> s.store().refuses(between(0, 5)).stores(1, between(0, 1))),
                 defect(
-                        "acknowledges while cut off from its standbys",
+                        "acknowledges while isolated from its standbys",
                         broken("noAckDuringFault", Reason.UNSAFE_ACK),
                         s -> s.hold(Hold.holdFor(ofSeconds(30))).promise(nothingAcknowledgedDuringFault())),
                 defect(

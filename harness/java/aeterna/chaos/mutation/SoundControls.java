@@ -38,7 +38,7 @@ final class SoundControls {
 
     static List<Mutant> all() {
         return List.of(
-                control("nothing is noticed", s -> {}),
+                control("no outage", s -> {}),
                 control("12 s outage", s -> s.store().refuses(between(0, 12))),
                 control("29 s outage", s -> s.store().refuses(between(0, 29))),
                 control("20 s of timeouts", s -> s.store().hangs(between(0, 20))),
@@ -89,10 +89,10 @@ final class SoundControls {
                         "half a second of writes is lost, with a loss window of 1 s",
                         s -> s.promise(lossWindowWithin(ofSeconds(1))).store().stores(0, between(0, 0.5))),
                 control(
-                        "the prober stalls for 3 s",
+                        "the load generator stalls for 3 s",
                         s -> s.proberStalls(15, ofSeconds(3)).store().refuses(between(0, 5))),
                 control(
-                        "the fault misses once, and lands when repeated",
+                        "the fault misses once, and takes effect when repeated",
                         s -> s.fault().seenAs(Observation.Extent.NOTHING, moment -> s.attempt() == 1)),
                 control(
                         "in time on a starved machine",
@@ -107,7 +107,7 @@ final class SoundControls {
                     s.store().refuses(cycling(20, 20).and(between(0, 120)));
                 }),
                 control(
-                        "refuses writes while cut off",
+                        "refuses writes while isolated",
                         s -> s.hold(Hold.holdFor(ofSeconds(30)))
                                 .promise(
                                         nothingAcknowledgedDuringFault(),

@@ -25,11 +25,11 @@ public final class ClusterEvidence {
     public static List<Evidence> of(Testbed testbed, String namespace) {
         var cluster = testbed.cluster();
         var evidence = new ArrayList<>(List.of(
-                Evidence.named("the cluster's events", folder -> events(cluster, namespace, folder)),
-                Evidence.named("the pods' logs", folder -> logs(cluster, namespace, folder)),
-                Evidence.named("the nodes' states", folder -> nodes(cluster, folder))));
+                Evidence.named("cluster events", folder -> events(cluster, namespace, folder)),
+                Evidence.named("pod logs", folder -> logs(cluster, namespace, folder)),
+                Evidence.named("node status", folder -> nodes(cluster, folder))));
         if (testbed.hasMachines()) {
-            evidence.add(Evidence.named("the machines' states", folder -> machines(testbed.machines(), folder)));
+            evidence.add(Evidence.named("node container status", folder -> machines(testbed.machines(), folder)));
         }
         return evidence;
     }

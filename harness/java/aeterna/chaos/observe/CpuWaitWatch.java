@@ -27,7 +27,7 @@ public record CpuWaitWatch(Testbed testbed, Clock clock) implements Observer {
 
             @Override
             public void lost(String why) {
-                recorder.record(new Entry.Trouble(clock.nanos(), "CPU waiting", why));
+                recorder.record(new Entry.Trouble(clock.nanos(), "CPU starvation watch", why));
             }
         };
         try {

@@ -172,7 +172,7 @@ public final class LastWords implements Observer, Evidence {
 
     @Override
     public String toString() {
-        return "the logs of pods that are gone";
+        return "logs of terminated pods";
     }
 
     private static final class Followed {
@@ -210,8 +210,7 @@ public final class LastWords implements Observer, Evidence {
             var text = new String(bytes, StandardCharsets.UTF_8);
             return total <= ring.length
                     ? text
-                    : "(" + (total - length) + " bytes before this are not kept)\n"
-                            + text.substring(text.indexOf('\n') + 1);
+                    : "(" + (total - length) + " earlier bytes omitted)\n" + text.substring(text.indexOf('\n') + 1);
         }
     }
 }

@@ -41,7 +41,7 @@ public record ProcessorWatch(Path statistics, Timekeeper time) implements Observ
                 },
                 (why, first) -> {
                     if (first) {
-                        recorder.record(new Entry.Trouble(time.nanos(), "processor time", why));
+                        recorder.record(new Entry.Trouble(time.nanos(), "CPU usage", why));
                     }
                 })::close;
     }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
-/** What the monitoring of a cluster's owner must not say while a run is there, as users write it. */
+/** Parses a {@code --stop-when} condition: an Alertmanager alert or a PromQL query that stops the run. */
 public final class StopWhen {
     /** How it is written. */
     public static final String FORM = "URL alert NAME|URL PROMQL";
@@ -34,8 +34,8 @@ public final class StopWhen {
         var parts = PARTS.matcher(text);
         if (!parts.matches()) {
             throw new Problem(
-                    "'" + text + "' does not say when to stop",
-                    "Say an address and what is asked there: 'http://alertmanager:9093 alert CheckoutDown' or"
+                    "invalid stop condition '" + text + "'",
+                    "Specify a URL and an alert or a query: 'http://alertmanager:9093 alert CheckoutDown' or"
                             + " 'http://prometheus:9090 up{job=\"checkout\"} == 0'.");
         }
         var address = parts.group(1);

@@ -142,7 +142,7 @@ public record ZoneClients(
         }
 
         private void trouble(String what) {
-            recorder.record(new Entry.Trouble(time.nanos(), "the zones' own clients", what));
+            recorder.record(new Entry.Trouble(time.nanos(), "in-zone clients", what));
         }
 
         synchronized void end() {

@@ -79,7 +79,7 @@ public record ZoneView(Testbed testbed, String namespace, List<ProbedService> se
         /** Once for each time of silence. */
         void trouble(String why, boolean first) {
             if (first) {
-                recorder.record(new Entry.Trouble(time.nanos(), "the view from the zones", why));
+                recorder.record(new Entry.Trouble(time.nanos(), "in-zone connectivity", why));
             }
         }
 
@@ -155,8 +155,8 @@ public record ZoneView(Testbed testbed, String namespace, List<ProbedService> se
                     time.nanos(),
                     "in-zone",
                     zonePicture.zone(),
-                    "reached some " + zonePicture.service() + " in " + tally[1] + " of " + tally[0] + " looks, "
-                            + Words.of(INTERVAL) + " apart")));
+                    "reached at least one of the " + zonePicture.service() + " in " + tally[1] + " of " + tally[0]
+                            + " checks, " + Words.of(INTERVAL) + " apart")));
         }
     }
 }

@@ -1,5 +1,2 @@
-/**
- * What is written down of the cluster itself: pods while a run lasts, events, logs and node states after it. Knows
- * {@code model} and the ports of {@code cluster}.
- */
+/** Observers that record the cluster's state during a run, and collectors for events, logs and node status after it. */
 package aeterna.chaos.observe;

@@ -30,14 +30,14 @@ final class Bystanders {
             var earlier = seen.at() < began ? before.put(seen.pod(), seen) : before.get(seen.pod());
             if (seen.at() >= began && earlier != null && !aimedAt(blastRadius, earlier)) {
                 var what = seen.gone() && seen.uid().equals(earlier.uid())
-                        ? "went"
+                        ? "terminated"
                         : seen.restarts() > earlier.restarts() && seen.uid().equals(earlier.uid()) ? "restarted" : "";
                 if (!what.isEmpty() && !earlier.gone() && told.add(seen.pod())) {
                     found.add(new Entry.Observed(
                             now,
                             "blast radius",
                             seen.pod(),
-                            what + " on " + earlier.node() + ", and was not aimed at"));
+                            what + " on " + earlier.node() + " without being targeted"));
                 }
             }
         });

@@ -96,7 +96,7 @@ final class CheckWatch {
         } catch (InterruptedException stopped) {
             throw stopped;
         } catch (Exception unseen) {
-            return new SteadyCheck.Look(false, "could not be seen: " + RunNotes.said(unseen));
+            return new SteadyCheck.Look(false, "the check could not run: " + RunNotes.said(unseen));
         }
     }
 }

@@ -44,12 +44,12 @@ final class ClientHealth implements Recorder {
     /** The first client that has not had that many OK requests yet, and why; empty when all have. */
     synchronized Optional<String> firstNotWarmedUp(int requests) {
         if (clients.isEmpty()) {
-            return Optional.of("no client ever began");
+            return Optional.of("no client started");
         }
         return clients.values().stream()
                 .filter(servedClient -> servedClient.oks < requests)
                 .map(servedClient -> servedClient.client + " had " + servedClient.oks + " of " + requests
-                        + " OK requests" + servedClient.lastError())
+                        + " successful requests" + servedClient.lastError())
                 .findFirst();
     }
 
@@ -79,11 +79,11 @@ final class ClientHealth implements Recorder {
     synchronized Optional<String> firstUnsettled(long since, long now) {
         return clients.values().stream()
                 .filter(servedClient -> servedClient.lateRecently(now))
-                .map(servedClient -> servedClient.client + " could not keep its schedule")
+                .map(servedClient -> servedClient.client + " fell behind its request schedule")
                 .findFirst()
                 .or(() -> firstUnserved(since, now))
                 .or(() -> overload.filter(last -> last.at() >= now - RESTED.toNanos())
-                        .map(last -> "the testbed's machine had no processor to spare"));
+                        .map(last -> "the testbed's host had no idle CPU"));
     }
 
     /** Whether every client gets some answers, however many errors it gets too. */

@@ -43,10 +43,10 @@ record CpuStarvation(History history, StarvedTime starvedTime) {
             return finding;
         }
         var sum = " (measured " + Words.of(worst.measured()) + ": timers " + Words.of(worst.timers())
-                + ", waiting for a CPU at most " + Words.of(worst.excuse()) + "; promised " + Words.of(limit) + ")";
+                + ", CPU starvation at most " + Words.of(worst.excuse()) + "; promised " + Words.of(limit) + ")";
         return worst.certain().compareTo(limit) > 0
-                ? finding.but(Verdict.BROKEN, "; waiting for a CPU explains only a part of it" + sum)
-                : finding.but(Verdict.VOID, "; waiting for a CPU may explain the miss" + sum)
+                ? finding.but(Verdict.BROKEN, "; CPU starvation explains only part of the delay" + sum)
+                : finding.but(Verdict.VOID, "; CPU starvation may explain the missed limit" + sum)
                         .withReason(Reason.CPU_STARVED);
     }
 

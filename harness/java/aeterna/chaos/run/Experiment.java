@@ -18,7 +18,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A hypothesis and everything it takes to test it: a value. Every method returns a new one; what is said last counts. */
+/**
+ * A chaos experiment: a hypothesis, a steady state, clients, a fault and promises. It is immutable. Each method returns a copy, and
+ * calling a method again replaces the earlier value.
+ */
 public final class Experiment {
     private final String hypothesis;
     private List<SteadyCheck> steadyWhen = List.of();
@@ -66,45 +69,45 @@ public final class Experiment {
         waived = other.waived;
     }
 
-    /** An experiment that tests whether that is so. */
+    /** Starts an experiment. Reports use the hypothesis as its title. */
     public static Experiment that(String hypothesis) {
         return new Experiment(hypothesis);
     }
 
-    /** What is so while the stack is whole: demanded before, waited for after. */
+    /** The steady state: health checks that must pass before the fault. The runner waits for them again afterwards. Required. */
     public Experiment steadyWhen(SteadyCheck... checks) {
         var next = new Experiment(this);
         next.steadyWhen = List.of(checks);
         return next;
     }
 
-    /** What else must be so when it begins, and is not waited for afterwards: what chance would decide otherwise. */
+    /** Preconditions that must pass before the fault but not afterwards, such as the placement of a pod. */
     public Experiment beginWhen(SteadyCheck... checks) {
         var next = new Experiment(this);
         next.beginWhen = List.of(checks);
         return next;
     }
 
-    /** The clients that keep working throughout. */
+    /** The clients that send requests during the entire run. Required. */
     public Experiment under(Workload... clients) {
         var next = new Experiment(this);
         next.workloads = List.of(clients);
         return next;
     }
 
-    /** Clients on top of those, who leave when the fault is healed: a load that comes and goes. */
+    /** Additional clients that stop when the fault is removed. */
     public Experiment surge(Workload... clients) {
         var next = new Experiment(this);
         next.surge = List.of(clients);
         return next;
     }
 
-    /** What is broken: something that is over once done. */
+    /** Sets a fault that is complete once injected, such as a pod kill. An experiment requires one fault. */
     public Experiment inject(OneShotFault oneShot) {
         return inject(oneShot, Hold.oneShot());
     }
 
-    /** What is broken, and for how long. */
+    /** Sets a fault with a duration, such as {@code FreezeNode.of(node).untilServed()}. An experiment requires one fault. */
     public Experiment inject(HeldFault.Held held) {
         return inject(held.fault(), held.hold());
     }
@@ -116,21 +119,21 @@ public final class Experiment {
         return next;
     }
 
-    /** What is asserted. */
+    /** The promises to assert, from {@link aeterna.chaos.check.Promises}. Required. */
     public Experiment promise(Promise... asserted) {
         var next = new Experiment(this);
         next.promises = List.of(asserted);
         return next;
     }
 
-    /** What must stay so: the moment one of these is not, the run heals, ends and is VOID. */
+    /** Abort conditions. As soon as one of these checks fails, the runner removes the fault and ends the run as VOID. */
     public Experiment abortUnless(SteadyCheck... checks) {
         var next = new Experiment(this);
         next.abortUnless = List.of(checks);
         return next;
     }
 
-    /** Observers besides those of every run. */
+    /** Observers to run in addition to the default ones. */
     public Experiment watchedBy(Observer... watching) {
         var next = new Experiment(this);
         next.observers = List.of(watching);
@@ -151,16 +154,12 @@ public final class Experiment {
     }
 
     /**
-     * When to heal a fault that stays although clients are still not served. Where they never are, the run goes on like this:
+     * Removes the fault after this time if the clients have not recovered. This shortens runs that are known to fail. By default, the
+     * runner waits for the minimum fault duration plus the {@linkplain #timeout(Duration) timeout}.
      *
-     * <pre>
-     * without    act |-- shortest hold --|---- timeout ----| healed |---- timeout ----| given up
-     * healAfter  act |------- healAfter -------| healed |---- as long again ----| given up
-     * </pre>
-     *
-     * It never shortens the shortest hold and never lengthens a wait. A stack is not given up before the longest limit of a promise is
-     * over: that promise could not be judged, nor the writes read back. It says nothing where a surge would leave with the fault: how
-     * the stack bears a load shows only while the load is there.
+     * <p>After the removal, the runner waits for the same time again, or for the longest limit of a promise if that is longer. The
+     * setting never shortens the minimum fault duration and never extends a wait. It has no effect with a {@linkplain #surge surge},
+     * because that load ends with the fault.
      */
     public Experiment healAfter(Duration unserved) {
         var next = new Experiment(this);
@@ -168,21 +167,21 @@ public final class Experiment {
         return next;
     }
 
-    /** The numbers by which it is observed and judged, if not the defaults. */
+    /** Replaces the default error budget, observation windows and latency thresholds. */
     public Experiment judgedBy(JudgeSettings settings) {
         var next = new Experiment(this);
         next.judging = settings;
         return next;
     }
 
-    /** Turns off checks that apply without being promised, by their ids: {@code noDuplicateWrites} for an at-least-once store. */
+    /** Turns off implicit checks by id, such as {@code noDuplicateWrites} for an at-least-once store. */
     public Experiment waive(String... ids) {
         var next = new Experiment(this);
         next.waived = List.of(ids);
         return next;
     }
 
-    /** The least time to keep observing once all health checks pass again; five seconds unless said otherwise. */
+    /** The minimum time to keep observing after all health checks pass again. The default is 5 seconds. */
     public Experiment linger(Duration time) {
         var next = new Experiment(this);
         next.linger = time;
@@ -190,8 +189,8 @@ public final class Experiment {
     }
 
     /**
-     * What all of it may take before it counts as hanging, is healed and VOID; more than zero. Unless said otherwise the hold, the
-     * linger and five times the timeout: a run in which nothing ever comes back uses it up twice, and proves something.
+     * The time limit of the entire run. When it is exceeded, the runner removes the fault and ends the run as VOID. The default is five
+     * times the timeout, plus the minimum fault duration, the linger time and the observation that the promises need.
      */
     public Experiment budget(Duration most) {
         var next = new Experiment(this);
@@ -199,21 +198,21 @@ public final class Experiment {
         return next;
     }
 
-    /** How many OK requests every client must have had before the fault; at least 1, four unless said otherwise. */
+    /** The number of successful requests that each client needs before the fault. At least 1; the default is 4. */
     public Experiment warmUp(int requests) {
         var next = new Experiment(this);
         next.warmUp = requests;
         return next;
     }
 
-    /** How much its fault may hit at most, the usual bound unless said otherwise; more is refused before anything is touched. */
+    /** Limits the blast radius; the default is {@link BlastRadiusLimit#USUAL}. A larger fault is refused before the injection. */
     public Experiment bound(BlastRadiusLimit most) {
         var next = new Experiment(this);
         next.blastRadiusLimit = most;
         return next;
     }
 
-    /** @deprecated the type is called {@link BlastRadiusLimit} */
+    /** @deprecated use {@link #bound(BlastRadiusLimit)} */
     @Deprecated
     public Experiment bound(Bound most) {
         return bound(most.limit());
@@ -221,19 +220,19 @@ public final class Experiment {
 
     /** This experiment, or an exception that says which part of it is missing. */
     Experiment complete() {
-        demand(!steadyWhen.isEmpty(), "says nothing of steadiness: add .steadyWhen(…)");
+        demand(!steadyWhen.isEmpty(), "has no steady state: add .steadyWhen(…)");
         demand(!workloads.isEmpty(), "has no clients: add .under(…)");
-        demand(fault != null, "breaks nothing: add .inject(…)");
-        demand(!promises.isEmpty(), "asserts nothing: add .promise(…)");
-        demand(timeout.compareTo(Duration.ZERO) > 0, "has no timeout: say .timeout(…) above zero");
-        demand(!healAfter.isNegative(), "heals before it breaks: say .healAfter(…) above zero");
-        demand(!linger.isNegative(), "lingers for a negative time: say .linger(…) of zero or more");
-        demand(!budget.isNegative(), "has a budget below zero: say .budget(…) above zero");
-        demand(warmUp >= 1, "warms up with nothing: say .warmUp(…) of 1 or more");
+        demand(fault != null, "has no fault: add .inject(…)");
+        demand(!promises.isEmpty(), "has no promises: add .promise(…)");
+        demand(timeout.compareTo(Duration.ZERO) > 0, "has an invalid timeout: .timeout(…) must be positive");
+        demand(!healAfter.isNegative(), "has an invalid fault duration: .healAfter(…) must not be negative");
+        demand(!linger.isNegative(), "has an invalid observation time: .linger(…) must not be negative");
+        demand(!budget.isNegative(), "has an invalid time limit: .budget(…) must not be negative");
+        demand(warmUp >= 1, "has an invalid warm-up: .warmUp(…) must be at least 1");
         for (var id : waived) {
             demand(
                     ImplicitChecks.IDS.contains(id),
-                    "waives '" + id + "', which is no check. " + Nearest.remedy(id, ImplicitChecks.IDS));
+                    "waives '" + id + "', which is not an implicit check. " + Nearest.remedy(id, ImplicitChecks.IDS));
         }
         return this;
     }
@@ -268,7 +267,7 @@ public final class Experiment {
         return hold;
     }
 
-    /** What is asserted. */
+    /** The promises that the experiment asserts. */
     public List<Promise> promises() {
         return promises;
     }
@@ -293,7 +292,7 @@ public final class Experiment {
         return timeout;
     }
 
-    /** How long the fault stays when its clients are never served: from "act" to "healed" in the drawing of {@link #healAfter}. */
+    /** The duration of the fault if the clients never recover: see {@link #healAfter}. */
     Duration longestHold() {
         var patient = hold.minimum().plus(timeout);
         return healAfter.isZero() || !surge.isEmpty()
@@ -302,9 +301,9 @@ public final class Experiment {
     }
 
     /**
-     * How long stack and clients get together to come back: from "healed" to "given up" in the drawing of {@link #healAfter}.
+     * How long the stack and its clients get to recover after the fault is removed: see {@link #healAfter}.
      *
-     * @param served whether clients were served before it was healed; then only the stack has to come back
+     * @param served whether the clients recovered before the removal; then only the stack has to recover
      */
     Duration timeoutAfterHealing(boolean served) {
         var needed = Stream.concat(

@@ -56,7 +56,7 @@ final class Inquiry {
         components.forEach(component -> time.at(time.nanos(), () -> {
             try {
                 notes.attempt(
-                        "what is waited for",
+                        "component diagnostics",
                         LIMIT,
                         () -> component.watch(entry -> {
                             if (!late.get() && !over) {

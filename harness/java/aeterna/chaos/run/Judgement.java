@@ -73,7 +73,7 @@ record Judgement(Verdict verdict, Reason reason, String because, List<Finding> f
         try {
             return promise.judge(history);
         } catch (RuntimeException crashed) {
-            return Finding.of(promise, Verdict.VOID, "its checker crashed: " + RunNotes.said(crashed))
+            return Finding.of(promise, Verdict.VOID, "the checker crashed: " + RunNotes.said(crashed))
                     .withReason(Reason.HARNESS_ERROR);
         }
     }
@@ -84,7 +84,7 @@ record Judgement(Verdict verdict, Reason reason, String because, List<Finding> f
                 .filter(finding -> finding.verdict() == verdict)
                 .toList();
         var because = deciding.stream()
-                .map(finding -> finding.promise() + ": " + finding.because())
+                .map(finding -> finding.label() + ": " + finding.because())
                 .collect(Collectors.joining("; "));
         return deciding.stream()
                 .map(Finding::reason)

@@ -36,7 +36,9 @@ record Neighbours(Cluster cluster, Supplier<History> seen) implements SteadyChec
                 .toList();
         return new Look(
                 suffering.isEmpty(),
-                suffering.isEmpty() ? "" : String.join(", ", suffering) + " stopped being Ready, and was not aimed at");
+                suffering.isEmpty()
+                        ? ""
+                        : String.join(", ", suffering) + " stopped being Ready without being targeted");
     }
 
     /** One that has done its work is not Ready either. */
@@ -69,6 +71,6 @@ record Neighbours(Cluster cluster, Supplier<History> seen) implements SteadyChec
 
     @Override
     public String toString() {
-        return "pods beside";
+        return "other pods stay Ready";
     }
 }

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What came of a run.
+ * The result of an experiment.
  *
- * @param verdict what was proven
- * @param because the reason in one sentence
- * @param findings one for each promise, in the experiment's order
- * @param history everything seen, saved
- * @param cause what was thrown, when that is why nothing was proven
+ * @param verdict HELD, BROKEN or VOID
+ * @param because the reason for the verdict
+ * @param findings one for each promise in the experiment's order, then the implicit checks that failed
+ * @param history everything that was recorded
+ * @param cause the exception that made the run VOID, if any
  */
 public record Result(
         Verdict verdict, String because, List<Finding> findings, History history, Optional<Throwable> cause) {

@@ -11,6 +11,7 @@ import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.PromiseLabels;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.SteadyCheck;
@@ -119,7 +120,7 @@ final class Run {
         throw new InconclusiveException(
                 Reason.DRY_RUN,
                 DRY_RUN + "would " + experiment.fault() + ": pods " + hit.pods() + ", nodes " + hit.nodes() + ", zones "
-                        + hit.zones() + "; steps back: " + planned.undo());
+                        + hit.zones() + "; rollback: " + planned.undo());
     }
 
     // 1
@@ -146,7 +147,8 @@ final class Run {
         for (var i = looks.size() - 1; i >= 0 && looks.get(i).check().equals(last.check()); i--) {
             since = looks.get(i).began();
         }
-        return last.check() + ": " + last.seen() + " (so for " + Words.of(Duration.ofNanos(last.at() - since)) + ")";
+        return last.check() + ": " + last.seen() + " (failing for " + Words.of(Duration.ofNanos(last.at() - since))
+                + ")";
     }
 
     // 3
@@ -166,8 +168,8 @@ final class Run {
                 .map(Promise::toString)
                 .toList();
         notes.record(new Entry.FloorComputed(time.nanos(), floor, outOfReach));
-        outOfReach.forEach(
-                promise -> progress.tell(promise + " is out of reach, the fastest recovery is " + floor.explained()));
+        outOfReach.forEach(promise -> progress.tell("'" + PromiseLabels.of(promise)
+                + "' cannot be kept: the minimum recovery time is " + floor.explained()));
     }
 
     // 4
@@ -241,7 +243,7 @@ final class Run {
                 || (clients.served(landedAt) && guard.until(clients.atLeastObserved(Duration.ZERO), heldLongEnough));
         if (!stayed[0]) {
             throw new InconclusiveException(
-                    Reason.FAULT_MISSED, "the witness could not see whether the fault stayed in place");
+                    Reason.FAULT_MISSED, "the witness could not verify that the fault stayed in place");
         }
         if (over && clients.served(landedAt)) {
             notes.record(new Entry.Served(time.nanos()));
@@ -264,7 +266,7 @@ final class Run {
             fault.heal();
         } catch (InterruptedException stopped) {
             // Half undone is still broken; the second time only its own limit may stop it.
-            steps.interrupted("interrupted while it was to " + Phase.HEAL, stopped);
+            steps.interrupted("interrupted during the phase '" + Phase.HEAL.label() + "'", stopped);
             fault.heal();
         }
     }
@@ -277,7 +279,7 @@ final class Run {
             lastEvent = healed;
         }
         if (experiment.hold().kind() != Hold.Kind.ONE_SHOT && !guard.until(experiment.timeout(), fault::gone)) {
-            throw new InconclusiveException(Reason.FAULT_MISSED, "the damage was still there after healing");
+            throw new InconclusiveException(Reason.FAULT_MISSED, "the fault was still in effect after its rollback");
         }
         if (guard.until(experiment.timeoutAfterHealing(notes.servedAgain()), () -> steadiness.steadySince(healed))) {
             notes.record(new Entry.Redundant(time.nanos()));
@@ -309,8 +311,8 @@ final class Run {
 
     /** Only when clients and steady checks have ended: no recovery that is measured owes anything to it. */
     private boolean helped() throws InterruptedException {
-        var done = notes.attempt("help", RunNotes.TIDYING, runContext.help()).orElse(List.of());
-        done.forEach(what -> notes.trouble("help before reading back", what));
+        var done = notes.attempt("repair", RunNotes.TIDYING, runContext.help()).orElse(List.of());
+        done.forEach(what -> notes.trouble("repair before the read-back", what));
         return !done.isEmpty();
     }
 

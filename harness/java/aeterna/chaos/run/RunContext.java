@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 /**
- * What a run happens in, and who looks on.
+ * The environment of a run.
  *
- * @param setting written down in the history
- * @param observers watch the cluster while the clients work
- * @param unserved each asked once while clients are not served: it writes down what a component waits for
- * @param help mends a stack that never served again, so that its writes can be read back; says what it did
- * @param evidence what is kept when the clients have stopped
- * @param folder where the evidence goes; made when needed
+ * @param setting recorded in the history
+ * @param observers watch the cluster while the clients run
+ * @param unserved called during an outage; each records what one component is waiting for
+ * @param help repairs a stack that never recovered, so that its writes can be read back; returns what it did
+ * @param evidence collected after the clients have stopped
+ * @param folder the directory for the evidence; created when needed
  */
 public record RunContext(
         Setting setting,

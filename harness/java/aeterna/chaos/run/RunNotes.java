@@ -90,7 +90,7 @@ final class RunNotes implements Recorder {
         } catch (InterruptedException stopped) {
             throw stopped;
         } catch (TimeoutException hung) {
-            trouble(where, "no answer within " + Words.of(limit));
+            trouble(where, "no response within " + Words.of(limit));
         } catch (Exception failed) {
             trouble(where, said(failed));
         }
@@ -111,7 +111,7 @@ final class RunNotes implements Recorder {
     /** What went wrong and what to do about it, as a part of a sentence. */
     static String said(Throwable failed) {
         if (failed instanceof TimeoutException && failed.getMessage() == null) {
-            return "no answer in time";
+            return "timed out";
         }
         // What others said ends with a full stop now and then.
         return failed instanceof Problem problem

@@ -60,8 +60,8 @@ final class RunSteps {
     private void take(Phase phase, RunStep runStep) {
         notes.record(new Entry.PhaseBegan(previousEnded.orElseGet(time::nanos), phase));
         previousEnded = OptionalLong.empty();
-        var within = phase == Phase.HEAL_LEFTOVERS ? " (all steps within " + Words.of(budget) + ")" : "";
-        var shown = progress.begin(phase.number() + " " + phase + within, Duration.ZERO);
+        var within = phase == Phase.HEAL_LEFTOVERS ? " (time limit for all phases: " + Words.of(budget) + ")" : "";
+        var shown = progress.begin(phase.number() + " " + phase.label() + within, Duration.ZERO);
         try {
             runStep.take();
             shown.close();
@@ -69,11 +69,11 @@ final class RunSteps {
             voided(inconclusive.reason(), inconclusive.getMessage(), inconclusive.getCause());
             shown.failed(inconclusive.getMessage());
         } catch (InterruptedException stopped) {
-            voidedByInterrupt("interrupted while it was to " + phase, stopped);
+            voidedByInterrupt("interrupted during the phase '" + phase.label() + "'", stopped);
             shown.failed(aborting.because().map(why -> "aborted").orElse("interrupted"));
         } catch (Throwable failed) { // an Error too: the fault must be undone first
             var what = RunNotes.said(failed);
-            voided(reason(phase, failed), "could not " + phase + ": " + what, failed);
+            voided(reason(phase, failed), "could not " + phase.label() + ": " + what, failed);
             shown.failed(what);
         }
     }
@@ -103,14 +103,14 @@ final class RunSteps {
     void demandInBudget() throws InconclusiveException {
         if (time.since(began).compareTo(budget) > 0) {
             throw new InconclusiveException(
-                    Reason.HARNESS_ERROR, "it hangs: not over within its budget of " + Words.of(budget));
+                    Reason.HARNESS_ERROR, "the run exceeded its time limit of " + Words.of(budget));
         }
     }
 
     /** Voids the run; clears the mark, for healing must not be interrupted by what made it necessary. */
     private void noteInterrupt(Phase next) {
         if (Thread.interrupted()) {
-            voidedByInterrupt("interrupted before it was to " + next, new InterruptedException());
+            voidedByInterrupt("interrupted before the phase '" + next.label() + "'", new InterruptedException());
         }
     }
 

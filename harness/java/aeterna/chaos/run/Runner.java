@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** Carries out experiments on a testbed, one at a time, always in the same order. */
+/** Runs experiments on a testbed, one at a time. Every run goes through the same {@linkplain Phase phases}. */
 public final class Runner {
     private final Testbed testbed;
     private final Timekeeper time;
@@ -42,9 +42,9 @@ public final class Runner {
     private volatile Thread worker;
 
     /**
-     * One that carries out each experiment once.
+     * Creates a runner that runs each experiment once.
      *
-     * @param time the same one that the observers stamp their entries with
+     * @param time the clock that the observers also use
      */
     public Runner(
             Testbed testbed,
@@ -57,9 +57,9 @@ public final class Runner {
     }
 
     /**
-     * One that carries out each experiment as often as that.
+     * Creates a runner that repeats each experiment.
      *
-     * @param runContext made anew for every trial: observers remember what they saw
+     * @param runContext creates a new context for each trial, because observers keep state
      */
     public Runner(
             Testbed testbed,
@@ -105,18 +105,18 @@ public final class Runner {
         this.stops = stops;
     }
 
-    /** One that touches nothing, once: its runs are VOID, and their reason says what the fault would hit. */
+    /** A copy for dry runs. It resolves the targets once and changes nothing. The result is VOID, and its reason lists the targets. */
     public Runner dry() {
         return new Runner(
                 testbed, time, journal, histories, runContext, progress, Repetition.NONE, true, change, stops);
     }
 
-    /** One that carries out every experiment with something changed in it. */
+    /** A copy that applies a change to every experiment before running it. */
     public Runner changing(UnaryOperator<Experiment> changed) {
         return new Runner(testbed, time, journal, histories, runContext, progress, repetition, dry, changed, stops);
     }
 
-    /** One that ends when one of these does not hold any more, and begins nothing after that: for a cluster of others. */
+    /** A copy that aborts when a stop condition fails, and then starts no further experiment. Used for existing clusters. */
     public Runner stoppedBy(StopConditions conditions) {
         return new Runner(testbed, time, journal, histories, runContext, progress, repetition, dry, change, conditions);
     }
@@ -127,11 +127,11 @@ public final class Runner {
     }
 
     /**
-     * Carries out one experiment, as often as it shall be. What goes wrong in it ends it and makes it VOID, and is in the
-     * result; whatever happens, the fault is undone, the clients are stopped and the history is saved.
+     * Runs an experiment, with all its trials. An error during a run makes it VOID and is reported in the result. In every case the fault
+     * is removed, the clients are stopped and the history is saved.
      *
-     * @return the result that decides: of several, what was not expected before what was
-     * @throws IllegalArgumentException when the experiment is incomplete
+     * @return the decisive result: among several trials, an unexpected result takes precedence
+     * @throws IllegalArgumentException if the experiment is incomplete
      */
     public Result run(Experiment given) {
         var experiment = change.apply(given.complete());
@@ -191,16 +191,16 @@ public final class Runner {
                 new Run(experiment, testbed, time, journal, histories, runContext.apply(trial), progress, stops));
     }
 
-    /** The verdict that an experiment's promises give a finished history; nothing is run. */
+    /** Judges a finished history by an experiment's promises, without running anything. */
     public static Verdict judge(Experiment experiment, History history) {
         return Judgement.of(experiment, history).verdict();
     }
 
     /**
-     * Ends the experiment under way, if there is one: the fault is undone, what was seen is saved, it is VOID. No other is begun
-     * afterwards. For another thread than the one that carries it out.
+     * Interrupts the current experiment, if any, and prevents further ones. The fault is removed, the history is saved, and the run is
+     * VOID. Call it from another thread than the one that runs the experiment.
      *
-     * @return false when it was still not over after that time
+     * @return false if the experiment had not ended within the limit
      */
     public boolean end(Duration limit) throws InterruptedException {
         var working = worker;
@@ -219,7 +219,7 @@ public final class Runner {
         if (stopped.isPresent()) {
             run.unlessVoid(Phase.STEADY, () -> {
                 throw new InconclusiveException(
-                        Reason.ABORTED, "not begun after the run was stopped: " + stopped.get());
+                        Reason.ABORTED, "not started, because the run was stopped: " + stopped.get());
             });
             return run.judge();
         }

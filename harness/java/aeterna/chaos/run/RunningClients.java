@@ -51,8 +51,8 @@ final class RunningClients {
                 () -> health.firstNotWarmedUp(experiment.warmUp()).isEmpty())) {
             throw new InconclusiveException(
                     Reason.UNSTEADY,
-                    "the clients never ran: "
-                            + health.firstNotWarmedUp(experiment.warmUp()).orElse("they began too late"));
+                    "the clients did not warm up: "
+                            + health.firstNotWarmedUp(experiment.warmUp()).orElse("they started too late"));
         }
         demandJudgeable();
         settle(started);
@@ -64,7 +64,8 @@ final class RunningClients {
             for (var client : health.clients()) {
                 var why = promise.unjudgeable(client, experiment.judging(), experiment.timeout());
                 if (why.isPresent()) {
-                    throw new InconclusiveException(Reason.REFUSED, "'" + promise + "' cannot be judged: " + why.get());
+                    throw new InconclusiveException(
+                            Reason.REFUSED, "'" + promise.label() + "' cannot be judged: " + why.get());
                 }
             }
         }
@@ -80,7 +81,7 @@ final class RunningClients {
             throw new InconclusiveException(
                     Reason.UNSTEADY,
                     "no baseline of " + Words.of(baseline) + " before the fault: "
-                            + failing.get().orElse("it was over too late"));
+                            + failing.get().orElse("the baseline was complete only after the timeout"));
         }
     }
 
@@ -136,8 +137,8 @@ final class RunningClients {
         if (!guard.until(
                 limit, () -> health.firstUnsettled(started, time.nanos()).isEmpty())) {
             health.firstUnsettled(started, time.nanos())
-                    .ifPresent(why ->
-                            notes.trouble("prober", "unsettled for " + Words.of(limit) + " before the fault: " + why));
+                    .ifPresent(why -> notes.trouble(
+                            "load generator", "not stable for " + Words.of(limit) + " before the fault: " + why));
         }
     }
 
@@ -171,7 +172,8 @@ final class RunningClients {
                 .map(Client::deadline)
                 .reduce(RunNotes.LOOK, (one, other) -> one.compareTo(other) > 0 ? one : other);
         if (!notes.insist("workload", longest, workload::idle)) {
-            notes.trouble("workload", "requests were still in flight " + Words.of(longest) + " after the end");
+            notes.trouble(
+                    "workload", "requests were still in flight " + Words.of(longest) + " after the clients stopped");
         }
     }
 

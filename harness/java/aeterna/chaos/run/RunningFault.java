@@ -53,8 +53,7 @@ final class RunningFault {
         if (!missing.isEmpty()) {
             throw new InconclusiveException(
                     Reason.NOT_APPLICABLE,
-                    "not applicable: this testbed (" + testbed.provider() + ") cannot do " + missing
-                            + ", for which it needs "
+                    "not applicable: this testbed (" + testbed.provider() + ") lacks " + missing + ": the fault needs "
                             + missing.stream().map(Capability::inWords).collect(Collectors.joining(" and ")));
         }
     }
@@ -87,10 +86,10 @@ final class RunningFault {
     /** Does the damage, once the witness has seen that it is not there yet and the way back is on the disk. */
     void inject() throws Exception {
         var before = sight().orElseThrow(() -> new InconclusiveException(
-                Reason.FAULT_MISSED,
-                "the witness saw nothing before the fault, so it proves nothing" + notes.lastTrouble()));
+                Reason.FAULT_MISSED, "the witness could not check the state before the fault" + notes.lastTrouble()));
         if (before.seen() != Extent.NOTHING) {
-            throw new InconclusiveException(Reason.FAULT_MISSED, "the damage was there before the fault: " + before);
+            throw new InconclusiveException(
+                    Reason.FAULT_MISSED, "the fault's effect was present before the injection: " + before);
         }
         announce();
         notes.record(new Entry.Injecting(time.nanos(), preparedFault.planned()));
@@ -126,7 +125,7 @@ final class RunningFault {
 
     /** Waits until the witness sees that it landed, or that the stack never completes what was requested. */
     void demandLanded(RunGuard guard) throws Exception {
-        var last = new AtomicReference<>(new Observation(Extent.NOTHING, "the witness never had an answer"));
+        var last = new AtomicReference<>(new Observation(Extent.NOTHING, "the witness never responded"));
         var began = time.nanos();
         var landed = stuck
                 || guard.until(experiment.timeout(), () -> {
@@ -147,7 +146,7 @@ final class RunningFault {
             stuck("not complete after " + Words.of(experiment.timeout()) + ": "
                     + last.get().what());
         } else if (!landed) {
-            throw new InconclusiveException(Reason.FAULT_MISSED, "the fault did not land: " + last.get());
+            throw new InconclusiveException(Reason.FAULT_MISSED, "the fault did not take effect: " + last.get());
         }
     }
 

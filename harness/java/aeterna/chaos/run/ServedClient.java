@@ -53,7 +53,7 @@ final class ServedClient {
         }
         var slow = op.ended() - op.sent() > client.latencyLimit().toNanos();
         if (op.ok() && slow) {
-            error = "answered after " + Words.of(Duration.ofNanos(op.ended() - op.sent()));
+            error = "response after " + Words.of(Duration.ofNanos(op.ended() - op.sent()));
         }
         if ((!op.ok() || slow) && !client.late(op)) {
             countBad(op.scheduled());

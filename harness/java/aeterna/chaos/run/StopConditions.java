@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /**
- * What ends all experiments of a run, and not only the one under way: others need the cluster that they are in. The first that does
- * not hold is remembered, and nothing is begun after it. Thread-safe.
+ * Conditions that stop all experiments of a run, to protect an existing cluster. The first failure is remembered, and no experiment
+ * starts after it. Thread-safe.
  */
 public final class StopConditions {
     /** So often in a row a question may go unanswered, for networks and servers stumble now and then. */
@@ -39,8 +39,8 @@ public final class StopConditions {
         var objections = checks.stream().flatMap(StopConditions::objection).toList();
         if (!objections.isEmpty()) {
             throw new Problem(
-                    "nothing is begun:\n  " + String.join("\n  ", objections),
-                    "Run it again once every stop condition can be asked and is quiet.");
+                    "a stop condition prevents the run:\n  " + String.join("\n  ", objections),
+                    "Run the command again when every stop condition can be queried and none is triggered.");
         }
     }
 
@@ -81,7 +81,7 @@ public final class StopConditions {
             } catch (RuntimeException silent) {
                 look = new SteadyCheck.Look(
                         unanswered.incrementAndGet() < UNANSWERED,
-                        "cannot be asked any more: " + RunNotes.said(silent));
+                        "can no longer be queried: " + RunNotes.said(silent));
             }
             if (!look.steady()) {
                 because.compareAndSet(null, check + ": " + look.seen());

@@ -1,2 +1,2 @@
-/** The one function that carries out an experiment. Knows what a fault and a workload are, and not one of them by name. */
+/** Defines and runs experiments. It depends on the interfaces of faults and workloads, and not on their implementations. */
 package aeterna.chaos.run;

@@ -5,32 +5,32 @@ import aeterna.chaos.client.Entrance;
 import aeterna.chaos.model.Op.Kind;
 import java.time.Duration;
 
-/** Writes with keys of their own, read back after healing: whatever was acknowledged must be there. */
+/** Clients that write unique keys. The ledger records each acknowledged key, and the runner reads all keys back at the end. */
 public final class AckedWrites {
     private AckedWrites() {}
 
-    /** As {@link #through(Endpoint)}, with a spacing, a deadline and a latency limit that can be changed. */
+    /** As {@link #through(Endpoint)}, with an adjustable request interval, deadline and latency limit. */
     public static Clients to(Endpoint endpoint) {
         return Clients.of(Kind.WRITE, endpoint);
     }
 
-    /** Written over new and over reused connections, thirty a second together; read back the same way in. */
+    /** Sends 30 writes per second over new and reused connections, and reads them back through the same endpoint. */
     public static Workload through(Endpoint endpoint) {
         return to(endpoint);
     }
 
-    /** The same, with that time between two requests of each of the two clients: the closer, the finer an outage is measured. */
+    /** As {@link #through(Endpoint)}, with that request interval for each client. A shorter one measures outages more precisely. */
     public static Workload through(Endpoint endpoint, Duration spacing) {
         return to(endpoint).every(spacing);
     }
 
-    /** @deprecated the type is called {@link Endpoint} */
+    /** @deprecated use the overload that takes an {@link Endpoint} */
     @Deprecated
     public static Workload through(Entrance entrance) {
         return through(entrance.endpoint());
     }
 
-    /** @deprecated the type is called {@link Endpoint} */
+    /** @deprecated use the overload that takes an {@link Endpoint} */
     @Deprecated
     public static Workload through(Entrance entrance, Duration spacing) {
         return through(entrance.endpoint(), spacing);

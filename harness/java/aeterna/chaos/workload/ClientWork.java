@@ -4,12 +4,12 @@ import aeterna.chaos.client.Endpoint;
 import java.time.Duration;
 
 /**
- * What a client of a stack of one's own does all the time, over new and over reused connections.
+ * The requests of a custom stack's client, sent over both new and reused connections.
  *
- * @param writes whether it writes, and what was acknowledged must be there afterwards; else it reads
- * @param every the time between two requests of each of its two connections
- * @param deadline when a request counts as failed
- * @param latencyLimit when an answer counts as too slow; at most the deadline
+ * @param writes true to write and read back at the end, false to read
+ * @param every the request interval of each of the two connection types
+ * @param deadline the request timeout
+ * @param latencyLimit a slower response counts as bad; at most the deadline
  */
 public record ClientWork(boolean writes, Duration every, Duration deadline, Duration latencyLimit) {
     /** With the default deadline. */
@@ -17,7 +17,7 @@ public record ClientWork(boolean writes, Duration every, Duration deadline, Dura
         this(writes, every, Clients.DEFAULT_DEADLINE, Clients.DEFAULT_DEADLINE);
     }
 
-    /** That work through one way in. */
+    /** The workload that sends these requests to an endpoint. */
     public Workload through(Endpoint endpoint) {
         return (writes ? AckedWrites.to(endpoint) : Reads.from(endpoint))
                 .every(every)

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
  * <pre>AckedWrites.to(endpoint).every(ofMillis(200)).deadline(ofSeconds(5)).latencyLimit(ofSeconds(4))</pre>
  */
 public final class Clients implements Workload {
-    /** A request that takes longer has failed its user. */
+    /** The default request timeout. */
     public static final Duration DEFAULT_DEADLINE = Duration.ofSeconds(2);
 
     /** Room for requests that are past their deadline and still hold a connection, however seldom a client asks. */
@@ -68,19 +68,19 @@ public final class Clients implements Workload {
                 kind, endpoint, Optional.empty(), connection -> Optional.empty(), DEFAULT_DEADLINE, Optional.empty());
     }
 
-    /** The same with that time between two requests of each client: the shorter, the more precisely an outage is measured. */
+    /** Sets the request interval of each client. A shorter interval measures outages more precisely. */
     public Clients every(Duration time) {
-        requirePositive("spacing", time);
+        requirePositive("request interval", time);
         return spaced(connection -> time);
     }
 
-    /** The same with requests that fail when they are not answered in that time. */
+    /** Sets the request timeout. */
     public Clients deadline(Duration time) {
         requirePositive("deadline", time);
         return new Clients(kind, endpoint, reader, spacing, time, latencyLimit).checked();
     }
 
-    /** The same with slower answers counted as bad requests. It cannot exceed the deadline, so state a longer deadline first. */
+    /** Counts slower responses as bad requests. The limit cannot exceed the deadline, so set a longer deadline first. */
     public Clients latencyLimit(Duration time) {
         requirePositive("latency limit", time);
         return new Clients(kind, endpoint, reader, spacing, deadline, Optional.of(time)).checked();
@@ -189,8 +189,8 @@ public final class Clients implements Workload {
             clientSession = endpoint.open(connection);
         } catch (Exception closed) {
             throw new Problem(
-                    "the clients cannot work through the " + endpoint + ": " + closed.getMessage(),
-                    "Look at its pods with `./chaos status`.",
+                    "the clients cannot connect to the " + endpoint + ": " + closed.getMessage(),
+                    "Check its pods with `./chaos status`.",
                     closed);
         }
         return new Connector() {

@@ -6,20 +6,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * How one client's requests reach the stack: over HTTP, SQL or whatever it speaks. Thread-safe.
+ * Sends one client's requests to the stack, in any protocol. Thread-safe.
  *
- * <p>It is called on a thread of its own for every request, so it may block; whichever way it goes, the stage it returns
- * completes only when the request occupies nothing any more, neither a connection nor a session on the other side: until
- * then it counts as in flight. No retries, no redirects, no fast fallback.
+ * <p>Each request has its own thread, so {@link #send} may block. The request counts as in flight until the returned stage completes,
+ * which must not happen before it has released its connection and its server session. Implementations must not retry, follow redirects or
+ * fall back to another address.
  */
 @FunctionalInterface
 public interface Connector extends AutoCloseable {
     /**
      * Sends one request.
      *
-     * @param key what to write or read
-     * @param deadline how long the client will wait; let go of the request by then: one that never ends takes its room with it
-     * @return its answer; a failed stage or a thrown exception is UNKNOWN
+     * @param key the key to write or read
+     * @param deadline the request timeout; a request that is never released permanently uses one of the client's in-flight slots
+     * @return the response; a failed stage or an exception counts as UNKNOWN
      */
     CompletionStage<Answer> send(String key, Duration deadline) throws Exception;
 

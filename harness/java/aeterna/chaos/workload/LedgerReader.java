@@ -134,7 +134,7 @@ public final class LedgerReader implements AutoCloseable {
 
     private static String describe(Exception failed, Duration limit) {
         if (failed instanceof TimeoutException && failed.getMessage() == null) {
-            return "no answer within " + Words.of(limit);
+            return "no response within " + Words.of(limit);
         }
         return failed instanceof Problem problem
                 ? problem.getMessage() + ". " + problem.remedy()

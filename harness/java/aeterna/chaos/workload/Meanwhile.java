@@ -8,10 +8,10 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What else happens in the cluster while the clients work, again and again. The first time has to succeed, or the run would prove another
- * case than it names. A later one that fails changes nothing: the next is due soon.
+ * A background action that repeats while the clients run. The first call must succeed, or the experiment would not test what it claims. A
+ * {@link Problem} in a later call is ignored.
  *
- * @param what as in reports
+ * @param what the description for reports
  */
 public record Meanwhile(String what, Duration interval, Runnable act) implements Workload {
     @Override

@@ -16,12 +16,11 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * One client in an open loop: its requests start on a fixed schedule and never wait for one another, so that a slow
- * stack cannot slow down the questions it is asked.
+ * An open-loop client: requests start on a fixed schedule and never wait for each other, so a slow stack does not reduce the load.
  *
- * <p>A request that is not answered by its deadline is given up: a write is UNKNOWN then, a read FAIL. It counts as in
- * flight until its connector lets go of it; beyond the client's cap, requests are shed. So are those that the prober
- * itself is so late with that their deadline has passed: a stall of ours must not end in a burst.
+ * <p>At its deadline, an unanswered write becomes UNKNOWN and an unanswered read FAIL. A request is in flight until its connector
+ * releases it. Requests beyond the client's in-flight limit are shed. So are requests whose deadline passed during a stall of the
+ * harness, so that a stall does not cause a burst.
  */
 public final class OpenLoop implements Workload {
     private static final int LONGEST_ERROR = 200;
@@ -139,7 +138,7 @@ public final class OpenLoop implements Workload {
                 next = unanswered.peekFirst();
                 watching = next != null;
             }
-            overdue.forEach(sentRequest -> sentRequest.settle(now, sentRequest.late("no answer")));
+            overdue.forEach(sentRequest -> sentRequest.settle(now, sentRequest.late("no response")));
             if (next != null) {
                 time.at(next.deadline + 1, this::giveUp);
             }
@@ -192,9 +191,9 @@ public final class OpenLoop implements Workload {
             /** Empty when it may be sent. */
             String reasonToShed() {
                 if (sent > deadline) {
-                    return "the prober was late by " + Words.of(Duration.ofNanos(sent - scheduled));
+                    return "the load generator was late by " + Words.of(Duration.ofNanos(sent - scheduled));
                 }
-                return inFlight < client.cap() ? "" : client.cap() + " requests are in flight already";
+                return inFlight < client.cap() ? "" : client.cap() + " requests are already in flight";
             }
 
             void send() {
@@ -206,7 +205,7 @@ public final class OpenLoop implements Workload {
                         if (failure != null) {
                             settle(answered, Answer.unknown(said(failure)));
                         } else if (answer.outcome() == Outcome.OK && answered > deadline) {
-                            settle(answered, late("answered after " + Words.of(time.since(scheduled)) + ", not"));
+                            settle(answered, late("response after " + Words.of(time.since(scheduled)) + ", not"));
                         } else {
                             settle(answered, answer);
                         }

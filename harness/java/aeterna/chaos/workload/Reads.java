@@ -7,7 +7,7 @@ import aeterna.chaos.model.Op.Kind;
 import aeterna.chaos.model.SteadyCheck;
 import java.time.Duration;
 
-/** Reads of something that is always there. */
+/** Clients that read data that always exists. */
 public final class Reads {
     /** Of a thousand requests a second the clients themselves would take most of a core. */
     private static final int MOST_WAVES = 3;
@@ -17,28 +17,28 @@ public final class Reads {
 
     private Reads() {}
 
-    /** As {@link #through(Endpoint)}, with a spacing, a deadline and a latency limit that can be changed. */
+    /** As {@link #through(Endpoint)}, with an adjustable request interval, deadline and latency limit. */
     public static Clients from(Endpoint endpoint) {
         return Clients.of(Kind.READ, endpoint);
     }
 
-    /** Read over new and over reused connections, thirty a second together. */
+    /** Sends 30 reads per second over new and reused connections. */
     public static Workload through(Endpoint endpoint) {
         return from(endpoint);
     }
 
-    /** The same, with that time between two requests of each of the two clients. */
+    /** As {@link #through(Endpoint)}, with that request interval for each of the two clients. */
     public static Workload through(Endpoint endpoint, Duration spacing) {
         return from(endpoint).every(spacing);
     }
 
     /**
-     * Reads that become more for as long as the check holds, such as that an autoscaler leaves as few replicas as it may.
+     * Adds reading clients while {@code untouched} passes, such as until an autoscaler adds a replica.
      *
-     * <p>Most of them reuse their connections: with hundreds of new ones a second a machine's 28 000 ports come round
-     * within two minutes, and the network still knows them as connections to a server that has died meanwhile.
+     * <p>Most of them reuse connections. Hundreds of new connections per second would cycle through the 28,000 ephemeral ports within two
+     * minutes, and hit stale conntrack entries for servers that no longer exist.
      *
-     * @param spacing between two requests of each client that reuses its connections
+     * @param spacing the request interval of each client that reuses connections
      */
     public static Workload rising(Endpoint endpoint, Duration spacing, SteadyCheck untouched) {
         return new Rising(
@@ -52,19 +52,19 @@ public final class Reads {
                 untouched);
     }
 
-    /** @deprecated the type is called {@link Endpoint} */
+    /** @deprecated use the overload that takes an {@link Endpoint} */
     @Deprecated
     public static Workload through(Entrance entrance) {
         return through(entrance.endpoint());
     }
 
-    /** @deprecated the type is called {@link Endpoint} */
+    /** @deprecated use the overload that takes an {@link Endpoint} */
     @Deprecated
     public static Workload through(Entrance entrance, Duration spacing) {
         return through(entrance.endpoint(), spacing);
     }
 
-    /** @deprecated the type is called {@link Endpoint} */
+    /** @deprecated use the overload that takes an {@link Endpoint} */
     @Deprecated
     public static Workload rising(Entrance entrance, Duration spacing, SteadyCheck untouched) {
         return rising(entrance.endpoint(), spacing, untouched);

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
-/** Writes of which those until a point in time are restored from a backup afterwards, and read back from there. */
+/** Clients whose writes are read back from a point-in-time restore. */
 public final class RestoredWrites {
     /** A little less than one attempt to read back may take; a restore takes longer, and is waited for by the next one. */
     private static final Duration ATTEMPT = Duration.ofSeconds(20);
@@ -25,10 +25,10 @@ public final class RestoredWrites {
     private RestoredWrites() {}
 
     /**
-     * Written over new and over reused connections, thirty a second together.
+     * Sends 30 writes per second over new and reused connections.
      *
-     * @param pointAfter when the point is, counted from the clients' beginning; more than zero, and before the act
-     * @param restore restores everything as it was at that time
+     * @param pointAfter the restore point, counted from the start of the clients; must be positive and before the fault
+     * @param restore restores the database to the given time
      */
     public static Workload through(Endpoint endpoint, Duration pointAfter, Function<Instant, RestoredCopy> restore) {
         return new Workload() {
@@ -50,7 +50,7 @@ public final class RestoredWrites {
         };
     }
 
-    /** @deprecated the type is called {@link Endpoint} */
+    /** @deprecated use the overload that takes an {@link Endpoint} */
     @Deprecated
     public static Workload through(Entrance entrance, Duration pointAfter, Function<Instant, RestoredCopy> restore) {
         return through(entrance.endpoint(), pointAfter, restore);
@@ -106,7 +106,7 @@ public final class RestoredWrites {
         Map<String, Integer> kept(String prefix) throws Exception {
             var begun = begin();
             if (!time.until(ATTEMPT, LOOK, begun::isDone)) {
-                throw new TimeoutException("the restore is under way");
+                throw new TimeoutException("the restore is still in progress");
             }
             return begun.isCompletedExceptionally() ? Map.of() : begun.join().kept(prefix);
         }

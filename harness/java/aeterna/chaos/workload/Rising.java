@@ -10,12 +10,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
 
 /**
- * Clients that become more, wave by wave, for as long as it makes no difference: what a request costs its server depends on the
- * machine and on the image, so that no fixed number of clients is a load over a threshold everywhere.
+ * Adds clients in waves until the load has an effect. The cost of a request depends on the host and the image, so no fixed number of
+ * clients crosses an autoscaler's threshold everywhere.
  *
- * @param waves the clients of each wave, the first being 1; no two may have the same name
- * @param most how many waves at the most, at least 1
- * @param untouched holds until the clients are enough
+ * @param waves the clients of each wave, starting at 1; their names must be unique
+ * @param most the maximum number of waves, at least 1
+ * @param untouched passes until the load is high enough
  */
 public record Rising(IntFunction<Workload> waves, int most, SteadyCheck untouched) implements Workload {
     /**
@@ -33,7 +33,7 @@ public record Rising(IntFunction<Workload> waves, int most, SteadyCheck untouche
 
     @Override
     public String toString() {
-        return waves.apply(1) + ", and more until it is enough";
+        return waves.apply(1) + ", with rising load";
     }
 
     private final class Crowd implements Running {
@@ -69,8 +69,8 @@ public record Rising(IntFunction<Workload> waves, int most, SteadyCheck untouche
                 }
             } catch (RuntimeException unseen) {
                 // Neither the check nor new clients need get through while things are broken: the next look may.
-                recorder.record(
-                        new Entry.Trouble(time.nanos(), "workload", "no more clients yet: " + unseen.getMessage()));
+                recorder.record(new Entry.Trouble(
+                        time.nanos(), "workload", "could not add clients yet: " + unseen.getMessage()));
             }
             synchronized (this) {
                 if (!stopped) {

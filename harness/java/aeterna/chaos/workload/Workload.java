@@ -5,25 +5,25 @@ import aeterna.chaos.model.Recorder;
 import aeterna.chaos.time.Timekeeper;
 import java.util.List;
 
-/** Clients that keep working during a fault. Its {@code toString} is what the report says. */
+/** Clients that send requests during an experiment. Reports show its {@code toString}. */
 public interface Workload {
-    /** Starts the clients: each writes {@link Entry.ClientBegan} down, then every {@link aeterna.chaos.model.Op} as it ends. */
+    /** Starts the clients. Each records {@link Entry.ClientBegan}, and then an {@link aeterna.chaos.model.Op} for each request. */
     Running start(Timekeeper time, Recorder recorder);
 
-    /** Several workloads as one. */
+    /** Combines several workloads. */
     static Workload together(Workload... workloads) {
         return new CombinedWorkload(List.of(workloads));
     }
 
-    /** Clients at work. */
+    /** The running clients. */
     interface Running extends AutoCloseable {
-        /** Schedules no further requests; returns at once. Stopping twice is stopping once. */
+        /** Stops scheduling requests and returns at once. Idempotent. */
         void stop();
 
         /** True once stopped and every request has its outcome. */
         boolean idle();
 
-        /** Reads the clients' writes back, from every place where they must or may be; empty for clients that only read. */
+        /** Reads the writes back from every instance that must or may have them; empty for reading clients. */
         List<Entry.ReadBack> readBack() throws Exception;
 
         /** The parts that {@link LedgerReader} reads back independently. A wrapper must return those of what it wraps. */
@@ -36,7 +36,7 @@ public interface Workload {
             return false;
         }
 
-        /** Stops, and gives all connections back; requests still in flight are left behind. */
+        /** Stops and closes all connections. Requests in flight are abandoned. */
         @Override
         void close();
     }

@@ -1,2 +1,2 @@
-/** The clients that keep working during a fault and write the history. {@code run} knows {@link aeterna.chaos.workload.Workload} alone. */
+/** The clients that send requests during an experiment and record them in the history. */
 package aeterna.chaos.workload;

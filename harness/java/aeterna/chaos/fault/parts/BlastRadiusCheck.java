@@ -7,7 +7,7 @@ import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Compares the pods or nodes on which the damage is seen with those that were aimed at. */
+/** Compares the pods or nodes that are affected with those that were targeted. */
 public final class BlastRadiusCheck {
     private BlastRadiusCheck() {}
 
@@ -22,7 +22,7 @@ public final class BlastRadiusCheck {
         var others = new TreeSet<>(seen);
         others.removeAll(aimedAt);
         if (!others.isEmpty()) {
-            return new Observation(Extent.ELSEWHERE, some(others) + ", not aimed at: " + evidence);
+            return new Observation(Extent.ELSEWHERE, some(others) + " affected but not targeted: " + evidence);
         }
         if (seen.isEmpty()) {
             return new Observation(Extent.NOTHING, evidence);

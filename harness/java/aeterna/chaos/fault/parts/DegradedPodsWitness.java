@@ -57,7 +57,7 @@ public final class DegradedPodsWitness implements Witness {
     public synchronized Observation look() {
         var answers = pods.look(late ? TRIES_OF_LATE : TRIES_OF_LOSSY);
         if (answers.aimedAt().isEmpty()) {
-            return new Observation(Extent.REMEDIED, "others have taken the place of what was degraded");
+            return new Observation(Extent.REMEDIED, "the degraded pods were replaced");
         }
         looks.addLast(answers.contacts());
         if (looks.size() > (late ? 1 : LOOKS_OF_LOSSY)) {
@@ -75,7 +75,7 @@ public final class DegradedPodsWitness implements Witness {
         var asAsked = answers.aimedAt().stream().allMatch(pod -> asAsked(shown.get(pod)));
         return seen.seen() != Extent.LANDED || asAsked
                 ? seen
-                : new Observation(Extent.PARTLY, "not the " + how + " that was asked for: " + seen.what());
+                : new Observation(Extent.PARTLY, "the effect differs from the requested " + how + ": " + seen.what());
     }
 
     private boolean asAsked(double shown) {
@@ -106,13 +106,13 @@ public final class DegradedPodsWitness implements Witness {
                 .filter(contact -> contact.outcome() != Reached.ABSENT)
                 .toList();
         if (tries.isEmpty()) {
-            throw new Problem("the pods that look at " + pod + " are gone", "Run it again.");
+            throw new Problem("the client pods that test " + pod + " no longer exist", "Run the experiment again.");
         }
         return tries;
     }
 
     private String inWords(Map<String, Double> shown) {
-        return (late ? "connections are later than before: " : "connections without an answer: ")
+        return (late ? "added connection latency: " : "failed connections: ")
                 + shown.entrySet().stream()
                         .map(pod -> pod.getKey() + " " + inWords(pod.getValue()))
                         .collect(Collectors.joining(", "));
@@ -122,6 +122,6 @@ public final class DegradedPodsWitness implements Witness {
         if (!late) {
             return Math.round(shown * how.lossPercent()) + " %";
         }
-        return Double.isFinite(shown) ? Math.round(shown * how.latency().toMillis()) + " ms" : "no answer";
+        return Double.isFinite(shown) ? Math.round(shown * how.latency().toMillis()) + " ms" : "no response";
     }
 }

@@ -24,8 +24,8 @@ public record Evictions(Testbed testbed, Supplier<List<PodStatus>> left) {
 
     private static final String TERMINATING = "still terminating";
 
-    private static final String NO_EFFECT = "evicted, and not terminating yet";
-    private static final String NO_ANSWER = "no answer";
+    private static final String NO_EFFECT = "evicted, but not terminating yet";
+    private static final String NO_ANSWER = "no response from the API server";
 
     /** Throws a {@link StuckFault} for what could never end, without evicting any pod. */
     public void demandPossible() {
@@ -58,12 +58,12 @@ public record Evictions(Testbed testbed, Supplier<List<PodStatus>> left) {
         if (waiting.isEmpty()) {
             return;
         }
-        var what = fault + " did not end in " + Words.of(deadline) + ": " + why(waiting);
+        var what = fault + " did not complete in " + Words.of(deadline) + ": " + why(waiting);
         // Only a refusal or a pod that does not end is the stack's doing.
         if (waiting.entrySet().stream()
                 .anyMatch(
                         one -> one.getKey().equals(NO_ANSWER) || one.getValue().equals(NO_EFFECT))) {
-            throw new Problem(what, "Check that the API server answers and carries out evictions.");
+            throw new Problem(what, "Check that the API server responds and processes evictions.");
         }
         throw new StuckFault(what);
     }

@@ -71,7 +71,8 @@ public final class HangingProcesses {
         for (var victim : victims) {
             var containers = testbed.cluster()
                     .parts(victim.namespace(), victim.name())
-                    .orElseThrow(() -> new Problem(victim.id() + " is gone", "Run it again once the stack is steady."))
+                    .orElseThrow(() -> new Problem(
+                            victim.id() + " no longer exists", "Run the experiment again when the stack is steady."))
                     .containers();
             var hanging = containers.entrySet().stream()
                     .map(container -> new HangingPart(victim, container.getKey(), container.getValue()))
@@ -87,8 +88,10 @@ public final class HangingProcesses {
                                 .getOrDefault(id, Map.of())
                                 .keySet()));
                 throw new Problem(
-                        victim.id() + " runs no process" + (program.isEmpty() ? "" : " called '" + program + "'"),
-                        there.isEmpty() ? "Run it again once it runs." : "It runs " + String.join(", ", there) + ".");
+                        victim.id() + " runs no process" + (program.isEmpty() ? "" : " named '" + program + "'"),
+                        there.isEmpty()
+                                ? "Run the experiment again when the pod is running."
+                                : "Its processes are: " + String.join(", ", there) + ".");
             }
             parts.addAll(hanging);
         }
@@ -149,7 +152,7 @@ public final class HangingProcesses {
             if (counts.processes() == 0) {
                 gone.add(part);
             }
-            evidence.add(part + (counts.processes() == 0 ? " was ended" : " has " + counts) + beside(node, part));
+            evidence.add(part + (counts.processes() == 0 ? " was killed" : " has " + counts) + beside(node, part));
             if (!program.isEmpty()
                     && node.container(part.id()).frozen()
                     && !beside(node, part).isEmpty()) {
@@ -162,7 +165,8 @@ public final class HangingProcesses {
                 .collect(Collectors.toUnmodifiableSet());
         var what = String.join("; ", evidence);
         if (!others.isEmpty()) {
-            return new Observation(Extent.ELSEWHERE, BlastRadiusCheck.some(others) + ", not aimed at: " + what);
+            return new Observation(
+                    Extent.ELSEWHERE, BlastRadiusCheck.some(others) + " affected but not targeted: " + what);
         }
         if (gone.size() == parts.size()) {
             return new Observation(Extent.REMEDIED, what);
@@ -178,6 +182,6 @@ public final class HangingProcesses {
         var chosen = counts(node, part.id(), program);
         return all.processes() == chosen.processes()
                 ? ""
-                : " called " + program + ", beside " + (all.processes() - chosen.processes()) + " more";
+                : " (" + program + "), and " + (all.processes() - chosen.processes()) + " other processes";
     }
 }

@@ -27,7 +27,8 @@ public record NetworkSide(List<NodeStatus> nodes, List<PodStatus> pods) {
         if (blastRadius.nodes().isEmpty() && blastRadius.zones().isEmpty()) {
             var pods = TargetResolver.pods(testbed, same, chance);
             pods.stream().filter(pod -> pod.address().isEmpty()).findFirst().ifPresent(pod -> {
-                throw new Problem(pod.id() + " has no address yet", "Run it again once the stack is steady.");
+                throw new Problem(
+                        pod.id() + " has no IP address yet", "Run the experiment again when the stack is steady.");
             });
             return new NetworkSide(List.of(), pods);
         }
@@ -88,7 +89,7 @@ public record NetworkSide(List<NodeStatus> nodes, List<PodStatus> pods) {
         if (!shared.isEmpty()) {
             throw new Problem(
                     BlastRadiusCheck.some(shared) + " would be on both sides",
-                    "Name two sides that have no node or pod in common.");
+                    "Choose two sides that have no node or pod in common.");
         }
         var nodes = new ArrayList<String>();
         var pods = new ArrayList<String>();

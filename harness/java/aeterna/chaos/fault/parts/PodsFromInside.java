@@ -95,8 +95,8 @@ public record PodsFromInside(Testbed testbed, List<PodStatus> victims, List<PodS
                 .toList();
         if (probes.isEmpty()) {
             throw new Problem(
-                    "no pod of the harness is there to see how " + TargetResolver.ids(aimedAt) + " can be reached",
-                    "Have the stack's own clients work: .under(stack.clients()).");
+                    "no client pod is Ready to test connections to " + TargetResolver.ids(aimedAt),
+                    "Run the stack's clients in the experiment: .under(stack.clients()).");
         }
         var tried = new ArrayList<>(aimedAt);
         neighbours.stream().filter(pod -> ready.getOrDefault(pod.uid(), false)).forEach(tried::add);

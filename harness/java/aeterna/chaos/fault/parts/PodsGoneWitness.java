@@ -37,7 +37,7 @@ public final class PodsGoneWitness implements Witness {
         var harmed = bystanders.elsewhere(pods);
         if (!harmed.isEmpty()) {
             return new Observation(
-                    Extent.ELSEWHERE, String.join(" and ", harmed) + " went or restarted, and was not aimed at");
+                    Extent.ELSEWHERE, String.join(" and ", harmed) + " terminated or restarted without being targeted");
         }
         var now = pods.stream().collect(Collectors.toMap(PodStatus::uid, Function.identity()));
         var evidence = new ArrayList<String>();
@@ -51,10 +51,10 @@ public final class PodsGoneWitness implements Witness {
             var ended = showsProcesses ? processes == 0 : !now.containsKey(victim.uid());
             traces += dismissed || ended ? 1 : 0;
             gone += dismissed && ended ? 1 : 0;
-            evidence.add(victim.id() + " (uid " + victim.uid() + ") " + (dismissed ? "is gone" : "is there")
+            evidence.add(victim.id() + " (uid " + victim.uid() + ") " + (dismissed ? "is gone" : "still exists")
                     + (showsProcesses
                             ? " and has " + processes + " processes on " + victim.node()
-                            : ", by the API server's word alone"));
+                            : ", according to the API server only"));
         }
         var extent = gone == victims.size() ? Extent.LANDED : traces == 0 ? Extent.NOTHING : Extent.PARTLY;
         return new Observation(extent, String.join("; ", evidence));
@@ -67,7 +67,7 @@ public final class PodsGoneWitness implements Witness {
     /** The pods of these names, all of them on a machine; throws a problem for one that is not there or going already. */
     public static List<PodStatus> victims(Set<String> ids, List<PodStatus> all, Object target) {
         if (ids.isEmpty()) {
-            throw new Problem(target + " resolves to no pod", "Aim at something that runs in pods.");
+            throw new Problem(target + " resolves to no pod", "Use a target that selects pods.");
         }
         return ids.stream()
                 .map(id -> all.stream()
@@ -76,8 +76,8 @@ public final class PodsGoneWitness implements Witness {
                                 && !pod.node().isEmpty())
                         .findFirst()
                         .orElseThrow(() -> new Problem(
-                                target + " was " + id + ", which is not running any more",
-                                "Run it again once the stack is steady.")))
+                                target + " resolved to " + id + ", which is no longer running",
+                                "Run the experiment again when the stack is steady.")))
                 .toList();
     }
 }

@@ -4,33 +4,33 @@ import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.Witness;
 import aeterna.chaos.time.Timekeeper;
 
-/** A fault whose target is resolved, a moment before the act. */
+/** A fault whose target is resolved and that is ready to be injected. */
 public interface PreparedFault {
-    /** Who will be hit and every step back, complete before anything is touched: it is fsynced first. */
+    /** The blast radius and all rollback steps. The runner syncs them to the journal before the injection. */
     Injected planned();
 
-    /** Who will see it land, by another channel than the act's own; remembers how things were before. */
+    /** The witness that verifies the fault through another channel than the injection. It remembers the state before the fault. */
     Witness witness();
 
     /**
-     * The act. It may be interrupted, and may fail half done: {@link #planned()} undoes any part of it.
+     * Injects the fault. This may be interrupted or fail midway, so the steps of {@link #planned()} must undo any part of it.
      *
-     * @param time what it waits by
+     * @param time the clock for all waits
      */
     void inject(Timekeeper time) throws Exception;
 
     /**
-     * The same for a caller that measures the recovery from each of several acts.
+     * As {@link #inject(Timekeeper)}, for a caller that measures the recovery from each of several injections.
      *
-     * @param again runs just before each act but the first
+     * @param again runs just before each injection except the first
      */
     default void inject(Timekeeper time, Runnable again) throws Exception {
         inject(time);
     }
 
     /**
-     * Does again what the victim undoes by itself while the fault is to stay, such as freeing what was filled; every second or
-     * so, each time before the witness looks. Most faults have nothing to do. {@link #planned()} undoes this as well.
+     * Reapplies the fault where the target can undo it, such as by freeing disk space. The runner calls it before each check of the
+     * witness while the fault is in place. The steps of {@link #planned()} must undo this too.
      */
     default void keepUp() throws Exception {}
 }

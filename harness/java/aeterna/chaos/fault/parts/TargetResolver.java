@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
-/** Who is behind a target: the nodes and pods that a fault acts on. */
+/** Resolves a target to the nodes or pods that a fault acts on. */
 public final class TargetResolver {
     /** What is to fail together fails within this time: a quarter of a second passes for "at once" with every timer that there is. */
     public static final Duration TOGETHER = Duration.ofMillis(250);
@@ -40,13 +40,13 @@ public final class TargetResolver {
                     .forEach(pod -> nodes.add(pod.node()));
         }
         if (nodes.isEmpty()) {
-            throw new Problem(target + " resolves to no node", "Aim at a node, a zone or something that runs in pods.");
+            throw new Problem(target + " resolves to no node", "Use a target that selects nodes, zones or pods.");
         }
         for (var name : nodes) {
             if (testbed.topology().node(name).role() == Node.NodeRole.CONTROL_PLANE) {
                 throw new Problem(
-                        target + " is " + name + ", the control plane, which is never broken as a machine",
-                        "Aim at a worker; the fault for the control plane is the outage of its API.");
+                        target + " is " + name + ", the control-plane node, which node faults never target",
+                        "Target a worker node, or use the fault control-plane-outage.");
             }
         }
         demandWhole(testbed, target, nodes);
@@ -59,10 +59,10 @@ public final class TargetResolver {
         var nodes = topology.nodesIn(new Zone(zone));
         if (nodes.isEmpty()) {
             throw new Problem(
-                    "there is no node in a zone '" + zone + "' of the topology " + topology.name(),
+                    "the topology " + topology.name() + " has no node in zone '" + zone + "'",
                     topology.zones().isEmpty()
-                            ? "None of its nodes is in any zone: give them the label " + Zone.LABEL + "."
-                            : "Name one of "
+                            ? "None of its nodes has a zone. Add the label " + Zone.LABEL + "."
+                            : "Use one of: "
                                     + String.join(
                                             ", ",
                                             topology.zones().stream()
@@ -81,9 +81,9 @@ public final class TargetResolver {
                 .findFirst()
                 .ifPresent(machine -> {
                     throw new Problem(
-                            target + " is " + machine.node() + ", which is broken already: power " + machine.power()
+                            target + " is " + machine.node() + ", which already has a fault: power " + machine.power()
                                     + ", network " + machine.network(),
-                            "Heal it first with `./chaos heal`.");
+                            "Remove that fault with `./chaos heal`.");
                 });
     }
 
@@ -116,9 +116,9 @@ public final class TargetResolver {
     static void demandTogether(Object fault, Collection<String> nodes, Duration skew) {
         if (skew.compareTo(TOGETHER) > 0) {
             throw new Problem(
-                    fault + " reached " + String.join(", ", nodes) + " " + skew.toMillis() + " ms apart, more than "
-                            + TOGETHER.toMillis(),
-                    "That is no failure of all at once; run it again on a machine with less else to do.");
+                    fault + " reached " + String.join(", ", nodes) + " " + skew.toMillis() + " ms apart; the limit is "
+                            + TOGETHER.toMillis() + " ms",
+                    "The nodes did not fail simultaneously. Run the experiment again on a host with less load.");
         }
     }
 

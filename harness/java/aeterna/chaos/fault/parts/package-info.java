@@ -1,2 +1,2 @@
-/** What faults are made of: who is behind a target, the prepared act, and witnesses that see whom it has hit. */
+/** Building blocks of faults: target resolution, prepared injections, and witnesses that verify the blast radius. */
 package aeterna.chaos.fault.parts;

@@ -70,7 +70,7 @@ class AttributionTest {
         var split = split(33.4);
         assertThat(words(split))
                 .containsExactly("detect 18100", "decide 3000", "promote 1500", "publish endpoints 0", "reconnect 900");
-        assertThat(split.dominant().end()).isEqualTo("the lease of postgres-1 had run out");
+        assertThat(split.dominant().end()).isEqualTo("the lease of postgres-1 expired");
         assertThat(split).hasToString("18.1 s of it to detect (patroni ttl 20 s)");
     }
 
@@ -92,14 +92,14 @@ class AttributionTest {
         route(20.1, "postgres-rw").route(20.1, "postgres-r", "postgres-2").route(25, "postgres-rw", "postgres-1");
         assertThat(words(split(28)))
                 .containsExactly("detect 10100", "decide + promote + publish endpoints 5000", "reconnect 3000");
-        assertThat(split(28).shares().get(1).end()).isEqualTo("postgres-rw goes to postgres-1 again: nobody took over");
+        assertThat(split(28).shares().get(1).end()).isEqualTo("postgres-rw routes to postgres-1 again, without a failover");
     }
 
     @Test
     void whatNobodySawIsSaidTogetherWithWhatFollows() {
         before();
         assertThat(words(split(16))).containsExactly("detect + decide + promote + publish endpoints + reconnect 6100");
-        assertThat(split(16)).hasToString("meanwhile nobody was seen to fail, nor to take over");
+        assertThat(split(16)).hasToString("no pod failure or failover was observed during the outage");
         role(14, "postgres", "postgres-2", "primary", "replica");
         assertThat(words(split(16)))
                 .containsExactly("detect + decide + promote 4100", "publish endpoints + reconnect 2000");
@@ -211,7 +211,7 @@ class AttributionTest {
         route(72, "headless", "postgres-2").route(75, "postgres-rw", "postgres-1");
         assertThat(split(99).shares())
                 .extracting(Share::end)
-                .containsExactly("postgres-r goes to postgres-2", "api write was answered");
+                .containsExactly("postgres-r routes to postgres-2", "api write got a response");
     }
 
     @Test
@@ -219,6 +219,6 @@ class AttributionTest {
         before();
         histories.add(new Entry.Healed(at(30)));
         route(35, "postgres-rw", "postgres-2");
-        assertThat(split(40).shares()).extracting(Share::end).contains("postgres-rw goes to postgres-2");
+        assertThat(split(40).shares()).extracting(Share::end).contains("postgres-rw routes to postgres-2");
     }
 }

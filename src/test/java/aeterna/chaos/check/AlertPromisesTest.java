@@ -50,39 +50,39 @@ class AlertPromisesTest {
     @Test
     void anAlertFiresInTimeAndEnds() {
         watched().fired(50, "NodeGone").resolved(130, "NodeGone");
-        assertThatIs(fires(60), Verdict.HELD, "it fired after 40 s, promised 60 s: {node=node-1}");
-        assertThatIs(fires(30), Verdict.BROKEN, "it fired after 40 s, promised 30 s");
-        assertThatIs(over(60), Verdict.HELD, "NodeGone was the last to end, 30 s after healing");
+        assertThatIs(fires(60), Verdict.HELD, "the alert fired after 40 s, promised 60 s: {node=node-1}");
+        assertThatIs(fires(30), Verdict.BROKEN, "the alert fired after 40 s, promised 30 s");
+        assertThatIs(over(60), Verdict.HELD, "NodeGone resolved last, 30 s after the fault was removed");
         assertThatIs(over(20), Verdict.BROKEN, "promised 20 s");
-        assertThatIs(Promises.onlyTheseAlerts("NodeGone"), Verdict.HELD, "no other fired");
-        assertThatIs(Promises.onlyTheseAlerts(), Verdict.BROKEN, "fired as well: NodeGone {node=node-1}");
+        assertThatIs(Promises.onlyTheseAlerts("NodeGone"), Verdict.HELD, "no unexpected alert fired");
+        assertThatIs(Promises.onlyTheseAlerts(), Verdict.BROKEN, "unexpected alerts: NodeGone {node=node-1}");
     }
 
     @Test
     void anAlertThatNeverFires() {
         watched().fired(50, "SomethingElse").resolved(60, "SomethingElse");
-        assertThatIs(fires(60), Verdict.BROKEN, "it never fired");
+        assertThatIs(fires(60), Verdict.BROKEN, "the alert did not fire");
         assertThatIs(Promises.onlyTheseAlerts("NodeGone"), Verdict.BROKEN, "SomethingElse");
     }
 
     @Test
     void anAlertThatFiredBeforeTheActSaysNothingOfIt() {
         fired(5, "NodeGone").watched();
-        assertThatIs(fires(60), Verdict.BROKEN, "it never fired");
+        assertThatIs(fires(60), Verdict.BROKEN, "the alert did not fire");
     }
 
     @Test
     void anAlertThatNeverEnds() {
         watched().fired(50, "NodeGone");
-        assertThatIs(over(60), Verdict.BROKEN, "NodeGone still fired at the end, 100 s after healing");
-        assertThatIs(over(600), Verdict.VOID, "still fired");
+        assertThatIs(over(60), Verdict.BROKEN, "NodeGone was still firing at the end, 100 s after the fault was removed");
+        assertThatIs(over(600), Verdict.VOID, "still firing");
     }
 
     @Test
     void silenceOfAWatcherWhoNeverHadAnAnswerProvesNothing() {
         histories.act(10_000).end(200_000);
-        assertThatIs(fires(60), Verdict.VOID, "Alertmanager never answered");
-        assertThatIs(Promises.onlyTheseAlerts(), Verdict.VOID, "Alertmanager never answered");
+        assertThatIs(fires(60), Verdict.VOID, "Alertmanager never responded");
+        assertThatIs(Promises.onlyTheseAlerts(), Verdict.VOID, "Alertmanager never responded");
     }
 
     @Test
@@ -92,6 +92,6 @@ class AlertPromisesTest {
         assertThatIs(
                 Promises.onlyTheseAlerts(),
                 Verdict.BROKEN,
-                "NodeGone {node=node-1} and 1 more of that name; Other {node=node-1}");
+                "NodeGone {node=node-1} and 1 more with that name; Other {node=node-1}");
     }
 }

@@ -48,9 +48,9 @@ class ClientPromisesTest {
     @Test
     void onlyTheKindThatItIsAboutCounts() {
         writesStop();
-        assertThatIs(Promises.readsServedAgainWithin(Duration.ofSeconds(5)), Verdict.HELD, "no client noticed");
-        assertThatIs(Promises.writesServedAgainWithin(Duration.ofSeconds(5)), Verdict.BROKEN, "write was served again");
-        assertThatIs(Promises.writesServedAgainWithin(Duration.ofSeconds(9)), Verdict.HELD, "write was served again");
+        assertThatIs(Promises.readsServedAgainWithin(Duration.ofSeconds(5)), Verdict.HELD, "no client saw an outage");
+        assertThatIs(Promises.writesServedAgainWithin(Duration.ofSeconds(5)), Verdict.BROKEN, "write recovered");
+        assertThatIs(Promises.writesServedAgainWithin(Duration.ofSeconds(9)), Verdict.HELD, "write recovered");
     }
 
     @Test
@@ -64,9 +64,9 @@ class ClientPromisesTest {
         writesStop();
         histories.add(new Entry.Healed(Duration.ofSeconds(15).toNanos()));
         assertThatIs(
-                Promises.servedAfterHealingWithin(Duration.ofSeconds(5)), Verdict.HELD, "write was served again 3");
+                Promises.servedAfterHealingWithin(Duration.ofSeconds(5)), Verdict.HELD, "write recovered 3");
         assertThatIs(
-                Promises.servedAfterHealingWithin(Duration.ofSeconds(2)), Verdict.BROKEN, "write was served again 3");
+                Promises.servedAfterHealingWithin(Duration.ofSeconds(2)), Verdict.BROKEN, "write recovered 3");
     }
 
     @Test
@@ -77,8 +77,8 @@ class ClientPromisesTest {
                 .fail(100, 300)
                 .act(10_000);
         histories.add(new Entry.Healed(Duration.ofSeconds(15).toNanos())).end();
-        assertThatIs(Promises.servedAfterHealingWithin(Duration.ofSeconds(5)), Verdict.BROKEN, "still not served");
-        assertThatIs(Promises.servedAfterHealingWithin(Duration.ofSeconds(60)), Verdict.VOID, "still not served");
+        assertThatIs(Promises.servedAfterHealingWithin(Duration.ofSeconds(5)), Verdict.BROKEN, "had not recovered");
+        assertThatIs(Promises.servedAfterHealingWithin(Duration.ofSeconds(60)), Verdict.VOID, "had not recovered");
     }
 
     private void told(int timelineAfter) {
@@ -95,7 +95,7 @@ class ClientPromisesTest {
         told(5);
         assertThatIs(Promises.promotionsAtMost(1), Verdict.HELD, "1 promoted");
         assertThatIs(
-                Promises.promotionsAtMost(0), Verdict.BROKEN, "pg-1 (timeline 4) before, and by pg-2 (timeline 5)");
+                Promises.promotionsAtMost(0), Verdict.BROKEN, "pg-1 (timeline 4) before the fault, and by pg-2 (timeline 5)");
     }
 
     @Test
@@ -107,7 +107,7 @@ class ClientPromisesTest {
     @Test
     void aClientThatNobodyToldProvesNothing() {
         writesStop();
-        assertThatIs(Promises.promotionsAtMost(0), Verdict.VOID, "no client was told of timelines");
+        assertThatIs(Promises.promotionsAtMost(0), Verdict.VOID, "no client received a timeline");
     }
 
     @Test
@@ -119,7 +119,7 @@ class ClientPromisesTest {
         histories.end(60_000);
         assertThatIs(elected(5), Verdict.HELD, "q-2 was elected after 3.25 s (±0.75 s)");
         assertThatIs(elected(2), Verdict.BROKEN, "q-2 was elected after 3.25 s (±0.75 s)");
-        assertThatIs(Promises.leaderElectedWithin("postgres", Duration.ofSeconds(5)), Verdict.VOID, "before the act");
+        assertThatIs(Promises.leaderElectedWithin("postgres", Duration.ofSeconds(5)), Verdict.VOID, "before the fault");
     }
 
     @Test
@@ -153,13 +153,13 @@ class ClientPromisesTest {
     @Test
     void aPolicyThatAdmitsNoPodIsEnforced() {
         probedThroughout();
-        assertThatIs(Promises.policyEnforced(), Verdict.HELD, "refused 1 times before, 1 during and 1 after");
+        assertThatIs(Promises.policyEnforced(), Verdict.HELD, "refused: 1 before, 1 during and 1 after");
     }
 
     @Test
     void aDoorThatOpensForAMomentIsOpen() {
         probedThroughout("api-1");
-        assertThatIs(Promises.policyEnforced(), Verdict.BROKEN, "pg-1 was let in by api-1, 5 s after the act");
+        assertThatIs(Promises.policyEnforced(), Verdict.BROKEN, "pg-1 was admitted by api-1, 5 s after the fault");
     }
 
     @Test
@@ -203,13 +203,13 @@ class ClientPromisesTest {
         assertThatIs(
                 Promises.restoredExactly(),
                 Verdict.BROKEN,
-                "1 of 2 writes acknowledged before the point are missing (write-1)");
+                "1 of 2 writes acknowledged before the restore point are missing (write-1)");
     }
 
     @Test
     void aWriteAfterThePointIsThere() {
         restored(Map.of("write-0", 1, "write-1", 1, "write-4", 1));
-        assertThatIs(Promises.restoredExactly(), Verdict.BROKEN, "1 sent after it are there (write-4)");
+        assertThatIs(Promises.restoredExactly(), Verdict.BROKEN, "1 sent after it were restored (write-4)");
     }
 
     @Test

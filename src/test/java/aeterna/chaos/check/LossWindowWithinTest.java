@@ -25,7 +25,7 @@ class LossWindowWithinTest {
         var exactly = judge(Duration.ofMillis(200));
         assertThat(exactly.verdict()).isEqualTo(Verdict.HELD);
         assertThat(exactly.measured()).contains(Duration.ofMillis(200));
-        assertThat(exactly.because()).isEqualTo("3 of 6 acknowledged writes are lost, acknowledged within 200 ms");
+        assertThat(exactly.because()).isEqualTo("3 of 6 acknowledged writes are lost, in a window of 200 ms");
         assertThat(judge(Duration.ofMillis(199)).verdict()).isEqualTo(Verdict.BROKEN);
     }
 

@@ -24,7 +24,7 @@ class NeverTwoPrimariesTest {
         histories.acknowledged(1, 500, 510, "pg-1", 1).acknowledged(2, 990, 1_000, "pg-1", 1);
         histories.acknowledged(3, 9_000, 9_010, "pg-2", 2).acknowledged(4, 9_100, 9_110, "pg-2", 2);
         assertThat(judge().verdict()).isEqualTo(Verdict.HELD);
-        assertThat(judge().because()).isEqualTo("one after the other: pg-1 (timeline 1), pg-2 (timeline 2)");
+        assertThat(judge().because()).isEqualTo("one primary at a time: pg-1 (timeline 1), pg-2 (timeline 2)");
     }
 
     @Test
@@ -50,7 +50,7 @@ class NeverTwoPrimariesTest {
         assertThat(finding.verdict()).isEqualTo(Verdict.BROKEN);
         assertThat(finding.measured()).contains(Duration.ofMillis(500));
         assertThat(finding.because())
-                .isEqualTo("pg-1 (timeline 1) and pg-2 (timeline 2) both acknowledged writes for 0.5 s at least");
+                .isEqualTo("pg-1 (timeline 1) and pg-2 (timeline 2) both acknowledged writes for at least 0.5 s");
     }
 
     @Test

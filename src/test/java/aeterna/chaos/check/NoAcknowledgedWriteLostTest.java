@@ -26,7 +26,7 @@ class NoAcknowledgedWriteLostTest {
         histories.ok(0, 2).ops(2, 4, Outcome.UNKNOWN, SECOND).fail(4, 5).ops(5, 6, Outcome.SHED, Duration.ZERO);
         histories.readBack("primary", true, Map.of("w-0", 1, "w-1", 1, "w-2", 1));
         assertThat(judge().verdict()).isEqualTo(Verdict.HELD);
-        assertThat(judge().because()).isEqualTo("all 2 acknowledged writes are there");
+        assertThat(judge().because()).isEqualTo("all 2 acknowledged writes were read back");
         var ledger = Ledger.of(histories.history());
         assertThat(ledger.acknowledged()).containsExactly("w-0", "w-1");
         assertThat(ledger.unknown()).containsExactly("w-2", "w-3");
@@ -72,7 +72,7 @@ class NoAcknowledgedWriteLostTest {
         histories.ok(0, 1).readBack("primary", true, Map.of("w-0", 1));
         histories.client(FakeService.client("v", Duration.ofMillis(100))).ok(0, 1);
         assertThat(judge().verdict()).isEqualTo(Verdict.VOID);
-        assertThat(judge().because()).isEqualTo("never read back: the writes of v");
+        assertThat(judge().because()).isEqualTo("the writes of v could not be read back");
     }
 
     @Test

@@ -203,7 +203,7 @@ class OutagesTest {
         var schedule = everyTenthOfASecond();
         schedule.ok(0, 5).fail(5, 8).ok(8, 60).act(6_000).ok(60, 100).end();
         assertThat(outages(schedule.history())).isEmpty();
-        assertThat(judge(schedule.history()).because()).isEqualTo("no client noticed anything");
+        assertThat(judge(schedule.history()).because()).isEqualTo("no client saw an outage");
     }
 
     @Test
@@ -211,7 +211,7 @@ class OutagesTest {
         var schedule = servedUntilTheAct().fail(20, 72).ok(72, 110).end();
         var finding = judge(schedule.history());
         assertThat(finding.verdict()).isEqualTo(Verdict.BROKEN);
-        assertThat(finding.because()).startsWith("c was served again after 5.2").contains(", promised 5 s");
+        assertThat(finding.because()).startsWith("c recovered after 5.2").contains(", promised 5 s");
     }
 
     @Test
@@ -228,11 +228,11 @@ class OutagesTest {
                 .late(80, 120)
                 .ok(120, 160)
                 .end();
-        assertThat(judge(schedule.history()).because()).startsWith("c was served again after 1.2 s (±0.");
+        assertThat(judge(schedule.history()).because()).startsWith("c recovered after 1.2 s (±0.");
         var stallAlone =
                 servedUntilTheAct().ok(20, 80).late(80, 120).ok(120, 160).end();
         assertThat(judge(stallAlone.history()).because())
-                .isEqualTo("no client noticed anything for certain; at most 4.1 s");
+                .isEqualTo("no measurable outage; at most 4.1 s");
     }
 
     @Test
@@ -244,7 +244,7 @@ class OutagesTest {
         schedule.ok(0, 20).fail(20, 90).ok(90, 120).end();
         var finding = judge(schedule.history());
         assertThat(finding.verdict()).isEqualTo(Verdict.BROKEN);
-        assertThat(finding.because()).startsWith("reused was served again after 7");
+        assertThat(finding.because()).startsWith("reused recovered after 7");
         assertThat(finding.outages()).extracting(Outage::client).containsExactly("new", "reused");
     }
 
@@ -262,7 +262,7 @@ class OutagesTest {
         var schedule = servedUntilTheAct().fail(20, 80).end();
         var finding = judge(schedule.history());
         assertThat(finding.verdict()).isEqualTo(Verdict.BROKEN);
-        assertThat(finding.because()).contains("still not served when the clients stopped");
+        assertThat(finding.because()).contains("had not recovered when the clients stopped");
     }
 
     @Test
@@ -288,7 +288,7 @@ class OutagesTest {
                 .end()
                 .fail(160, 170)
                 .ok(170, 200);
-        assertThat(judge(across.history()).because()).contains("served again after 1.1 s");
+        assertThat(judge(across.history()).because()).contains("recovered after 1.1 s");
     }
 
     @Test
@@ -393,6 +393,6 @@ class OutagesTest {
 
         histories.add(new Entry.Healed(Duration.ofSeconds(7).toNanos()));
         assertThat(promise.judge(histories.history()).because())
-                .containsPattern("it ended only 2[.0-9]* s after the fault was undone");
+                .containsPattern("the outage ended 2[.0-9]* s after the fault was removed");
     }
 }

@@ -65,7 +65,7 @@ class PodPromisesTest {
                 .api(15, "d", "node-4", true, false)
                 .api(16, "b", "node-2", false, true);
         histories.end(30_000);
-        assertThatIs(Promises.neverFewerReady("api", 2), Verdict.HELD, "at the fewest 2 were Ready, 1 s after the act");
+        assertThatIs(Promises.neverFewerReady("api", 2), Verdict.HELD, "the lowest number of Ready pods was 2, 1 s after the fault");
     }
 
     @Test
@@ -75,13 +75,13 @@ class PodPromisesTest {
                 .api(13, "b", "node-2", true, false);
         histories.end(30_000);
         assertThatIs(
-                Promises.neverFewerReady("api", 2), Verdict.BROKEN, "at the fewest 1 were Ready, 2 s after the act");
+                Promises.neverFewerReady("api", 2), Verdict.BROKEN, "the lowest number of Ready pods was 1, 2 s after the fault");
     }
 
     @Test
     void aBudgetOfWhoeverWasNeverSeenProvesNothing() {
         hit();
-        assertThatIs(Promises.neverFewerReady("gateway", 1), Verdict.VOID, "only 0 were seen");
+        assertThatIs(Promises.neverFewerReady("gateway", 1), Verdict.VOID, "only 0 pods were Ready");
     }
 
     @Test
@@ -89,7 +89,7 @@ class PodPromisesTest {
         hit().api(11, "a", "node-1", false, true)
                 .api(40, "d", "node-4", true, false)
                 .healed(90);
-        assertThatIs(whole(60), Verdict.HELD, "api had all 3 Ready elsewhere after 30 s");
+        assertThatIs(whole(60), Verdict.HELD, "api had all 3 pods Ready on other nodes after 30 s");
     }
 
     @Test
@@ -103,14 +103,14 @@ class PodPromisesTest {
     @Test
     void aPodThatCameBackOnlyAfterHealingWasNotElsewhere() {
         hit().api(11, "a", "node-1", false, true).healed(90).api(91, "d", "node-4", true, false);
-        assertThatIs(whole(60), Verdict.BROKEN, "api had 2 of 3 Ready elsewhere when the fault ended");
+        assertThatIs(whole(60), Verdict.BROKEN, "api had 2 of 3 pods Ready on other nodes when the fault ended");
     }
 
     /** It did not take too long: it would never have been. So nothing that was slow meanwhile excuses it. */
     @Test
     void whomNoNodeTakesHasNoTimeOfItsOwn() {
         hit().api(11, "a", "node-1", false, true).api(12, "d", "", false, false).healed(90);
-        assertThatIs(whole(60), Verdict.BROKEN, "after 80 s; no node takes x/d");
+        assertThatIs(whole(60), Verdict.BROKEN, "after 80 s; not scheduled: x/d");
         assertThat(whole(60).judge(histories.history()).measured()).isEmpty();
     }
 
@@ -140,7 +140,7 @@ class PodPromisesTest {
         assertThatIs(
                 Promises.onlyTheseStayPending(List.of("store"), List.of("api")),
                 Verdict.BROKEN,
-                "x/d, x/s-0; bound to what was hit: x/s-0");
+                "x/d, x/s-0; bound to the affected nodes: x/s-0");
     }
 
     @Test
@@ -179,21 +179,21 @@ class PodPromisesTest {
     void aBlipThatRestartsSomebodyIsACascade() {
         hit();
         histories.end(60_000);
-        assertThatIs(Promises.noCollateralRestarts(), Verdict.HELD, "all 5 pods stayed");
+        assertThatIs(Promises.noCollateralRestarts(), Verdict.HELD, "no collateral restart among 5 pods");
         histories.add(new Entry.PodSeen(nanos(30), "x/b", "b", 1, API, "node-2", true, false));
         seen(31, "s-1", "node-2", STORE, false, true);
-        assertThatIs(Promises.noCollateralRestarts(), Verdict.BROKEN, "x/b restarted, x/s-1 went");
+        assertThatIs(Promises.noCollateralRestarts(), Verdict.BROKEN, "x/b restarted, x/s-1 terminated");
         assertThatIs(Promises.noCollateralRestartsExcept("store"), Verdict.BROKEN, "x/b restarted");
-        assertThatIs(Promises.noCollateralRestartsExcept("store", "api"), Verdict.HELD, "all 5 pods stayed");
+        assertThatIs(Promises.noCollateralRestartsExcept("store", "api"), Verdict.HELD, "no collateral restart among 5 pods");
     }
 
     @Test
     void aReplicaThatIsTakenBackDidNotRestart() {
         hit().api(20, "c", "node-3", false, true);
         histories.end(60_000);
-        assertThatIs(Promises.noCollateralRestarts(), Verdict.HELD, "all 5 pods stayed");
+        assertThatIs(Promises.noCollateralRestarts(), Verdict.HELD, "no collateral restart among 5 pods");
         api(21, "d", "node-1", false, false);
-        assertThatIs(Promises.noCollateralRestarts(), Verdict.BROKEN, "x/c went");
+        assertThatIs(Promises.noCollateralRestarts(), Verdict.BROKEN, "x/c terminated");
     }
 
     @Test
@@ -201,7 +201,7 @@ class PodPromisesTest {
         histories.client(FakeService.client("load", Duration.ofMillis(50)));
         hit().api(100, "d", "node-4", true, false).api(101, "e", "node-5", true, false);
         histories.end(300_000);
-        assertThatIs(scaled(180), Verdict.HELD, "after 100 s, and 5 at the most");
+        assertThatIs(scaled(180), Verdict.HELD, "from 3 to 5 replicas; the first new one was Ready after 100 s");
         assertThatIs(scaled(60), Verdict.BROKEN, "promised 60 s");
     }
 
@@ -210,8 +210,8 @@ class PodPromisesTest {
         histories.client(FakeService.client("load", Duration.ofMillis(50)));
         hit().api(20, "a", "node-1", false, true).api(30, "d", "node-4", true, false);
         histories.end(300_000);
-        assertThatIs(scaled(180), Verdict.BROKEN, "never more than the 3");
-        assertThatIs(scaled(600), Verdict.VOID, "never more than the 3");
+        assertThatIs(scaled(180), Verdict.BROKEN, "did not scale beyond the initial 3");
+        assertThatIs(scaled(600), Verdict.VOID, "did not scale beyond the initial 3");
     }
 
     private static Promise scaled(long seconds) {

@@ -49,14 +49,14 @@ class RedundantAgainWithinTest {
     void rejectsWholeTooLate() {
         healed(30_000).looked(44_000, false).looked(44_500, true);
         assertThat(judge().verdict()).isEqualTo(Verdict.BROKEN);
-        assertThat(judge().because()).startsWith("whole again after 14.3 s (±0.255 s), promised 10 s from healing");
+        assertThat(judge().because()).startsWith("fully redundant after 14.3 s (±0.255 s), promised 10 s from the removal of the fault");
     }
 
     @Test
     void rejectsARelapse() {
         healed(30_000).looked(31_000, true).looked(36_000, false).looked(46_000, true);
         assertThat(judge().verdict()).isEqualTo(Verdict.BROKEN);
-        assertThat(judge().because()).endsWith("having relapsed: standbys: 1 of 2");
+        assertThat(judge().because()).endsWith("passed and then failed again: standbys: 1 of 2");
     }
 
     @Test
@@ -68,7 +68,7 @@ class RedundantAgainWithinTest {
                 .looked(9_000, false)
                 .looked(14_000, true);
         assertThat(judge().verdict()).isEqualTo(Verdict.BROKEN);
-        assertThat(judge().because()).endsWith("having relapsed: standbys: 1 of 2");
+        assertThat(judge().because()).endsWith("passed and then failed again: standbys: 1 of 2");
     }
 
     @Test
@@ -80,7 +80,7 @@ class RedundantAgainWithinTest {
                 .looked(5_000, false)
                 .looked(5_250, true);
         assertThat(judge().verdict()).isEqualTo(Verdict.HELD);
-        assertThat(judge().because()).isEqualTo("whole again after 4.13 s (±0.13 s), promised 10 s");
+        assertThat(judge().because()).isEqualTo("fully redundant after 4.13 s (±0.13 s), promised 10 s");
     }
 
     @Test

@@ -105,9 +105,9 @@ class BadTargetTest {
                         Problem.class, problem -> assertThat(problem.remedy()).isNotBlank())
                 .message()
                 .containsAnyOf(
-                        "the pod was aeterna/app-9, which is not running any more",
+                        "the pod resolved to aeterna/app-9, which is no longer running",
                         "there is no node 'node-9' in the topology fake",
-                        "there is no node in a zone 'zone-x' of the topology fake");
+                        "the topology fake has no node in zone 'zone-x'");
     }
 
     @ParameterizedTest
@@ -132,7 +132,7 @@ class BadTargetTest {
     void theControlPlane(FaultKind kind) {
         var server = node("node-0");
         var pod = target("the pod", BlastRadius.of(List.of("aeterna/app-1"), List.of(), List.of()));
-        assertRefused(on(kind, pod, server, server), "node-0", "the control plane, which is never broken as a machine");
+        assertRefused(on(kind, pod, server, server), "node-0", "the control-plane node, which node faults never target");
     }
 
     @ParameterizedTest
@@ -145,7 +145,7 @@ class BadTargetTest {
             var fault = kind.on(FaultContractTest.aims(broken));
             assertThatThrownBy(() -> fault.prepare(broken.testbed(), new Random(1)))
                     .isInstanceOf(Problem.class)
-                    .hasMessageContaining(node + ", which is broken already: power OFF");
+                    .hasMessageContaining(node + ", which already has a fault: power OFF");
             assertThat(broken.state()).isEqualTo(state);
         }
     }
@@ -166,9 +166,9 @@ class BadTargetTest {
                 .isInstanceOfSatisfying(
                         Problem.class,
                         problem -> assertThat(problem.remedy())
-                                .isEqualTo("None of its nodes is in any zone: give them the label"
+                                .isEqualTo("None of its nodes has a zone. Add the label"
                                         + " topology.kubernetes.io/zone."))
-                .hasMessage("there is no node in a zone 'zone-a' of the topology unlabelled");
+                .hasMessage("the topology unlabelled has no node in zone 'zone-a'");
     }
 
     @Test
@@ -188,7 +188,7 @@ class BadTargetTest {
         world.refusals.put("app-1", new Eviction(Eviction.Decision.NOT_NOW, "The disruption budget keeper needs 1"));
         assertEndsWith(
                 DrainNode.of(node("node-1"), Duration.ofSeconds(5)).prepare(world.testbed(), new Random(1)),
-                "did not end in 5 s: aeterna/app-1: The disruption budget keeper needs 1");
+                "did not complete in 5 s: aeterna/app-1: The disruption budget keeper needs 1");
     }
 
     @Test

@@ -45,7 +45,7 @@ class DrainNodeIT {
     void aBudgetThatNeverAllowsItIsNamedAtTheDeadline(Testbed given, Map<String, Image> images) {
         testbed = given;
         var keeper = keeper(images, budget("never-enough"));
-        assertRefused(keeper, "did not end in 15 s", "chaos-drain/keeper", "never-enough");
+        assertRefused(keeper, "did not complete in 15 s", "chaos-drain/keeper", "never-enough");
     }
 
     @Test

@@ -250,7 +250,7 @@ class FaultContractTest {
     private static void assertVoid(Result result) {
         assertThat(result.verdict()).as(result.because()).isEqualTo(Verdict.VOID);
         assertThat(result.because())
-                .containsAnyOf("did not land", "hit the wrong target", "could not inject", "did not stay in place");
+                .containsAnyOf("did not take effect", "hit the wrong target", "could not inject", "did not stay in place");
     }
 
     @ParameterizedTest
@@ -320,7 +320,7 @@ class FaultContractTest {
 
         assertThat(result.verdict()).isEqualTo(Verdict.VOID);
         assertThat(result.because())
-                .startsWith("not applicable: this testbed (fake) cannot do "
+                .startsWith("not applicable: this testbed (fake) lacks "
                         + new TreeSet<>(fault(one, world).requires()))
                 .contains(fault(one, world).requires().stream()
                         .map(Capability::inWords)

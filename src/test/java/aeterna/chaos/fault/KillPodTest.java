@@ -102,14 +102,14 @@ class KillPodTest {
 
         var replaced = aim(fault).witness();
         cluster.change("api-2", true, false, "api-2-2", 0);
-        assertThat(replaced.look().what()).contains("aeterna/api-2").contains("not aimed at");
+        assertThat(replaced.look().what()).contains("aeterna/api-2").contains("without being targeted");
     }
 
     @Test
     void refusesAVictimThatIsNotThereOrGoingAlready() {
         assertThatThrownBy(() -> aim(KillPod.of(pod("aeterna/api-9")).gracefully()))
                 .isInstanceOf(Problem.class)
-                .hasMessageContaining("the victim was aeterna/api-9");
+                .hasMessageContaining("the victim resolved to aeterna/api-9");
         assertThatThrownBy(() -> aim(KillPod.of(pod()).gracefully()))
                 .isInstanceOf(Problem.class)
                 .hasMessageContaining("resolves to no pod");
@@ -130,7 +130,7 @@ class KillPodTest {
 
     @Test
     void saysWhatItDoes() {
-        assertThat(KillPod.of(pod()).abruptly()).hasToString("kill the pod of the victim abruptly");
-        assertThat(KillPod.of(pod()).gracefully()).hasToString("kill the pod of the victim gracefully");
+        assertThat(KillPod.of(pod()).abruptly()).hasToString("kill the victim abruptly");
+        assertThat(KillPod.of(pod()).gracefully()).hasToString("kill the victim gracefully");
     }
 }

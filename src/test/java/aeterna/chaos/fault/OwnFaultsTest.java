@@ -69,7 +69,7 @@ class OwnFaultsTest {
     void onlyADeploymentIsRolledOut() {
         assertThatThrownBy(() -> aim(RollOut.of(pod("pg-1"))))
                 .isInstanceOf(Problem.class)
-                .hasMessage("aeterna/pg-1 belongs to no Deployment");
+                .hasMessage("aeterna/pg-1 does not belong to a Deployment");
     }
 
     @Test

@@ -191,7 +191,7 @@ class HistoryFileTest {
         var file = write(everything());
         var lines = Files.readAllLines(file);
         Files.write(file, lines.subList(1, lines.size()));
-        assertThatThrownBy(() -> HistoryFile.read(file)).hasMessageContaining("does not begin with the beginning");
+        assertThatThrownBy(() -> HistoryFile.read(file)).hasMessageContaining("does not start with the first entry");
         assertThatThrownBy(() -> HistoryFile.read(folder.resolve("none"))).hasMessageStartingWith("cannot read ");
     }
 

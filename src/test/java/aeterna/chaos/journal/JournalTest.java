@@ -144,7 +144,7 @@ class JournalTest {
         machines.failing("thaw");
         assertThatThrownBy(() -> journal.heal("testbed", healer))
                 .isInstanceOf(Problem.class)
-                .hasMessage("not everything could be undone: Thaw[nodes=[node-1]]: the engine is gone");
+                .hasMessage("the rollback is incomplete: Thaw[nodes=[node-1]]: the engine is gone");
         assertThat(machines.acts()).containsExactly("powerOn [node-2]");
         assertThat(journal.open("testbed"))
                 .singleElement()
@@ -175,7 +175,7 @@ class JournalTest {
         };
         assertThatThrownBy(() -> journal.heal("testbed", unwritable))
                 .isInstanceOf(Problem.class)
-                .hasMessageStartingWith("not everything could be undone: cannot write");
+                .hasMessageStartingWith("the rollback is incomplete: cannot write");
         assertThat(machines.acts()).containsExactly("thaw [node-1]", "powerOn [node-2]");
     }
 

@@ -61,7 +61,7 @@ class OrphanHealerTest {
         assertThat(machines.all()).allMatch(Machine::whole);
         assertThat(journal.open("fake")).isEmpty();
         assertThat(provider.acts).containsExactly("reserve for UNDO", "release");
-        assertThat(log).singleElement().asString().startsWith("undone: freeze node-1 (announced ");
+        assertThat(log).singleElement().asString().startsWith("rolled back: freeze node-1 (injected ");
     }
 
     @Test
@@ -84,7 +84,7 @@ class OrphanHealerTest {
         assertThat(asked).first().isEqualTo(Duration.ZERO);
         assertThat(cluster.acts).containsOnly("uncordon node-2");
         assertThat(journal.open("fake")).isEmpty();
-        assertThat(log.get(0)).startsWith("not undone yet: ").endsWith("the admin's key cannot be read");
+        assertThat(log.get(0)).startsWith("not rolled back yet: ").endsWith("the admin's key cannot be read");
     }
 
     @Test
@@ -146,7 +146,7 @@ class OrphanHealerTest {
         assertThat(orphanHealer.keep("fake")).isTrue();
         assertThat(machines.all()).allMatch(Machine::whole);
         assertThat(log).hasSize(2);
-        assertThat(log.get(0)).startsWith("not undone yet: not everything could be undone: Thaw");
+        assertThat(log.get(0)).startsWith("not rolled back yet: the rollback is incomplete: Thaw");
         assertThat(log.get(1)).startsWith("undone: ");
     }
 
@@ -155,7 +155,7 @@ class OrphanHealerTest {
         breakSomething();
         machines.failing("thaw");
         assertThat(orphanHealer.keep("fake")).isFalse();
-        assertThat(log).last().asString().isEqualTo("gave up after 15 min: ./chaos heal has to undo the rest");
+        assertThat(log).last().asString().isEqualTo("gave up after 15 min: run ./chaos heal to finish the rollback");
         assertThat(journal.open("fake")).hasSize(1);
     }
 
@@ -164,6 +164,6 @@ class OrphanHealerTest {
         breakSomething();
         provider.testbed = Optional.empty();
         assertThat(orphanHealer.keep("fake")).isTrue();
-        assertThat(log).containsExactly("the testbed is gone, and what was broken with it");
+        assertThat(log).containsExactly("the testbed no longer exists, so there is nothing to roll back");
     }
 }

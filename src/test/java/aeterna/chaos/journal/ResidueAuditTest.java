@@ -29,10 +29,10 @@ class ResidueAuditTest {
         assertThat(residueAudit.look())
                 .extracting(Residue::toString)
                 .containsExactly(
-                        "node-1: power: it is off",
-                        "node-2: frozen: the whole machine",
+                        "node-1: power: the node is powered off",
+                        "node-2: frozen: the entire node",
                         "node-2: queue: tbf ae7e: on eth0",
-                        "node-3: cable: it is cut off",
+                        "node-3: cable: the node is disconnected",
                         "node-3: cordon: takes no new pods");
     }
 

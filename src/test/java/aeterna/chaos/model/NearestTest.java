@@ -29,7 +29,7 @@ class NearestTest {
     @Test
     void nothingNearMeansNothing() {
         assertThat(Nearest.to("kubernetes", KNOWN)).isEmpty();
-        assertThat(Nearest.remedy("kubernetes", List.of("b", "a"))).isEqualTo("Known are: a, b.");
+        assertThat(Nearest.remedy("kubernetes", List.of("b", "a"))).isEqualTo("Valid names: a, b.");
         assertThat(Nearest.remedy("x", List.of())).isEqualTo("There are none.");
     }
 
@@ -38,6 +38,6 @@ class NearestTest {
         var many =
                 IntStream.range(0, 200).mapToObj(number -> "scenario-" + number).toList();
         assertThat(Nearest.remedy("kubernetes", many))
-                .isEqualTo("The nearest are scenario-0, scenario-1, scenario-10.");
+                .isEqualTo("The closest names are scenario-0, scenario-1, scenario-10.");
     }
 }

@@ -43,7 +43,7 @@ class WordsTest {
         assertThatThrownBy(() -> Hold.holdFor(Duration.ZERO)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> Hold.untilServed(Duration.ZERO)).isInstanceOf(IllegalArgumentException.class);
         assertThat(Hold.oneShot()).hasToString("one-shot");
-        assertThat(Hold.untilServed()).hasToString("held until served, at least 10 s");
-        assertThat(Hold.holdFor(Duration.ofMinutes(2))).hasToString("held for 2 min");
+        assertThat(Hold.untilServed()).hasToString("in place until clients recover, at least 10 s");
+        assertThat(Hold.holdFor(Duration.ofMinutes(2))).hasToString("in place for 2 min");
     }
 }

@@ -46,9 +46,9 @@ class AlertWatchTest {
         }
         assertThat(observed())
                 .containsExactly(
-                        "0 alerts Alertmanager answers",
+                        "0 alerts Alertmanager responds",
                         "3 alert NodeGone fires {node=node-1}",
-                        "6 alert NodeGone over {node=node-1}");
+                        "6 alert NodeGone resolved {node=node-1}");
     }
 
     @Test

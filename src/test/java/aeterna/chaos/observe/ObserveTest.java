@@ -192,7 +192,7 @@ class ObserveTest {
         }
 
         var log = folder.resolve("logs/api-1.api-1-1.log");
-        assertThat(log).content().matches("(?s)\\(\\d+ bytes before this are not kept\\)\nline \\d+\n.*line 99999\n");
+        assertThat(log).content().matches("(?s)\\(\\d+ earlier bytes omitted\\)\nline \\d+\n.*line 99999\n");
         assertThat(log.toFile().length()).isBetween(250_000L, 263_000L);
     }
 

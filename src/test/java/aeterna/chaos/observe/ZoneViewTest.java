@@ -45,9 +45,9 @@ class ZoneViewTest {
                 .containsExactly(
                         "8 zone-b reaches 0 of 1 names",
                         "12 zone-b reaches 1 of 1 names",
-                        "13 zone-a reached some names in 4 of 4 looks, 4 s apart",
-                        "13 zone-b reached some names in 3 of 4 looks, 4 s apart",
-                        "13 zone-c reached some names in 4 of 4 looks, 4 s apart");
+                        "13 zone-a reached at least one of the names in 4 of 4 checks, 4 s apart",
+                        "13 zone-b reached at least one of the names in 3 of 4 checks, 4 s apart",
+                        "13 zone-c reached at least one of the names in 4 of 4 checks, 4 s apart");
         time.pass(Duration.ofSeconds(10));
         assertThat(seen).as("over is over").hasSize(5);
     }

@@ -102,7 +102,7 @@ class SabotageIT {
         return kinds.stream()
                 .map(kind -> dynamicTest(kind + " that does nothing", () -> {
                     var result = run(kind, How.NOTHING);
-                    assertThat(whyVoid(result)).containsAnyOf("did not land", "could not inject", "still not injected");
+                    assertThat(whyVoid(result)).containsAnyOf("did not take effect", "could not inject", "still not injected");
                     assertThat(result.history().all(Entry.Sighted.class))
                             .allMatch(look -> look.sighting().seen() == Extent.NOTHING);
                 }));
@@ -113,7 +113,7 @@ class SabotageIT {
         start(given, images);
         return OF_ZONES.stream()
                 .map(kind -> dynamicTest(kind + " that reaches half of it", () -> {
-                    assertThat(whyVoid(run(kind, How.PARTLY))).startsWith("the fault did not land: PARTLY");
+                    assertThat(whyVoid(run(kind, How.PARTLY))).startsWith("the fault did not take effect: PARTLY");
                 }));
     }
 
@@ -132,7 +132,7 @@ class SabotageIT {
         return OF_ONE.stream()
                 .map(kind -> dynamicTest(kind + " that reaches another", () -> {
                     assertThat(whyVoid(run(kind, How.ELSEWHERE)))
-                            .containsAnyOf("the fault hit the wrong target", "did not land", "has no controller for");
+                            .containsAnyOf("the fault hit the wrong target", "did not take effect", "has no controller for");
                 }));
     }
 

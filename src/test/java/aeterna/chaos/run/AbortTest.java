@@ -189,7 +189,7 @@ class AbortTest {
         var result =
                 rig.runner().run(rig.experiment().budget(Duration.ofSeconds(50)).inject(rig.fault.untilServed()));
         assertThat(result.verdict()).isEqualTo(Verdict.VOID);
-        assertThat(result.because()).isEqualTo("it hangs: not over within its budget of 50 s");
+        assertThat(result.because()).isEqualTo("the run exceeded its time limit of 50 s");
         assertThat(rig.machines.all()).allMatch(Machine::whole);
         assertThat(result.history().all(Entry.PhaseBegan.class).map(Entry.PhaseBegan::phase))
                 .contains(Phase.HEAL, Phase.READ_BACK, Phase.EVIDENCE);

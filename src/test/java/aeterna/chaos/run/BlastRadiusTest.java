@@ -47,7 +47,7 @@ class BlastRadiusTest {
 
         assertThat(result.verdict()).isEqualTo(Verdict.VOID);
         assertThat(result.because())
-                .isEqualTo("refused: the fault would hit 2 nodes of at most 1 and 1 zones of at most 0");
+                .isEqualTo("refused: the fault would hit 2 nodes (limit 1) and 1 zones (limit 0)");
         assertThat(world.state()).isEqualTo(before);
         assertThat(rig.journal.open("fake")).isEmpty();
     }
@@ -105,8 +105,8 @@ class BlastRadiusTest {
                         .filter(seen -> seen.source().equals("blast radius")))
                 .extracting(seen -> seen.subject() + " " + seen.what())
                 .containsExactly(
-                        "aeterna/restarted restarted on node-1, and was not aimed at",
-                        "aeterna/went went on node-2, and was not aimed at");
+                        "aeterna/restarted restarted on node-1 without being targeted",
+                        "aeterna/went terminated on node-2 without being targeted");
     }
 
     private static void seen(Recorder recorder, long at, String pod, String node, int restarts, boolean gone) {
@@ -119,6 +119,6 @@ class BlastRadiusTest {
         assertThat(BlastRadiusLimit.USUAL.exceededBy(BlastRadius.of(List.of("a/b"), List.of("node-1"), List.of())))
                 .isEmpty();
         assertThat(new BlastRadiusLimit(0, 4, 2).exceededBy(BlastRadius.of(List.of("a/b"), List.of(), List.of())))
-                .contains("1 pods of at most 0");
+                .contains("1 pods (limit 0)");
     }
 }

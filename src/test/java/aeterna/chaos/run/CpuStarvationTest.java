@@ -45,7 +45,7 @@ class CpuStarvationTest {
     void aLimitThatWasMissedByLessThanWasStolenIsNoBrokenPromise() {
         var weighed = aFifth().weigh(found(Verdict.BROKEN, 6_000));
         assertThat(weighed.verdict()).isEqualTo(Verdict.VOID);
-        assertThat(weighed.because()).contains("waiting for a CPU at most 1.2 s");
+        assertThat(weighed.because()).contains("CPU starvation at most 1.2 s");
     }
 
     @Test
@@ -106,8 +106,8 @@ class CpuStarvationTest {
         var weighed = busyForFourSeconds().weigh(outages(outage(18, 26)));
         assertThat(weighed.verdict()).isEqualTo(Verdict.VOID);
         assertThat(weighed.because())
-                .isEqualTo("too late; waiting for a CPU may explain the miss"
-                        + " (measured 8 s: timers 0 s, waiting for a CPU at most 4 s; promised 5 s)");
+                .isEqualTo("too late; CPU starvation may explain the missed limit"
+                        + " (measured 8 s: timers 0 s, CPU starvation at most 4 s; promised 5 s)");
     }
 
     @Test
@@ -191,8 +191,8 @@ class CpuStarvationTest {
         var weighed = fortySeconds(lockRanOut(), 12);
         assertThat(weighed.verdict()).isEqualTo(Verdict.BROKEN);
         assertThat(weighed.because())
-                .isEqualTo("too late; waiting for a CPU explains only a part of it"
-                        + " (measured 40 s: timers 15 s, waiting for a CPU at most 3 s; promised 30 s)");
+                .isEqualTo("too late; CPU starvation explains only part of the delay"
+                        + " (measured 40 s: timers 15 s, CPU starvation at most 3 s; promised 30 s)");
     }
 
     @Test
@@ -200,7 +200,7 @@ class CpuStarvationTest {
         var weighed = fortySeconds(lockRanOut(), 30);
         assertThat(weighed.verdict()).isEqualTo(Verdict.VOID);
         assertThat(weighed.because())
-                .contains("(measured 40 s: timers 15 s, waiting for a CPU at most 16 s; promised 30 s)");
+                .contains("(measured 40 s: timers 15 s, CPU starvation at most 16 s; promised 30 s)");
     }
 
     private static Histories floorOf(int seconds) {

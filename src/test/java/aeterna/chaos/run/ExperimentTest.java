@@ -36,6 +36,6 @@ class ExperimentTest {
         assertThatOneWith(Experiment::promise, "add .promise(…)");
         assertThatOneWith(Experiment::under, "add .under(…)");
         assertThatOneWith(one -> one.timeout(Duration.ZERO), ".timeout(");
-        assertThatOneWith(one -> one.warmUp(0), "warms up with nothing");
+        assertThatOneWith(one -> one.warmUp(0), ".warmUp(");
     }
 }

@@ -81,7 +81,7 @@ class InquiryTest {
         assertThat(result.verdict()).isEqualTo(Verdict.BROKEN);
         assertThat(asked(result)).hasSize(1);
         assertThat(result.because())
-                .contains(": 91 sessions wait for SyncRep; not whole again at the last look, after ")
+                .contains(": 91 sessions wait for SyncRep; still not fully redundant after ")
                 .endsWith("1 of 2 stream");
     }
 

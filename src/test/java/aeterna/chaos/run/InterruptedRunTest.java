@@ -43,7 +43,7 @@ class InterruptedRunTest {
         };
         var result = rig.runner().run(rig.experiment().inject(rig.fault.untilServed()));
         assertThat(Thread.interrupted()).isTrue();
-        assertThat(result.because()).isEqualTo("interrupted while it was to heal");
+        assertThat(result.because()).isEqualTo("interrupted during the phase 'remove fault'");
         assertThat(rig.machines.all()).allMatch(Machine::whole);
         assertThat(rig.journal.open("fake")).isEmpty();
     }

@@ -64,7 +64,7 @@ class LastMomentTest {
         var result = rig.runner().run(rig.experiment().inject(rig.fault));
         assertThat(result.verdict()).as(result.because()).isEqualTo(Verdict.HELD);
         assertThat(result.findings().get(1).because())
-                .contains("whole again after 49.5 s")
+                .contains("fully redundant after 49.5 s")
                 .contains("promised 60 s");
     }
 

@@ -39,14 +39,14 @@ class NothingProvenTest extends RunnerRig {
                         rig.machines.all().stream().allMatch(Machine::whole) ? Extent.NOTHING : Extent.LANDED,
                         "node-1 runs"));
         assertThat(runVoid(rig.experiment().inject(noOp)).because())
-                .isEqualTo("the fault did not land: NOTHING: node-1 runs");
+                .isEqualTo("the fault did not take effect: NOTHING: node-1 runs");
     }
 
     @Test
     void aFaultThatLandsOnSomeOnly() {
         rig.fault.seenBy(() -> new Observation(rig.fault.injected() ? Extent.PARTLY : Extent.NOTHING, "1 of 2 nodes"));
         assertThat(runVoid(rig.experiment().inject(rig.fault)).because())
-                .isEqualTo("the fault did not land: PARTLY: 1 of 2 nodes");
+                .isEqualTo("the fault did not take effect: PARTLY: 1 of 2 nodes");
     }
 
     @Test
@@ -62,7 +62,7 @@ class NothingProvenTest extends RunnerRig {
     void damageThatWasThereBefore() {
         rig.fault.seenBy(() -> new Observation(Extent.LANDED, "frozen since yesterday"));
         assertThat(runVoid(rig.experiment().inject(rig.fault)).because())
-                .isEqualTo("the damage was there before the fault: LANDED: frozen since yesterday");
+                .isEqualTo("the fault's effect was present before the injection: LANDED: frozen since yesterday");
         assertThat(rig.fault.injected()).isFalse();
     }
 
@@ -82,7 +82,7 @@ class NothingProvenTest extends RunnerRig {
         rig.fault.seenBy(() -> {
             throw FakeTime.hanging();
         });
-        assertThat(runVoid(rig.experiment().inject(rig.fault)).because()).contains("the witness saw nothing");
+        assertThat(runVoid(rig.experiment().inject(rig.fault)).because()).contains("the witness could not check");
         assertThat(rig.fault.injected()).isFalse();
     }
 
@@ -96,7 +96,7 @@ class NothingProvenTest extends RunnerRig {
             return new Observation(Extent.NOTHING, "");
         });
         assertThat(runVoid(rig.experiment().inject(rig.fault.untilServed())).because())
-                .isEqualTo("the fault did not land: NOTHING: the witness never had an answer");
+                .isEqualTo("the fault did not take effect: NOTHING: the witness never responded");
     }
 
     @Test
@@ -112,14 +112,14 @@ class NothingProvenTest extends RunnerRig {
             };
         });
         assertThat(runVoid(rig.experiment().inject(rig.fault.untilServed())).because())
-                .isEqualTo("the witness could not see whether the fault stayed in place");
+                .isEqualTo("the witness could not verify that the fault stayed in place");
     }
 
     @Test
     void aStackThatIsNotSteadyBefore() {
         rig.steady = new SteadyCheck.Look(false, "2 of 3 ready");
         assertThat(runVoid(rig.experiment().inject(rig.fault)).because())
-                .isEqualTo("not steady before the fault: everything ready: 2 of 3 ready (so for 2 min)");
+                .isEqualTo("not steady before the fault: everything ready: 2 of 3 ready (failing for 2 min)");
         assertThat(rig.fault.injected()).isFalse();
     }
 
@@ -127,7 +127,7 @@ class NothingProvenTest extends RunnerRig {
     void aStackThatIsNotAsItShallBegin() {
         var busy = SteadyCheck.named("operator at rest", () -> new SteadyCheck.Look(false, "it asked 2 s ago"));
         assertThat(runVoid(rig.experiment().beginWhen(busy).inject(rig.fault)).because())
-                .isEqualTo("not steady before the fault: operator at rest: it asked 2 s ago (so for 2 min)");
+                .isEqualTo("not steady before the fault: operator at rest: it asked 2 s ago (failing for 2 min)");
         assertThat(rig.fault.injected()).isFalse();
     }
 
@@ -145,15 +145,15 @@ class NothingProvenTest extends RunnerRig {
             }
         };
         assertThat(runVoid(rig.experiment().steadyWhen(hung).inject(rig.fault)).because())
-                .contains("standbys streaming: could not be seen: no answer in time");
+                .contains("standbys streaming: the check could not run: timed out");
     }
 
     @Test
     void aTestbedThatCannotDoIt() {
         rig.fault.requires(Capability.MACHINE_POWER);
         assertThat(runVoid(rig.experiment().inject(rig.fault)).because())
-                .isEqualTo("not applicable: this testbed (fake) cannot do [MACHINE_POWER],"
-                        + " for which it needs machines that can be switched off");
+                .isEqualTo("not applicable: this testbed (fake) lacks [MACHINE_POWER]:"
+                        + " the fault needs nodes that can be powered off");
     }
 
     @Test
@@ -161,7 +161,7 @@ class NothingProvenTest extends RunnerRig {
         rig.journal.announce("fake", "an earlier fault", List.of(new Undo.Thaw(new TreeSet<>(Set.of("node-2")))));
         rig.machines.failing("thaw");
         assertThat(rig.runner().run(failover(1)).because())
-                .startsWith("could not heal leftovers of earlier runs: not everything could be undone:"
+                .startsWith("could not roll back leftover faults: the rollback is incomplete:"
                         + " Thaw[nodes=[node-2]]");
         assertThat(rig.fault.injected()).isFalse();
     }
@@ -170,7 +170,7 @@ class NothingProvenTest extends RunnerRig {
     void clientsThatNeverRan() {
         rig.service.down();
         assertThat(runVoid(rig.experiment().inject(rig.fault)).because())
-                .isEqualTo("the clients never ran: write new had 0 of 4 OK requests, last error: connection refused");
+                .isEqualTo("the clients did not warm up: write new had 0 of 4 successful requests, last error: connection refused");
         assertThat(rig.fault.injected()).isFalse();
     }
 
@@ -180,7 +180,7 @@ class NothingProvenTest extends RunnerRig {
             throw new Problem("port 8000 is taken", "Free it.");
         });
         assertThat(runVoid(broken.inject(rig.fault)).because())
-                .isEqualTo("could not start the workloads: port 8000 is taken. Free it.");
+                .isEqualTo("could not start clients: port 8000 is taken. Free it.");
     }
 
     @Test
@@ -200,7 +200,7 @@ class NothingProvenTest extends RunnerRig {
         });
         // Healing cannot read the journal either: that is told and replaces nothing.
         assertThat(runVoid(rig.experiment().inject(rig.fault.untilServed())).because())
-                .startsWith("could not inject: ")
+                .startsWith("could not inject fault: ")
                 .contains("journal.jsonl");
         assertThat(rig.fault.injected()).isFalse();
         assertThat(rig.machines.acts()).isEmpty();
@@ -212,7 +212,7 @@ class NothingProvenTest extends RunnerRig {
             throw new IllegalStateException("node-2 is gone");
         });
         var result = runVoid(rig.experiment().inject(rig.fault.untilServed()));
-        assertThat(result.because()).isEqualTo("could not inject: node-2 is gone");
+        assertThat(result.because()).isEqualTo("could not inject fault: node-2 is gone");
         assertThat(result.cause()).get().isInstanceOf(IllegalStateException.class);
         assertThat(rig.machines.acts()).containsExactly("freeze [node-1]", "thaw [node-1]");
         assertThat(rig.journal.open("fake")).isEmpty();
@@ -224,7 +224,7 @@ class NothingProvenTest extends RunnerRig {
             throw new StackOverflowError();
         });
         assertThat(runVoid(rig.experiment().inject(rig.fault.untilServed())).because())
-                .isEqualTo("could not inject: StackOverflowError");
+                .isEqualTo("could not inject fault: StackOverflowError");
     }
 
     @Test
@@ -244,7 +244,7 @@ class NothingProvenTest extends RunnerRig {
                 .inject(rig.fault.freezing(rig.machines, "node-1").untilServed()));
         assertThat(result.verdict()).isEqualTo(Verdict.VOID);
         assertThat(result.because())
-                .isEqualTo("could not inject: the API server that answers is not this testbed's. Nothing was"
+                .isEqualTo("could not inject fault: the API server that answers is not this testbed's. Nothing was"
                         + " touched.");
         assertThat(rig.machines.acts()).isEmpty();
         assertThat(rig.journal.open("fake")).isEmpty();
@@ -256,7 +256,7 @@ class NothingProvenTest extends RunnerRig {
         rig.machines.failing("thaw");
         var result = run(rig.experiment().inject(rig.fault.untilServed()));
         assertThat(result.verdict()).isEqualTo(Verdict.VOID);
-        assertThat(result.because()).startsWith("could not heal: not everything could be undone");
+        assertThat(result.because()).startsWith("could not remove fault: the rollback is incomplete");
         assertThat(rig.journal.open("fake")).hasSize(1);
     }
 
@@ -264,7 +264,7 @@ class NothingProvenTest extends RunnerRig {
     void damageThatIsStillThereAfterHealing() {
         rig.fault.undo(THAW);
         assertThat(runVoid(rig.experiment().inject(rig.fault.untilServed())).because())
-                .isEqualTo("the damage was still there after healing");
+                .isEqualTo("the fault was still in effect after its rollback");
     }
 
     @Test
@@ -274,7 +274,7 @@ class NothingProvenTest extends RunnerRig {
         });
         rig.machines.failing("thaw");
         var result = run(rig.experiment().inject(rig.fault.untilServed()));
-        assertThat(result.because()).isEqualTo("could not inject: the cause");
+        assertThat(result.because()).isEqualTo("could not inject fault: the cause");
         assertThat(result.history().all(Entry.Voided.class).map(Entry.Voided::because))
                 .hasSize(2);
     }
@@ -296,7 +296,7 @@ class NothingProvenTest extends RunnerRig {
                 });
         var result = run(rig.experiment().under(unread).inject(rig.fault));
         assertThat(result.verdict()).isEqualTo(Verdict.VOID);
-        assertThat(result.because()).isEqualTo("no acknowledged write lost: never read back: the writes of write new");
+        assertThat(result.because()).isEqualTo("no acknowledged write lost: the writes of write new could not be read back");
     }
 
     @Test
@@ -319,7 +319,7 @@ class NothingProvenTest extends RunnerRig {
         };
         var result = run(failover(2).promise(crashing, Promises.noAcknowledgedWriteLost()));
         assertThat(result.verdict()).isEqualTo(Verdict.VOID);
-        assertThat(result.because()).isEqualTo("all is well: its checker crashed: division by zero");
+        assertThat(result.because()).isEqualTo("all is well: the checker crashed: division by zero");
         assertThat(result.findings().get(1).verdict()).isEqualTo(Verdict.HELD);
     }
 
@@ -332,7 +332,7 @@ class NothingProvenTest extends RunnerRig {
         });
         var result = run(rig.experiment().inject(rig.fault));
         assertThat(result.verdict()).isEqualTo(Verdict.VOID);
-        assertThat(result.because()).contains("the prober itself stalled, and the limit lies within the error");
+        assertThat(result.because()).contains("the load generator stalled, and the limit is within the measurement error");
     }
 
     @Test
@@ -351,6 +351,6 @@ class NothingProvenTest extends RunnerRig {
                 .linger(Duration.ofSeconds(10))
                 .timeout(Duration.ofSeconds(10)));
         assertThat(result.verdict()).isEqualTo(Verdict.VOID);
-        assertThat(result.because()).contains("quitter stopped working before the end");
+        assertThat(result.because()).contains("quitter stopped sending requests before the observation ended");
     }
 }

@@ -59,7 +59,7 @@ class RunnerTest extends RunnerRig {
             assertThat(phases(result.history())).containsExactly(Phase.values());
             assertThat(rig.progress)
                     .hasSize(12)
-                    .startsWith("1 heal leftovers of earlier runs (all steps within 605 s)", "2 steady?");
+                    .startsWith("1 roll back leftover faults (time limit for all phases: 605 s)", "2 check steady state");
             var served = result.findings().get(0);
             assertThat(served.measured().orElseThrow().minusSeconds(12).abs()).isLessThanOrEqualTo(served.error());
             assertThat(served.error()).isLessThan(Rig.SPACING.plusMillis(10));
@@ -119,7 +119,7 @@ class RunnerTest extends RunnerRig {
             var result = run(rig.experiment().inject(rig.fault.untilServed(Duration.ofSeconds(20))));
 
             assertThat(result.verdict()).isEqualTo(Verdict.HELD);
-            assertThat(result.findings().get(0).because()).isEqualTo("no client noticed anything");
+            assertThat(result.findings().get(0).because()).isEqualTo("no client saw an outage");
             var history = result.history();
             assertThat(history.healedAt().orElseThrow() - history.injectedAt().orElseThrow())
                     .isGreaterThanOrEqualTo(Duration.ofSeconds(20).toNanos());
@@ -149,7 +149,7 @@ class RunnerTest extends RunnerRig {
             assertThat(Duration.ofNanos(history.healedAt().orElseThrow()
                             - history.injectedAt().orElseThrow()))
                     .isBetween(Duration.ofSeconds(60), Duration.ofMillis(60_500));
-            assertThat(result.because()).contains("was served again after 100 s");
+            assertThat(result.because()).contains("recovered after 100 s");
         }
 
         @Test
@@ -236,7 +236,7 @@ class RunnerTest extends RunnerRig {
             assertThat(result.history()
                             .all(Entry.Trouble.class)
                             .map(trouble -> trouble.where() + ": " + trouble.what()))
-                    .containsExactly("observer: no watch", "pod logs: no such pod", "events: no answer within 30 s");
+                    .containsExactly("observer: no watch", "pod logs: no such pod", "events: no response within 30 s");
             assertThat(folder.resolve("evidence/nodes.txt")).hasContent("node-1");
         }
     }
@@ -248,7 +248,7 @@ class RunnerTest extends RunnerRig {
             var result = run(failover(47));
             assertThat(result.verdict()).isEqualTo(Verdict.BROKEN);
             assertThat(result.because())
-                    .contains("served again after 47 s (±0.0")
+                    .contains("recovered after 47 s (±0.0")
                     .contains("promised 30 s");
         }
 
@@ -257,7 +257,7 @@ class RunnerTest extends RunnerRig {
             rig.fault.doing(rig.service::down);
             var result = run(rig.experiment().inject(rig.fault));
             assertThat(result.verdict()).isEqualTo(Verdict.BROKEN);
-            assertThat(result.because()).contains("was still not served when the clients stopped");
+            assertThat(result.because()).contains("had not recovered when the clients stopped");
         }
 
         @ParameterizedTest

@@ -66,7 +66,7 @@ class StallingProberTest {
         var result = run(2);
         assertThat(result.verdict()).as(result.because()).isEqualTo(Verdict.HELD);
         assertThat(result.history().all(Entry.Trouble.class).map(Entry.Trouble::what))
-                .containsExactly("unsettled for 30 s before the fault: write new could not keep its schedule");
+                .containsExactly("not stable for 30 s before the fault: write new fell behind its request schedule");
     }
 
     @Test

@@ -68,7 +68,7 @@ class StopConditionsTest {
         assertThat(runs()).as("neither repeated nor followed by other trials").isEqualTo(1);
 
         assertThat(run(Duration.ofMinutes(10)).because())
-                .isEqualTo("not begun after the run was stopped: alert CheckoutDown: fires {severity=page}");
+                .isEqualTo("not started, because the run was stopped: alert CheckoutDown: fires {severity=page}");
         assertThat(runs()).isEqualTo(1);
     }
 
@@ -97,7 +97,7 @@ class StopConditionsTest {
             throw new Problem("Alertmanager cannot be asked", "See that it can.");
         });
         assertThat(run(Duration.ofMinutes(10)).because())
-                .isEqualTo("aborted: alert CheckoutDown: cannot be asked any more: Alertmanager cannot be asked."
+                .isEqualTo("aborted: alert CheckoutDown: can no longer be queried: Alertmanager cannot be asked."
                         + " See that it can.");
         assertThat(Duration.ofNanos(rig.time.nanos())).isLessThan(Duration.ofMinutes(1));
     }
@@ -111,7 +111,7 @@ class StopConditionsTest {
                 })));
         assertThatThrownBy(both::demand)
                 .isInstanceOf(Problem.class)
-                .hasMessage("nothing is begun:\n  one: fires\n  two: nothing answers. See.");
+                .hasMessage("a stop condition prevents the run:\n  one: fires\n  two: nothing answers. See.");
     }
 
     @Test
@@ -119,7 +119,7 @@ class StopConditionsTest {
         assertThat(stops.look()).isEmpty();
         alert = () -> new Look(false, "fires");
         assertThat(stops.look()).contains("alert CheckoutDown: fires");
-        assertThat(run(Duration.ofMinutes(10)).because()).startsWith("not begun after");
+        assertThat(run(Duration.ofMinutes(10)).because()).startsWith("not started, because");
         assertThat(rig.fault.injected()).isFalse();
     }
 
@@ -148,7 +148,7 @@ class StopConditionsTest {
     @CsvSource({"DaemonSet/metrics, Running", "Cluster/db, Running", "'', Failed"})
     void aPodBesideThatSuffersEndsTheRun(String owner, String phase) {
         assertThat(losing(owner, phase).because())
-                .isEqualTo("aborted: pods beside: shop/beside stopped being Ready, and was not aimed at");
+                .isEqualTo("aborted: other pods stay Ready: shop/beside stopped being Ready without being targeted");
         assertThat(stops.because()).isPresent();
     }
 

@@ -115,6 +115,6 @@ class AckedWritesTest {
 
         assertThatThrownBy(() -> AckedWrites.through(store).start(time, entries::add))
                 .isInstanceOf(Problem.class)
-                .hasMessageContaining("through the store: connection refused");
+                .hasMessageContaining("connect to the store: connection refused");
     }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.client.Endpoint;
-import aeterna.chaos.client.HttpEndpoint;
+import aeterna.chaos.aeterna.client.HttpEndpoint;
 import aeterna.chaos.client.SqlEndpoint;
 import aeterna.chaos.client.TcpEndpoint;
 import aeterna.chaos.fakes.FakeTime;

@@ -88,7 +88,7 @@ class OpenLoopTest {
         assertThat(ops().stream().filter(op -> op.outcome() == Outcome.UNKNOWN)).hasSize(10);
         assertThat(ops().stream().filter(op -> op.outcome() == Outcome.SHED))
                 .hasSizeGreaterThan(480)
-                .allMatch(op -> op.ended() == op.scheduled() && op.error().equals("10 requests are in flight already"));
+                .allMatch(op -> op.ended() == op.scheduled() && op.error().equals("10 requests are already in flight"));
     }
 
     @Test
@@ -113,7 +113,7 @@ class OpenLoopTest {
         time.pass(Duration.ofSeconds(3));
         assertThat(ops())
                 .isNotEmpty()
-                .allMatch(op -> op.outcome() == expected && op.error().equals("no answer within 1 s"));
+                .allMatch(op -> op.outcome() == expected && op.error().equals("no response within 1 s"));
     }
 
     @Test
@@ -143,7 +143,7 @@ class OpenLoopTest {
         assertThat(asked.size() - before).isLessThanOrEqualTo(52); // those that could still make their deadline
         assertThat(ops().stream().filter(op -> op.outcome() == Outcome.SHED))
                 .hasSizeGreaterThan(1_400)
-                .allMatch(op -> op.error().startsWith("the prober was late by "));
+                .allMatch(op -> op.error().startsWith("the load generator was late by "));
     }
 
     @Test

@@ -69,6 +69,6 @@ class RisingTest {
         }));
         assertThat(waves(history)).isEqualTo(2);
         assertThat(history.all(Entry.Trouble.class).map(Entry.Trouble::what))
-                .contains("no more clients yet: no answer");
+                .contains("could not add clients yet: no answer");
     }
 }

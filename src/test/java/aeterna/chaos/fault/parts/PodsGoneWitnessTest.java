@@ -28,6 +28,6 @@ class PodsGoneWitnessTest {
         cluster.pods.remove("api-1");
         assertThat(witness.look())
                 .isEqualTo(new Observation(
-                        Extent.LANDED, "aeterna/api-1 (uid api-1-1) is gone, by the API server's word alone"));
+                        Extent.LANDED, "aeterna/api-1 (uid api-1-1) is gone, according to the API server only"));
     }
 }
