@@ -92,7 +92,8 @@ class AttributionTest {
         route(20.1, "postgres-rw").route(20.1, "postgres-r", "postgres-2").route(25, "postgres-rw", "postgres-1");
         assertThat(words(split(28)))
                 .containsExactly("detect 10100", "decide + promote + publish endpoints 5000", "reconnect 3000");
-        assertThat(split(28).shares().get(1).end()).isEqualTo("postgres-rw routes to postgres-1 again, without a failover");
+        assertThat(split(28).shares().get(1).end())
+                .isEqualTo("postgres-rw routes to postgres-1 again, without a failover");
     }
 
     @Test

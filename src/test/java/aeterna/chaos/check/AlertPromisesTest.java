@@ -74,7 +74,8 @@ class AlertPromisesTest {
     @Test
     void anAlertThatNeverEnds() {
         watched().fired(50, "NodeGone");
-        assertThatIs(over(60), Verdict.BROKEN, "NodeGone was still firing at the end, 100 s after the fault was removed");
+        assertThatIs(
+                over(60), Verdict.BROKEN, "NodeGone was still firing at the end, 100 s after the fault was removed");
         assertThatIs(over(600), Verdict.VOID, "still firing");
     }
 

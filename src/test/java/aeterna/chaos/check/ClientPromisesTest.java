@@ -63,10 +63,8 @@ class ClientPromisesTest {
     void servedAfterHealingCountsFromThere() {
         writesStop();
         histories.add(new Entry.Healed(Duration.ofSeconds(15).toNanos()));
-        assertThatIs(
-                Promises.servedAfterHealingWithin(Duration.ofSeconds(5)), Verdict.HELD, "write recovered 3");
-        assertThatIs(
-                Promises.servedAfterHealingWithin(Duration.ofSeconds(2)), Verdict.BROKEN, "write recovered 3");
+        assertThatIs(Promises.servedAfterHealingWithin(Duration.ofSeconds(5)), Verdict.HELD, "write recovered 3");
+        assertThatIs(Promises.servedAfterHealingWithin(Duration.ofSeconds(2)), Verdict.BROKEN, "write recovered 3");
     }
 
     @Test
@@ -95,7 +93,9 @@ class ClientPromisesTest {
         told(5);
         assertThatIs(Promises.promotionsAtMost(1), Verdict.HELD, "1 promoted");
         assertThatIs(
-                Promises.promotionsAtMost(0), Verdict.BROKEN, "pg-1 (timeline 4) before the fault, and by pg-2 (timeline 5)");
+                Promises.promotionsAtMost(0),
+                Verdict.BROKEN,
+                "pg-1 (timeline 4) before the fault, and by pg-2 (timeline 5)");
     }
 
     @Test

@@ -231,8 +231,7 @@ class OutagesTest {
         assertThat(judge(schedule.history()).because()).startsWith("c recovered after 1.2 s (±0.");
         var stallAlone =
                 servedUntilTheAct().ok(20, 80).late(80, 120).ok(120, 160).end();
-        assertThat(judge(stallAlone.history()).because())
-                .isEqualTo("no measurable outage; at most 4.1 s");
+        assertThat(judge(stallAlone.history()).because()).isEqualTo("no measurable outage; at most 4.1 s");
     }
 
     @Test
@@ -389,7 +388,7 @@ class OutagesTest {
                 .ok(450, 900)
                 .end();
         var promise = Promises.servedAgainWithin(LIMIT);
-        assertThat(promise.judge(histories.history()).because()).doesNotContain("undone");
+        assertThat(promise.judge(histories.history()).because()).doesNotContain("after the fault was removed");
 
         histories.add(new Entry.Healed(Duration.ofSeconds(7).toNanos()));
         assertThat(promise.judge(histories.history()).because())

@@ -65,7 +65,10 @@ class PodPromisesTest {
                 .api(15, "d", "node-4", true, false)
                 .api(16, "b", "node-2", false, true);
         histories.end(30_000);
-        assertThatIs(Promises.neverFewerReady("api", 2), Verdict.HELD, "the lowest number of Ready pods was 2, 1 s after the fault");
+        assertThatIs(
+                Promises.neverFewerReady("api", 2),
+                Verdict.HELD,
+                "the lowest number of Ready pods was 2, 1 s after the fault");
     }
 
     @Test
@@ -75,7 +78,9 @@ class PodPromisesTest {
                 .api(13, "b", "node-2", true, false);
         histories.end(30_000);
         assertThatIs(
-                Promises.neverFewerReady("api", 2), Verdict.BROKEN, "the lowest number of Ready pods was 1, 2 s after the fault");
+                Promises.neverFewerReady("api", 2),
+                Verdict.BROKEN,
+                "the lowest number of Ready pods was 1, 2 s after the fault");
     }
 
     @Test
@@ -184,7 +189,10 @@ class PodPromisesTest {
         seen(31, "s-1", "node-2", STORE, false, true);
         assertThatIs(Promises.noCollateralRestarts(), Verdict.BROKEN, "x/b restarted, x/s-1 terminated");
         assertThatIs(Promises.noCollateralRestartsExcept("store"), Verdict.BROKEN, "x/b restarted");
-        assertThatIs(Promises.noCollateralRestartsExcept("store", "api"), Verdict.HELD, "no collateral restart among 5 pods");
+        assertThatIs(
+                Promises.noCollateralRestartsExcept("store", "api"),
+                Verdict.HELD,
+                "no collateral restart among 5 pods");
     }
 
     @Test

@@ -49,7 +49,8 @@ class RedundantAgainWithinTest {
     void rejectsWholeTooLate() {
         healed(30_000).looked(44_000, false).looked(44_500, true);
         assertThat(judge().verdict()).isEqualTo(Verdict.BROKEN);
-        assertThat(judge().because()).startsWith("fully redundant after 14.3 s (±0.255 s), promised 10 s from the removal of the fault");
+        assertThat(judge().because())
+                .startsWith("fully redundant after 14.3 s (±0.255 s), promised 10 s from the removal of the fault");
     }
 
     @Test

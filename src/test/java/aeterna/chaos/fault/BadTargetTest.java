@@ -132,7 +132,8 @@ class BadTargetTest {
     void theControlPlane(FaultKind kind) {
         var server = node("node-0");
         var pod = target("the pod", BlastRadius.of(List.of("aeterna/app-1"), List.of(), List.of()));
-        assertRefused(on(kind, pod, server, server), "node-0", "the control-plane node, which node faults never target");
+        assertRefused(
+                on(kind, pod, server, server), "node-0", "the control-plane node, which node faults never target");
     }
 
     @ParameterizedTest

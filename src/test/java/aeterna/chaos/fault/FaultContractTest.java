@@ -250,7 +250,8 @@ class FaultContractTest {
     private static void assertVoid(Result result) {
         assertThat(result.verdict()).as(result.because()).isEqualTo(Verdict.VOID);
         assertThat(result.because())
-                .containsAnyOf("did not take effect", "hit the wrong target", "could not inject", "did not stay in place");
+                .containsAnyOf(
+                        "did not take effect", "hit the wrong target", "could not inject", "did not stay in place");
     }
 
     @ParameterizedTest

@@ -147,7 +147,7 @@ class OrphanHealerTest {
         assertThat(machines.all()).allMatch(Machine::whole);
         assertThat(log).hasSize(2);
         assertThat(log.get(0)).startsWith("not rolled back yet: the rollback is incomplete: Thaw");
-        assertThat(log.get(1)).startsWith("undone: ");
+        assertThat(log.get(1)).startsWith("rolled back: ");
     }
 
     @Test

@@ -59,7 +59,7 @@ class AlertWatchTest {
             silent = true;
             time.pass(Duration.ofSeconds(5));
         }
-        assertThat(observed()).noneMatch(line -> line.contains("over"));
+        assertThat(observed()).noneMatch(line -> line.contains("resolved"));
         assertThat(entries).filteredOn(RunEvent.WatchLost.class::isInstance).hasSize(1);
     }
 

@@ -102,7 +102,8 @@ class SabotageIT {
         return kinds.stream()
                 .map(kind -> dynamicTest(kind + " that does nothing", () -> {
                     var result = run(kind, How.NOTHING);
-                    assertThat(whyVoid(result)).containsAnyOf("did not take effect", "could not inject", "still not injected");
+                    assertThat(whyVoid(result))
+                            .containsAnyOf("did not take effect", "could not inject", "still not injected");
                     assertThat(result.history().all(Entry.Sighted.class))
                             .allMatch(look -> look.sighting().seen() == Extent.NOTHING);
                 }));
@@ -132,7 +133,8 @@ class SabotageIT {
         return OF_ONE.stream()
                 .map(kind -> dynamicTest(kind + " that reaches another", () -> {
                     assertThat(whyVoid(run(kind, How.ELSEWHERE)))
-                            .containsAnyOf("the fault hit the wrong target", "did not take effect", "has no controller for");
+                            .containsAnyOf(
+                                    "the fault hit the wrong target", "did not take effect", "has no controller for");
                 }));
     }
 

@@ -46,8 +46,7 @@ class BlastRadiusTest {
         var result = rig.runner(world.testbed()).run(freezesAZone().bound(new BlastRadiusLimit(0, 1, 0)));
 
         assertThat(result.verdict()).isEqualTo(Verdict.VOID);
-        assertThat(result.because())
-                .isEqualTo("refused: the fault would hit 2 nodes (limit 1) and 1 zones (limit 0)");
+        assertThat(result.because()).isEqualTo("refused: the fault would hit 2 nodes (limit 1) and 1 zones (limit 0)");
         assertThat(world.state()).isEqualTo(before);
         assertThat(rig.journal.open("fake")).isEmpty();
     }

@@ -161,8 +161,8 @@ class NothingProvenTest extends RunnerRig {
         rig.journal.announce("fake", "an earlier fault", List.of(new Undo.Thaw(new TreeSet<>(Set.of("node-2")))));
         rig.machines.failing("thaw");
         assertThat(rig.runner().run(failover(1)).because())
-                .startsWith("could not roll back leftover faults: the rollback is incomplete:"
-                        + " Thaw[nodes=[node-2]]");
+                .startsWith(
+                        "could not roll back leftover faults: the rollback is incomplete:" + " Thaw[nodes=[node-2]]");
         assertThat(rig.fault.injected()).isFalse();
     }
 
@@ -170,7 +170,8 @@ class NothingProvenTest extends RunnerRig {
     void clientsThatNeverRan() {
         rig.service.down();
         assertThat(runVoid(rig.experiment().inject(rig.fault)).because())
-                .isEqualTo("the clients did not warm up: write new had 0 of 4 successful requests, last error: connection refused");
+                .isEqualTo(
+                        "the clients did not warm up: write new had 0 of 4 successful requests, last error: connection refused");
         assertThat(rig.fault.injected()).isFalse();
     }
 
@@ -296,7 +297,8 @@ class NothingProvenTest extends RunnerRig {
                 });
         var result = run(rig.experiment().under(unread).inject(rig.fault));
         assertThat(result.verdict()).isEqualTo(Verdict.VOID);
-        assertThat(result.because()).isEqualTo("no acknowledged write lost: the writes of write new could not be read back");
+        assertThat(result.because())
+                .isEqualTo("no acknowledged write lost: the writes of write new could not be read back");
     }
 
     @Test
@@ -332,7 +334,8 @@ class NothingProvenTest extends RunnerRig {
         });
         var result = run(rig.experiment().inject(rig.fault));
         assertThat(result.verdict()).isEqualTo(Verdict.VOID);
-        assertThat(result.because()).contains("the load generator stalled, and the limit is within the measurement error");
+        assertThat(result.because())
+                .contains("the load generator stalled, and the limit is within the measurement error");
     }
 
     @Test

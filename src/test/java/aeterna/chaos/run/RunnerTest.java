@@ -59,7 +59,8 @@ class RunnerTest extends RunnerRig {
             assertThat(phases(result.history())).containsExactly(Phase.values());
             assertThat(rig.progress)
                     .hasSize(12)
-                    .startsWith("1 roll back leftover faults (time limit for all phases: 605 s)", "2 check steady state");
+                    .startsWith(
+                            "1 roll back leftover faults (time limit for all phases: 605 s)", "2 check steady state");
             var served = result.findings().get(0);
             assertThat(served.measured().orElseThrow().minusSeconds(12).abs()).isLessThanOrEqualTo(served.error());
             assertThat(served.error()).isLessThan(Rig.SPACING.plusMillis(10));
@@ -247,9 +248,7 @@ class RunnerTest extends RunnerRig {
         void aMissIsMeasuredNotTimedOut() {
             var result = run(failover(47));
             assertThat(result.verdict()).isEqualTo(Verdict.BROKEN);
-            assertThat(result.because())
-                    .contains("recovered after 47 s (±0.0")
-                    .contains("promised 30 s");
+            assertThat(result.because()).contains("recovered after 47 s (±0.0").contains("promised 30 s");
         }
 
         @Test

@@ -5,8 +5,8 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.aeterna.client.HttpEndpoint;
+import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.SqlEndpoint;
 import aeterna.chaos.client.TcpEndpoint;
 import aeterna.chaos.fakes.FakeTime;
