@@ -51,7 +51,7 @@ final class Marks {
     /** The stages whose end was seen; reconnecting ends with the outage. No stage ends before the one before it. */
     Map<Stage, StageMark> all() {
         var stageMarks = new EnumMap<Stage, StageMark>(Stage.class);
-        stageMarks.put(Stage.RECONNECT, new StageMark(outage.to(), outage.client() + " got a response"));
+        stageMarks.put(Stage.RECONNECT, new StageMark(outage.to(), outage.client() + " was answered"));
         var before = outage.to();
         // Roles are asked for once a second and may be known later than what follows from them: a later stage's end
         // bounds it.

@@ -212,7 +212,7 @@ class AttributionTest {
         route(72, "headless", "postgres-2").route(75, "postgres-rw", "postgres-1");
         assertThat(split(99).shares())
                 .extracting(Share::end)
-                .containsExactly("postgres-r routes to postgres-2", "api write got a response");
+                .containsExactly("postgres-r routes to postgres-2", "api write was answered");
     }
 
     @Test

@@ -43,7 +43,9 @@ class FaultReferenceTest {
     void eachFaultIsListedOnceInBothTables() {
         var names = Stream.of(FaultKind.values()).map(kind -> "`" + kind + "`").toList();
         for (var column : List.of("effect", "witness")) {
-            assertThat(PAGE.with("fault", column)).extracting(row -> row.get("fault")).containsExactlyInAnyOrderElementsOf(names);
+            assertThat(PAGE.with("fault", column))
+                    .extracting(row -> row.get("fault"))
+                    .containsExactlyInAnyOrderElementsOf(names);
         }
     }
 
@@ -55,7 +57,9 @@ class FaultReferenceTest {
         var safety = row(kind, "witness");
         var targets = kind.aims().stream().map(Object::toString).collect(Collectors.joining(", "));
 
-        assertThat(usage).containsEntry("effect", kind.description()).containsEntry("target", targets.isEmpty() ? "none" : targets);
+        assertThat(usage)
+                .containsEntry("effect", kind.description())
+                .containsEntry("target", targets.isEmpty() ? "none" : targets);
         assertThat(usage.get("Java")).startsWith("`" + fault.getClass().getSimpleName() + ".");
         assertThat(numbers(usage.get("parameters and defaults"))).containsAll(numbers(fault.toString()));
         assertThat(safety).containsEntry("witness", kind.witness());
@@ -64,7 +68,8 @@ class FaultReferenceTest {
 
     static Stream<Method> otherFaults() {
         return Stream.of(FaultKind.class.getMethods())
-                .filter(method -> Modifier.isStatic(method.getModifiers()) && Fault.class.isAssignableFrom(method.getReturnType()));
+                .filter(method -> Modifier.isStatic(method.getModifiers())
+                        && Fault.class.isAssignableFrom(method.getReturnType()));
     }
 
     @ParameterizedTest
@@ -84,15 +89,22 @@ class FaultReferenceTest {
     @Test
     void theJavaColumnNamesEveryPublicFaultAndOnlyExistingMethods() throws ClassNotFoundException, IOException {
         var home = Fault.class.getPackageName();
-        var calls = PAGE.codeIn("Java").stream().map(call -> call.split("[.(]", -1)).toList();
+        var calls =
+                PAGE.codeIn("Java").stream().map(call -> call.split("[.(]", -1)).toList();
         for (var call : calls) {
-            assertThat(Class.forName(home + "." + call[0]).getMethods()).extracting(Method::getName).contains(call[1]);
+            assertThat(Class.forName(home + "." + call[0]).getMethods())
+                    .extracting(Method::getName)
+                    .contains(call[1]);
         }
         var faults = new ArrayList<String>();
         try (var sources = Files.list(Path.of("harness/java", home.replace('.', '/')))) {
-            for (var file : sources.map(path -> path.getFileName().toString()).filter(name -> name.matches("\\w+\\.java")).toList()) {
+            for (var file : sources.map(path -> path.getFileName().toString())
+                    .filter(name -> name.matches("\\w+\\.java"))
+                    .toList()) {
                 var type = Class.forName(home + "." + file.replace(".java", ""));
-                if (Fault.class.isAssignableFrom(type) && !type.isInterface() && Modifier.isPublic(type.getModifiers())) {
+                if (Fault.class.isAssignableFrom(type)
+                        && !type.isInterface()
+                        && Modifier.isPublic(type.getModifiers())) {
                     faults.add(type.getSimpleName());
                 }
             }
@@ -104,19 +116,30 @@ class FaultReferenceTest {
     void everyCapabilityIsExplained() {
         assertThat(PAGE.with("capability"))
                 .extracting(row -> List.of(row.get("capability"), row.get("the cluster must have")))
-                .containsExactlyInAnyOrderElementsOf(Stream.of(Capability.values()).map(one -> List.of("`" + one + "`", one.inWords())).toList());
+                .containsExactlyInAnyOrderElementsOf(Stream.of(Capability.values())
+                        .map(one -> List.of("`" + one + "`", one.inWords()))
+                        .toList());
     }
 
     private static void assertRollbackAndNeeds(Map<String, String> row, Fault fault) {
         assertThat(row.get("rollback").equals("none")).as("has no rollback").isEqualTo(fault instanceof OneShotFault);
-        assertThat(code(row.get("needs"))).containsExactlyInAnyOrderElementsOf(fault.requires().stream().map(Capability::name).toList());
+        assertThat(code(row.get("needs")))
+                .containsExactlyInAnyOrderElementsOf(
+                        fault.requires().stream().map(Capability::name).toList());
     }
 
     private static Map<String, String> row(FaultKind kind, String column) {
-        return PAGE.with("fault", column).stream().filter(row -> row.get("fault").equals("`" + kind + "`")).findFirst().orElseThrow();
+        return PAGE.with("fault", column).stream()
+                .filter(row -> row.get("fault").equals("`" + kind + "`"))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static List<String> numbers(String text) {
-        return Pattern.compile("\\d+").matcher(text).results().map(MatchResult::group).toList();
+        return Pattern.compile("\\d+")
+                .matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .toList();
     }
 }

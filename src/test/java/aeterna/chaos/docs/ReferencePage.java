@@ -37,12 +37,16 @@ record ReferencePage(List<Map<String, String>> rows) {
 
     /** The rows of the tables that have all these columns. */
     List<Map<String, String>> with(String... headings) {
-        return rows.stream().filter(row -> row.keySet().containsAll(List.of(headings))).toList();
+        return rows.stream()
+                .filter(row -> row.keySet().containsAll(List.of(headings)))
+                .toList();
     }
 
     /** Every code span in the columns with that heading. */
     List<String> codeIn(String heading) {
-        return with(heading).stream().flatMap(row -> code(row.get(heading)).stream()).toList();
+        return with(heading).stream()
+                .flatMap(row -> code(row.get(heading)).stream())
+                .toList();
     }
 
     static List<String> code(String cell) {
@@ -50,7 +54,10 @@ record ReferencePage(List<Map<String, String>> rows) {
     }
 
     private static List<String> cells(String line) {
-        return Stream.of(line.substring(1).split("\\|", -1)).limit(line.chars().filter(c -> c == '|').count() - 1).map(String::strip).toList();
+        return Stream.of(line.substring(1).split("\\|", -1))
+                .limit(line.chars().filter(c -> c == '|').count() - 1)
+                .map(String::strip)
+                .toList();
     }
 
     private static List<String> lines(Path file) {
