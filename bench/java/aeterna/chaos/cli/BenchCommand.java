@@ -6,13 +6,13 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Measures the harness itself; each measurement is a sub-command of its own. */
-@Command(name = "bench", description = "Measure the harness itself.", synopsisSubcommandLabel = "MEASUREMENT")
+@Command(name = "bench", description = "Benchmark the harness.", synopsisSubcommandLabel = "BENCHMARK")
 final class BenchCommand implements Runnable {
     @Spec
     private CommandSpec spec;
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "no measurement was named");
+        throw new ParameterException(spec.commandLine(), "no benchmark was specified");
     }
 }

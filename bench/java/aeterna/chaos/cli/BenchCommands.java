@@ -14,10 +14,18 @@ public final class BenchCommands implements CommandProvider {
                         .addSubcommand(new BenchCrashCommand(cliContext))
                         .addSubcommand(new BenchZoneCommand(cliContext))
                         .addSubcommand(new BenchFaultsCommand(cliContext))
-                        .addSubcommand(new BenchForeignCommand(cliContext))
+                        .addSubcommand(new BenchExistingClusterCommand(cliContext))
+                        .addSubcommand(hidden("foreign", new BenchExistingClusterCommand(cliContext)))
                         .addSubcommand(new BenchAuditCommand(cliContext))
                         .addSubcommand(new BenchJudgeCommand(cliContext))
                         .addSubcommand(new BenchFirstRunCommand(cliContext)),
                 new CrashSubjectCommand(cliContext));
+    }
+
+    /** A command under its earlier name. Picocli would list an alias in the help. */
+    private static CommandLine hidden(String name, Object command) {
+        var commandLine = new CommandLine(command).setCommandName(name);
+        commandLine.getCommandSpec().usageMessage().hidden(true);
+        return commandLine;
     }
 }

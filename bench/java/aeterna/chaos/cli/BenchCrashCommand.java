@@ -5,20 +5,18 @@ import aeterna.chaos.bench.CrashTrial;
 import aeterna.chaos.bench.CrashWay;
 import aeterna.chaos.cluster.NodeStatus;
 import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.fault.FaultKind;
 import aeterna.chaos.journal.ResidueAudit;
 import aeterna.chaos.journal.Watcher;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.process.Invocation;
-import aeterna.chaos.stack.Profile;
 import aeterna.chaos.time.Timekeeper;
-import aeterna.chaos.wiring.StackRequest;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,16 +25,14 @@ import picocli.CommandLine.Option;
 /** Measures what faults leave on the testbed when their process is killed. */
 @Command(
         name = "crash",
-        description = {
-            "Measure what is left of a fault when its process is killed with SIGKILL: the JVM, the launcher with its"
-                    + " whole",
-            "process group, or Maven, in turn; at random instants, over every fault."
-        },
+        description = "Measure what a fault leaves behind when the harness is killed with SIGKILL.",
         footer = {
             "",
-            "Needs the warm testbed with the stack (./chaos up), or without it and --bare; about a minute a trial."
-                    + " Target: nothing is left after 30 s, every time. Raw results go to reports/bench/.",
-            "Exit code: 0 the target was met, 1 it was missed, 2 usage or environment."
+            "Kills the JVM, the launcher's process group or Maven in turn, at random times, for every fault. Needs a running testbed"
+                    + " with the stack (./chaos up), or --bare. A trial takes about a minute."
+                    + " Target: nothing remains after 30 s in any trial."
+                    + " Raw results go to reports/bench/.",
+            "Exit code: 0 the target was met, 1 it was missed, 2 usage or environment error."
         })
 final class BenchCrashCommand implements Callable<Integer> {
     private final CliContext cliContext;
@@ -48,34 +44,30 @@ final class BenchCrashCommand implements Callable<Integer> {
             names = "--trials",
             paramLabel = "N",
             defaultValue = "40",
-            description = "How many processes are killed (default: ${DEFAULT-VALUE}).")
+            description = "The number of processes to kill (default: ${DEFAULT-VALUE}).")
     private int trials;
 
     @Option(
             names = "--seed",
             paramLabel = "N",
             defaultValue = "1",
-            description = "Where faults and instants come from (default: ${DEFAULT-VALUE}).")
+            description = "The seed for faults and kill times (default: ${DEFAULT-VALUE}).")
     private long seed;
 
-    @Option(
-            names = "--fault",
-            paramLabel = "NAME",
-            split = ",",
-            description = "Only these faults, by name; every one unless given.")
+    @Option(names = "--fault", paramLabel = "NAME", split = ",", description = "The faults to inject (default: all).")
     private List<String> faults = List.of();
 
     @Option(
             names = "--way",
             paramLabel = "WAY",
             split = ",",
-            description = "What to kill: ${COMPLETION-CANDIDATES}; all of them in turn unless given.")
+            description = "What to kill: ${COMPLETION-CANDIDATES} (default: each in turn).")
     private List<CrashWay> ways = CrashBench.everyWay();
 
-    @Option(names = "--bare", description = "On a testbed without the stack: only the faults that need none.")
+    @Option(names = "--bare", description = "Use a testbed without the stack, and only the faults that need no stack.")
     private boolean bare;
 
-    @Option(names = "--resume", description = "Go on where the latest measurement was interrupted.")
+    @Option(names = "--resume", description = "Resume the latest interrupted measurement.")
     private boolean resume;
 
     BenchCrashCommand(CliContext cliContext) {
@@ -94,12 +86,12 @@ final class BenchCrashCommand implements Callable<Integer> {
         var time = Timekeeper.system();
         var subject = CrashSubjectCommand.subject(cliContext, options.name());
         var all = bare ? subject.faultsThatAim() : subject.faults();
-        faults.stream().filter(name -> !all.contains(name)).findFirst().ifPresent(unknown -> {
-            throw new Problem("there is no fault '" + unknown + "'", "Name some of " + String.join(", ", all) + ".");
+        var chosen = faults.stream().map(FaultKind::currentName).toList();
+        chosen.stream().filter(name -> !all.contains(name)).findFirst().ifPresent(unknown -> {
+            throw new Problem("unknown fault '" + unknown + "'", "Choose from " + String.join(", ", all) + ".");
         });
         try (Testbed testbed = options.testbed(harness.provider(cliContext.progress()))) {
-            var stack = harness.stack(
-                    testbed, Profile.read(cliContext.home().resolve("stack"), StackRequest.PROFILE), Map.of(), time);
+            var stack = BenchStack.on(testbed, cliContext.home(), time);
             var setup = new CrashBench.Setup(
                     testbed.name(),
                     harness.journal(time, Watcher.none()),
@@ -112,7 +104,7 @@ final class BenchCrashCommand implements Callable<Integer> {
                             cliContext.programs(),
                             time,
                             cliContext.console().out())
-                    .run(trials, faults.isEmpty() ? all : faults, ways, cliContext.benches(), resume);
+                    .run(trials, chosen.isEmpty() ? all : chosen, ways, cliContext.benches(), resume);
             return met ? ExitCode.OK : ExitCode.MISSED;
         }
     }
@@ -171,7 +163,7 @@ final class BenchCrashCommand implements Callable<Integer> {
                 step.failed("see below");
                 throw new Problem(
                         "the tests do not compile: " + compiled.out() + compiled.err(),
-                        "Put that right, or leave Maven out with --way=jvm,launcher.");
+                        "Fix the tests, or skip Maven with --way=jvm,launcher.");
             }
         }
     }

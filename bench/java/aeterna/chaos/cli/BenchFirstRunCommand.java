@@ -18,12 +18,12 @@ import picocli.CommandLine.Parameters;
 /** Measures the way of a new user to the first verdict. */
 @Command(
         name = "first-run",
-        description = "Measure how long the first verdict takes on a machine that has nothing yet, step by step.",
+        description = "Measure each step to the first verdict on a machine without images or caches.",
         footer = {
             "",
-            "Removes the images that this checkout has built, which no testbed may use then, and works with empty"
-                    + " caches in a folder of its own, 5 GB; its testbed and that folder are removed again, the images"
-                    + " stay. ./chaos itself is compiled already. Raw results go to reports/bench/.",
+            "Removes the images that this checkout has built, so no testbed may be using them. Uses empty caches in a temporary"
+                    + " directory (5 GB). Afterwards it removes its testbed and that directory, and keeps the new images."
+                    + " Compiling ./chaos is not measured. Raw results go to reports/bench/.",
             "Exit code: that of the run."
         })
 final class BenchFirstRunCommand implements Callable<Integer> {
@@ -39,9 +39,7 @@ final class BenchFirstRunCommand implements Callable<Integer> {
             description = "The experiment to run (default: ${DEFAULT-VALUE}).")
     private String scenario;
 
-    @Option(
-            names = "--with-images",
-            description = "Measure it where the images are at hand: nothing is removed before.")
+    @Option(names = "--with-images", description = "Keep the existing images, and measure with them.")
     private boolean withImages;
 
     BenchFirstRunCommand(CliContext cliContext) {
@@ -63,8 +61,10 @@ final class BenchFirstRunCommand implements Callable<Integer> {
                             cliContext.console().out())
                     .run(chaos.and(List.of("run", scenario, "--name", TESTBED)), cliContext.benches());
         } finally {
-            must(chaos.and(List.of("down", "--name", TESTBED)), "its testbed could not be removed");
-            must(Invocation.of("rm", "-rf", "--one-file-system", caches.toString()), "its caches could not be removed");
+            must(chaos.and(List.of("down", "--name", TESTBED)), "the benchmark's testbed could not be removed");
+            must(
+                    Invocation.of("rm", "-rf", "--one-file-system", caches.toString()),
+                    "the benchmark's caches could not be removed");
         }
     }
 
@@ -93,7 +93,7 @@ final class BenchFirstRunCommand implements Callable<Integer> {
     private void must(Invocation invocation, String otherwise) {
         var answer = cliContext.programs().capture(invocation.atMost(PATIENCE));
         if (!answer.ok()) {
-            throw new Problem(otherwise + ": " + answer.err().strip(), "Run `" + invocation + "` by hand.");
+            throw new Problem(otherwise + ": " + answer.err().strip(), "Run `" + invocation + "` manually.");
         }
     }
 }

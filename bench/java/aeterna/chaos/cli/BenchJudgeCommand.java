@@ -32,14 +32,13 @@ import picocli.CommandLine.Spec;
 /** Measures how many planted defects the judge catches. */
 @Command(
         name = "judge",
-        description =
-                "Run planted defects and sound controls through the judge, and compare each verdict and cause with the right one.",
+        description = "Check that planted defects and healthy controls get the correct verdict and cause.",
         footer = {
             "",
             "Without --live the stack and the clock are simulated: it takes a minute and needs no Docker. Targets: no defect is HELD,"
                     + " 95%% of the defects have the right verdict and cause, no control is BROKEN,"
                     + " and ten times the history takes at most twelve times as long to judge.",
-            "Exit code: 0 every target met, 1 one missed, 2 usage or environment."
+            "Exit code: 0 every target met, 1 one missed, 2 usage or environment error."
         })
 final class BenchJudgeCommand implements Callable<Integer> {
     private final CliContext cliContext;
@@ -87,8 +86,8 @@ final class BenchJudgeCommand implements Callable<Integer> {
                 .findFirst()
                 .ifPresent(option -> {
                     throw new Problem(
-                            option.longestName() + " is about a testbed, and the simulation has none",
-                            "Add --live, or leave it out.");
+                            option.longestName() + " applies to a testbed, but the simulation has none",
+                            "Add --live, or omit the option.");
                 });
         var runs =
                 new SimulatedRuns(Files.createDirectories(cliContext.benches().resolve("judge")));

@@ -9,15 +9,13 @@ import picocli.CommandLine.Option;
 /** Measures how true measured outages are, and what the prober costs. */
 @Command(
         name = "probe",
-        description = {
-            "Measure how true measured outages are, against servers that keep their own record of their downtime",
-            "(0.25, 1 and 5 s, refusing and silent) while every core is busy, and what the prober itself costs."
-        },
+        description = "Measure the accuracy of outage measurements, and the CPU usage of the clients.",
         footer = {
             "",
-            "Needs no Docker; about 17 minutes. Targets: p99 of the error under 30 ms, under a quarter of a core for"
-                    + " 200 requests a second. Raw results go to reports/bench/.",
-            "Exit code: 0 every target met, 1 one missed, 2 usage or environment."
+            "Uses servers that record their own downtime (0.25, 1 and 5 s; refusing or not responding) while every CPU is busy."
+                    + " Needs no Docker, and takes about 17 minutes. Targets: p99 error under 30 ms, and under 0.25 CPU for 200 requests"
+                    + " per second. Raw results go to reports/bench/.",
+            "Exit code: 0 every target met, 1 one missed, 2 usage or environment error."
         })
 final class BenchProbeCommand implements Callable<Integer> {
     private final CliContext cliContext;
@@ -26,10 +24,10 @@ final class BenchProbeCommand implements Callable<Integer> {
             names = "--trials",
             paramLabel = "N",
             defaultValue = "100",
-            description = "How often each downtime of each kind is measured (default: ${DEFAULT-VALUE}).")
+            description = "The number of measurements of each downtime (default: ${DEFAULT-VALUE}).")
     private int trials;
 
-    @Option(names = "--resume", description = "Go on where the latest measurement was interrupted.")
+    @Option(names = "--resume", description = "Resume the latest interrupted measurement.")
     private boolean resume;
 
     BenchProbeCommand(CliContext cliContext) {

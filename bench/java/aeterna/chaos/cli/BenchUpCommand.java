@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 /** Measures how long a testbed, and the stack on it, take to be made and found again, and what they use idle. */
 @Command(
         name = "up",
-        description = "Measure how long the testbed takes to be made, found again and removed, and what it uses idle.",
+        description = "Measure the time to create, reuse and remove the testbed, and its idle resource usage.",
         footer = {"", "The testbed of that name is removed before every round. Raw results go to reports/bench/."})
 final class BenchUpCommand implements Runnable {
     /** Finding a warm testbed is a matter of seconds; past this something hangs. */
@@ -34,18 +34,19 @@ final class BenchUpCommand implements Runnable {
             names = "--rounds",
             paramLabel = "N",
             defaultValue = "3",
-            description = "How often (default: ${DEFAULT-VALUE}).")
+            description = "The number of rounds (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(
             names = "--stack",
-            description = "Deploy the stack too: its images are got first, and its time until steady counts.")
+            description =
+                    "Also deploy the stack, and measure the time until it is steady. Its images are prepared first.")
     private boolean withStack;
 
     @Option(
             names = "--beside",
             paramLabel = "PROVIDER",
-            description = "Measure the same testbed made by another provider too, in turn, and compare phase by phase.")
+            description = "Also measure this provider, in alternating rounds, and compare each phase.")
     private String beside;
 
     @Mixin
@@ -68,7 +69,8 @@ final class BenchUpCommand implements Runnable {
             requests.add(request.by(TestbedDefaults.provider(beside)));
             if (requests.get(1).provider().equals(request.provider())) {
                 throw new Problem(
-                        "both testbeds would be made by " + request.provider(), "Name another provider with --beside.");
+                        "both testbeds would be created by " + request.provider(),
+                        "Specify another provider with --beside.");
             }
         }
         var harness = options.harness(cliContext);
@@ -96,7 +98,7 @@ final class BenchUpCommand implements Runnable {
         var again = options.again(cliContext.launcher(), request, withStack ? stackOptions.again() : "--bare");
         var output = cliContext.programs().capture(Invocation.of(again).atMost(FIND));
         if (!output.ok()) {
-            throw new Problem("the warm testbed was not found again: " + output.err(), "Run `./chaos up` by hand.");
+            throw new Problem("the running testbed could not be reused: " + output.err(), "Run `./chaos up` manually.");
         }
     }
 }

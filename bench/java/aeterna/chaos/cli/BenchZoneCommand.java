@@ -11,16 +11,13 @@ import picocli.CommandLine.Option;
 /** Measures how close together a zone's nodes fail, and whether they come back as they were. */
 @Command(
         name = "zone",
-        description = {
-            "Measure how close together the nodes of a zone are frozen, isolated and switched off, and whether the"
-                    + " zone comes",
-            "back with the same addresses and data."
-        },
+        description =
+                "Measure how simultaneously a zone's nodes fail, and whether they return with their addresses and data.",
         footer = {
             "",
-            "Needs the warm testbed (./chaos up), with or without the stack. Targets: 250 ms, every time. Raw results"
-                    + " go to reports/bench/.",
-            "Exit code: 0 the target was met, 1 it was missed, 2 usage or environment."
+            "Freezes, isolates and powers off a zone. Needs a running testbed (./chaos up), with or without the stack."
+                    + " Target: all nodes fail within 250 ms in every round. Raw results go to reports/bench/.",
+            "Exit code: 0 the target was met, 1 it was missed, 2 usage or environment error."
         })
 final class BenchZoneCommand implements Callable<Integer> {
     private final CliContext cliContext;
@@ -32,7 +29,7 @@ final class BenchZoneCommand implements Callable<Integer> {
             names = "--rounds",
             paramLabel = "N",
             defaultValue = "10",
-            description = "How often each way (default: ${DEFAULT-VALUE}).")
+            description = "The number of measurements of each fault (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
     BenchZoneCommand(CliContext cliContext) {

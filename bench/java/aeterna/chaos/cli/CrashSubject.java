@@ -1,5 +1,6 @@
 package aeterna.chaos.cli;
 
+import aeterna.chaos.aeterna.plan.AeternaFaults;
 import aeterna.chaos.bench.CrashBench;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.Fault;
@@ -26,11 +27,8 @@ import aeterna.chaos.process.Programs;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.RunContext;
 import aeterna.chaos.run.Runner;
-import aeterna.chaos.stack.Profile;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.wiring.Harness;
-import aeterna.chaos.wiring.StackAims;
-import aeterna.chaos.wiring.StackRequest;
 import aeterna.chaos.workload.Connector;
 import aeterna.chaos.workload.OpenLoop;
 import aeterna.chaos.workload.Reader;
@@ -48,8 +46,8 @@ import java.util.Random;
 import java.util.TreeMap;
 
 /**
- * A process that breaks something on the warm testbed in order to be killed meanwhile: a real run of the runner, with
- * journal and watcher, of which only clients and promises are empty.
+ * Injects a fault on the running testbed so that the benchmark can kill this process meanwhile. It uses the real runner, journal and
+ * watcher, with an idle client and no promise.
  */
 public final class CrashSubject {
     private final Path home;
@@ -98,8 +96,8 @@ public final class CrashSubject {
     }
 
     private Map<String, Fault> faults(Testbed found, Timekeeper time) {
-        var stack = harness().stack(found, profile(), Map.of(), time);
-        var aims = StackAims.of(found, stack);
+        var stack = BenchStack.on(found, home, time);
+        var aims = AeternaFaults.aims(found, stack);
         var faults = new LinkedHashMap<String, Fault>();
         for (var kind : FaultKind.values()) {
             var fault = kind.on(aims);
@@ -120,10 +118,9 @@ public final class CrashSubject {
                 var watcher = harness.watcher(time)) {
             watcher.start();
             var faults = faults(found, time);
-            var chosen = faults.get(fault);
+            var chosen = faults.get(FaultKind.currentName(fault));
             if (chosen == null) {
-                throw new Problem(
-                        "there is no fault '" + fault + "'", Nearest.remedy(fault, List.copyOf(faults.keySet())));
+                throw new Problem("unknown fault '" + fault + "'", Nearest.remedy(fault, List.copyOf(faults.keySet())));
             }
             var experiment = Experiment.that("a crash leaves nothing")
                     .steadyWhen(nothing())
@@ -170,11 +167,8 @@ public final class CrashSubject {
     private Testbed find(Harness harness) {
         return harness.provider(Progress.none())
                 .find(testbed)
-                .orElseThrow(() -> new Problem("there is no testbed " + testbed, "Make it with `./chaos up`."));
-    }
-
-    private Profile profile() {
-        return Profile.read(home.resolve("stack"), StackRequest.PROFILE);
+                .orElseThrow(() ->
+                        new Problem("the testbed " + testbed + " does not exist", "Create it with `./chaos up`."));
     }
 
     private static Path temporary() {
@@ -194,7 +188,7 @@ public final class CrashSubject {
     }
 
     private static SteadyCheck nothing() {
-        return SteadyCheck.named("nothing is asked of the stack", () -> {
+        return SteadyCheck.named("no steady state is required", () -> {
             return new SteadyCheck.Look(true, "");
         });
     }

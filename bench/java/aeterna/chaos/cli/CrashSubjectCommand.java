@@ -5,17 +5,17 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Breaks something on the warm testbed in order to be killed; for {@code bench crash} alone. */
-@Command(name = "crash-subject", hidden = true, description = "Break something, to be killed meanwhile (bench crash).")
+@Command(name = "crash-subject", hidden = true, description = "Inject a fault and wait to be killed, for bench crash.")
 final class CrashSubjectCommand implements Runnable {
     private final CliContext cliContext;
 
     @Mixin
     private TestbedOptions options;
 
-    @Option(names = "--fault", required = true, paramLabel = "NAME", description = "What to break.")
+    @Option(names = "--fault", required = true, paramLabel = "NAME", description = "The fault to inject.")
     private String fault;
 
-    @Option(names = "--seed", required = true, paramLabel = "N", description = "Where every choice comes from.")
+    @Option(names = "--seed", required = true, paramLabel = "N", description = "The seed of all random choices.")
     private long seed;
 
     CrashSubjectCommand(CliContext cliContext) {

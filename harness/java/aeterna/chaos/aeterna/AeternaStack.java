@@ -18,10 +18,10 @@ import java.util.Optional;
 
 /** Aeterna's HA stack on a testbed. */
 public class AeternaStack extends ComponentStack {
-    /** Where all of it is. */
+    /** The stack's namespace. */
     public static final String NAMESPACE = "aeterna";
 
-    /** Its components, in the order in which they are applied and can come up. */
+    /** The stack's components, in dependency order. */
     public static final StackDefinition DEFINITION = new StackDefinition(
             NAMESPACE,
             List.of(
@@ -40,12 +40,12 @@ public class AeternaStack extends ComponentStack {
 
     private final ComponentAccess access;
 
-    /** Nothing of it is deployed yet. */
+    /** Creates the stack without deploying it. */
     public AeternaStack(StackSettings settings) {
         this(DEFINITION, settings);
     }
 
-    /** The same of other components: those of the definition must be there. */
+    /** Creates the stack from a definition that replaces some components. */
     protected AeternaStack(StackDefinition definition, StackSettings settings) {
         this(definition, settings, ComponentAccess.ALL);
     }
@@ -56,6 +56,7 @@ public class AeternaStack extends ComponentStack {
     }
 
     /** The stack for a scenario that uses those components and their dependencies. Its checks still cover all that is deployed. */
+    @Override
     public final AeternaStack limitedTo(Collection<String> used) {
         return new AeternaStack(
                 DEFINITION, settings(), new ComponentAccess(PartialStack.leftOut(used, profile(), false)));
@@ -80,7 +81,7 @@ public class AeternaStack extends ComponentStack {
         return component(Postgres.class);
     }
 
-    /** The pool of connections before it. */
+    /** The connection pooler in front of the database. */
     public Pooler pooler() {
         return component(Pooler.class);
     }
@@ -95,7 +96,7 @@ public class AeternaStack extends ComponentStack {
         return component(Cache.class);
     }
 
-    /** The servers that tell policy engines of new data. */
+    /** The OPAL servers, which notify policy engines of new data. */
     public Opal opal() {
         return component(Opal.class);
     }
@@ -105,12 +106,12 @@ public class AeternaStack extends ComponentStack {
         return component(Backup.class);
     }
 
-    /** What watches over it. */
+    /** Prometheus and Alertmanager. */
     public Monitoring monitoring() {
         return component(Monitoring.class);
     }
 
-    /** Beside what every stack has: the zones' own clients, and alerts. */
+    /** Adds the clients in each zone and the alerts to the usual observers. */
     @Override
     public List<Observer> observers(Timekeeper time) {
         var observers = new ArrayList<>(super.observers(time));

@@ -1,21 +1,20 @@
 package aeterna.chaos.cli;
 
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Lists the flaws of the stack that its manifests alone show. */
+/** Audits the built-in stack's manifests against its profile. */
 @Command(
         name = "manifests",
-        description =
-                "List what the stack cannot be, as its manifests alone show: pods without a place, budgets that block"
-                        + " or overlap, selectors that match no pod, fields that Kubernetes does not have. Takes the"
-                        + " options of ./chaos up, and neither engine nor cluster: a component is upstream's where"
-                        + " --flavour or --images says real, else ours.",
+        description = "Compare the findings in the built-in stack's manifests with the known issues of its profile.",
         footer = {
             "",
-            "Exit code: 0 it is what the profile knows of itself, 1 something else was found or is gone, 2 usage or"
-                    + " environment."
+            "Finds unschedulable pods, PodDisruptionBudgets that block or overlap, selectors that match no pod, and unknown fields."
+                    + " Takes the options of ./chaos up, and needs neither Docker nor a cluster. A component uses its upstream image"
+                    + " only if --flavor or --images specifies real.",
+            "Exit code: 0 the findings are the known issues, 1 a finding is new or missing, 2 usage or environment error."
         })
 final class AuditManifestsCommand implements Callable<Integer> {
     private final CliContext cliContext;
@@ -34,14 +33,17 @@ final class AuditManifestsCommand implements Callable<Integer> {
     public Integer call() {
         var configured = profile.read(cliContext.home());
         var topology = options.request(cliContext, configured).topology();
-        var flaws = options.harness(cliContext).audit(configured, options.flavours(cliContext.home()), topology);
+        var flaws = options.harness(cliContext)
+                .plan(options.flavours(cliContext.home()), Optional.empty())
+                .manifestFindings(configured, topology)
+                .orElseThrow();
         var out = cliContext.console().out();
         flaws.lines().forEach(out::println);
         var deviation = flaws.deviation(configured.name());
         deviation.ifPresent(cliContext.console()::say);
         if (deviation.isEmpty()) {
             out.printf(
-                    "profile %s on %s: %d flaws, all of them known%n",
+                    "profile %s on %s: %d findings, all of them known issues%n",
                     configured.name(), topology.name(), flaws.found().size());
         }
         return deviation.isEmpty() ? ExitCode.OK : ExitCode.FOUND;

@@ -6,6 +6,7 @@ import aeterna.chaos.junit.FromPage;
 import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.time.DurationText;
+import aeterna.chaos.wiring.Stacks;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Arrays;
@@ -24,14 +25,18 @@ import org.junit.platform.commons.support.ReflectionSupport;
 import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 
-/** The scenarios that there are, found by their annotation, in the order of what the page says. */
+/** The scenarios of a stack, found by their annotation. */
 record Catalogue(List<Class<?>> classes) {
-    private static final String PACKAGE = "aeterna.chaos.scenarios";
 
-    /** Every scenario class on the class path, by the first number of the page that it names. */
+    /** The scenarios of the built-in stack. */
     static Catalogue onClassPath() {
+        return in(Stacks.BUILT_IN_SCENARIOS);
+    }
+
+    /** Every scenario class of a package, ordered by the first requirement that it tests. */
+    static Catalogue in(String scenarioPackage) {
         return new Catalogue(ReflectionSupport.findAllClassesInPackage(
-                        PACKAGE, type -> AnnotationSupport.isAnnotated(type, ChaosScenario.class), name -> true)
+                        scenarioPackage, type -> AnnotationSupport.isAnnotated(type, ChaosScenario.class), name -> true)
                 .stream()
                 .sorted(Comparator.<Class<?>>comparingInt(type -> place(sources(type)))
                         .thenComparing(Class::getSimpleName))
@@ -153,8 +158,8 @@ record Catalogue(List<Class<?>> classes) {
                 .toList();
         if (chosen.isEmpty()) {
             throw new Problem(
-                    "there is no such scenario in the group '" + group + "'",
-                    "./chaos list names the scenarios and their groups.");
+                    "no selected scenario is in the group '" + group + "'",
+                    "./chaos list shows the scenarios and their groups.");
         }
         return chosen;
     }
@@ -172,7 +177,7 @@ record Catalogue(List<Class<?>> classes) {
             var known = new TreeSet<String>();
             all.forEach(one -> known.addAll(List.of(className(one.method()), shortName(one.method()), one.toString())));
             all.forEach(one -> known.addAll(groups(one.method())));
-            throw new Problem("there is no scenario '" + name + "'", Nearest.remedy(name, known));
+            throw new Problem("unknown scenario '" + name + "'", Nearest.remedy(name, known));
         }
         return found;
     }

@@ -14,17 +14,17 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * What commands are made from; every part can be replaced in tests.
+ * The dependencies of all commands. Tests can replace each of them.
  *
- * @param home the project's folder
- * @param environment this process's variables
+ * @param home the project directory
+ * @param environment the environment variables
  * @param console where commands write to
  * @param clock the machine's clocks
  * @param programs other programs of this machine
  */
 public record CliContext(
         Path home, Map<String, String> environment, Console console, Timekeeper clock, Programs programs) {
-    /** The parts of a real run; the launcher gives the project's folder in the system property {@code chaos.home}. */
+    /** The parts of a real run; the launcher gives the project directory in the system property {@code chaos.home}. */
     static CliContext ofProcess() {
         Map<String, String> environment = Environment.ofProcess();
         return new CliContext(

@@ -1,19 +1,13 @@
 package aeterna.chaos.cli;
 
-import aeterna.chaos.cluster.Rollout;
 import aeterna.chaos.console.Console;
 import aeterna.chaos.expect.PromisePage;
-import aeterna.chaos.fault.FaultKind;
-import aeterna.chaos.junit.EveryFault;
-import aeterna.chaos.junit.Loss;
-import aeterna.chaos.junit.PossibleLosses;
+import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Shard;
-import aeterna.chaos.own.OwnManifests;
 import aeterna.chaos.own.StackFile;
 import aeterna.chaos.stack.RealFlavours;
 import aeterna.chaos.time.DurationText;
-import aeterna.chaos.wiring.OwnRequest;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,10 +19,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Lists the scenarios, the faults that they are made of, or whose software the stack can run. */
-@Command(
-        name = "list",
-        description = "List the scenarios and their experiments, the catalogue of faults, or upstream's software.")
+/** Lists the scenarios, the faults, or the upstream images. */
+@Command(name = "list", description = "List the scenarios, the faults, or the upstream images of a stack.")
 final class ListCommand implements Runnable {
     private final CliContext cliContext;
     private final Console console;
@@ -37,20 +29,31 @@ final class ListCommand implements Runnable {
     enum Listing {
         SCENARIOS,
         FAULTS,
-        FLAVOURS
+        FLAVORS;
+
+        static Listing of(String word) {
+            return switch (word.toLowerCase(Locale.ROOT)) {
+                case "scenarios" -> SCENARIOS;
+                case "faults" -> FAULTS;
+                case "flavors", "flavours" -> FLAVORS;
+                default ->
+                    throw new Problem(
+                            "cannot list '" + word + "'",
+                            Nearest.remedy(word, List.of("scenarios", "faults", "flavors")));
+            };
+        }
     }
 
     @Parameters(
             arity = "0..1",
-            paramLabel = "scenarios|faults|flavours",
-            defaultValue = "SCENARIOS",
+            paramLabel = "scenarios|faults|flavors",
             description = "What to list (default: scenarios).")
-    private Listing listing = Listing.SCENARIOS;
+    private String word = "scenarios";
 
     @Option(
             names = "--stack",
             paramLabel = "FILE",
-            description = "What can be taken from a stack of your own, as that file describes it.")
+            description = "List a custom stack's default faults. With 'faults', list all that it can aim.")
     private Path own;
 
     @Mixin
@@ -73,6 +76,7 @@ final class ListCommand implements Runnable {
 
     @Override
     public void run() {
+        var listing = Listing.of(word);
         var part = Shard.parse(shard);
         if (group != null && (part.isEmpty() || listing != Listing.SCENARIOS)) {
             throw new Problem(
@@ -80,22 +84,26 @@ final class ListCommand implements Runnable {
                     "Use it as in ./chaos list --shard 1/4 --group gate.");
         }
         if (part.isPresent()) {
-            shard(part.get());
+            shard(part.get(), listing);
             return;
         }
+        if (listing == Listing.FLAVORS && (own != null || context.isGiven())) {
+            throw new Problem("only the built-in stack has flavors", "Omit --stack and --context.");
+        }
+        var faults = new FaultListing(cliContext);
         if (context.isGiven()) {
-            lossesThere();
+            faults.inExistingCluster(context.cluster(cliContext), context.stack(Optional.ofNullable(own), List.of()));
             return;
         }
         if (own != null) {
-            losses();
+            faults.ofCustomStack(StackFile.read(own), listing == Listing.FAULTS);
             return;
         }
         if (listing == Listing.FAULTS) {
-            faults();
+            faults.catalogue();
             return;
         }
-        if (listing == Listing.FLAVOURS) {
+        if (listing == Listing.FLAVORS) {
             flavours();
             return;
         }
@@ -106,7 +114,7 @@ final class ListCommand implements Runnable {
             var about = page.named(sources.toArray(String[]::new)).stream()
                     .findFirst()
                     .map(PromisePage.PageLine::section)
-                    .orElse("Not on the page");
+                    .orElse("Other scenarios");
             if (!about.equals(section)) {
                 section = about;
                 console.out().println((section.isEmpty() ? "" : "\n") + about);
@@ -121,18 +129,18 @@ final class ListCommand implements Runnable {
         }
         console.out().println();
         console.out()
-                .println("./chaos run NAME…  runs some of them: a scenario, Scenario.experiment,"
-                        + " 'Scenario.experiment[case]', or a group; ./chaos run all of them.");
+                .println("./chaos run NAME…  runs a scenario, Scenario.experiment,"
+                        + " 'Scenario.experiment[case]' or a group. Without a name it runs all scenarios.");
     }
 
-    private void shard(Shard part) {
-        if (context.isGiven() || own != null || listing == Listing.FLAVOURS) {
+    private void shard(Shard part, Listing listing) {
+        if (context.isGiven() || own != null || listing == Listing.FLAVORS) {
             throw new Problem(
-                    "--shard lists only the scenarios and the faults of the catalogue",
-                    "./chaos run --stack FILE --shard I/N --dry-run shows the losses of a shard.");
+                    "--shard lists only the scenarios and the faults of the built-in stack",
+                    "./chaos run --stack FILE --shard I/N --dry-run shows the faults of a shard.");
         }
         var usually = listing == Listing.FAULTS
-                ? EveryFault.experiments(EveryFault.chosen(""))
+                ? new FaultListing(cliContext).durations()
                 : Catalogue.durations(Catalogue.onClassPath().chosen(List.of(), group));
         var plan = part.split(usually);
         plan.experiments().stream()
@@ -149,46 +157,6 @@ final class ListCommand implements Runnable {
         }
     }
 
-    private void losses() {
-        var file = StackFile.read(own);
-        if (file.source().isEmpty()) {
-            console.out()
-                    .println("# and, for each Deployment and StatefulSet that is there, kill-pod-abruptly[NAME]"
-                            + " and kill-pod-gracefully[NAME]");
-        }
-        var manifests = OwnManifests.of(file, cliContext.programs());
-        if (file.source().isPresent()) {
-            Loss.demandKnown(new OwnRequest(file, List.of()), manifests);
-        }
-        Loss.of(manifests.controllers(), manifests.deployments(), file)
-                .forEach(loss -> console.out().println(loss.name()));
-    }
-
-    /** In a cluster that is not the harness's own: what can be tried first, then why the rest cannot. */
-    private void lossesThere() {
-        var stack = context.stack(Optional.ofNullable(own), List.of());
-        try (var testbed = context.cluster(cliContext).find(stack)) {
-            var rollouts = testbed.cluster().rollouts(stack.file().namespace());
-            var losses = Loss.there(
-                    rollouts.stream().map(Rollout::name).toList(),
-                    rollouts.stream()
-                            .filter(rollout -> rollout.kind().equals("Deployment"))
-                            .map(Rollout::name)
-                            .toList(),
-                    stack.file());
-            var possible = PossibleLosses.on(testbed);
-            losses.stream()
-                    .filter(loss -> possible.obstacle(loss).isEmpty())
-                    .forEach(loss -> console.out().println(loss.name()));
-            losses.forEach(loss -> possible.obstacle(loss).ifPresent(why -> notThere(loss.name(), why)));
-            possible.beyond(losses).forEach(this::notThere);
-        }
-    }
-
-    private void notThere(String name, String why) {
-        console.out().printf("# not there: %-36s %s%n", name, why);
-    }
-
     private void flavours() {
         RealFlavours.read(cliContext.home().resolve("stack"))
                 .components()
@@ -203,45 +171,23 @@ final class ListCommand implements Runnable {
                             .ifPresent(source -> console.out().printf("  %-18s %s%n", "operator", source));
                     upstreamComponent
                             .onlyWhenAsked()
-                            .ifPresent(why -> console.out().printf("  %-18s %s%n", "only when asked", why));
+                            .ifPresent(why -> console.out().printf("  %-18s %s%n", "only on request", why));
                     upstreamComponent
                             .lacks()
                             .forEach((what, why) -> console.out().printf("  lacks %-12s %s%n", what, why));
                 });
         console.out().println();
         console.out()
-                .println("./chaos up --flavour COMPONENT=real  runs upstream's; auto, which is usual, where its images"
-                        + " can be had.");
+                .println("./chaos up --flavor COMPONENT=real  runs the upstream images."
+                        + " The default, auto, uses them if they are available.");
     }
 
     private void experiment(Method experiment) {
         var groups = Catalogue.groups(experiment);
-        console.out()
-                .println("    ." + experiment.getName() + "  (" + words(experiment.getName()) + ")"
-                        + (groups.isEmpty() ? "" : "  " + groups));
+        console.out().println("    ." + experiment.getName() + (groups.isEmpty() ? "" : "  " + groups));
         var cases = Catalogue.cases(experiment);
         if (!cases.isEmpty()) {
             console.out().println("        for each of " + String.join(", ", cases));
         }
-    }
-
-    private void faults() {
-        for (var kind : FaultKind.values()) {
-            console.out().printf("%-22s told %s%n", kind, told(kind));
-            console.out().printf("%-22s seen by %s%n", "", kind.witness());
-        }
-        console.out().println();
-        console.out()
-                .println("./chaos run --faults NAME…  tries some of them on the stack, ./chaos run --faults all of"
-                        + " them.");
-    }
-
-    private static String told(FaultKind kind) {
-        return kind.parameters().isEmpty() ? "nothing" : kind.parameters();
-    }
-
-    /** {@code aStandbyTakesOver} as people say it. */
-    private static String words(String camelCase) {
-        return camelCase.replaceAll("(?<!^)([A-Z])", " $1").toLowerCase(Locale.ROOT);
     }
 }

@@ -68,6 +68,7 @@ public final class Main {
                 new TestCommand(),
                 new PackageCommand()));
         ServiceLoader.load(CommandProvider.class).forEach(provider -> commands.addAll(provider.commands(cliContext)));
+        commands.addAll(List.of(new HelpCommand(), new VersionCommand()));
         return commands;
     }
 
@@ -107,13 +108,7 @@ public final class Main {
                     ? name + " has no option " + word
                     : known ? name + " takes no argument '" + word + "'" : name + " has no command '" + word + "'";
             if (!known) {
-                remedy = Nearest.remedy(
-                                word,
-                                option
-                                        ? options(command)
-                                        : new ArrayList<>(
-                                                command.getSubcommands().keySet()))
-                        + " ";
+                remedy = Nearest.remedy(word, option ? options(command) : subcommands(command)) + " ";
             }
         } else if (exception instanceof MissingParameterException
                 || exception.getCause() != null
@@ -121,8 +116,17 @@ public final class Main {
             // A map's entry without '=' is told with that word twice.
             what = name + ": " + lowerFirst(what).replace("option option", "option");
         }
-        console.say(new Problem(what, remedy + name + " --help explains the command."));
+        console.say(new Problem(what, remedy + name + " --help shows the usage."));
         return ExitCode.PROBLEM;
+    }
+
+    private static List<String> subcommands(CommandLine command) {
+        return command.getSubcommands().values().stream()
+                .filter(subcommand ->
+                        !subcommand.getCommandSpec().usageMessage().hidden())
+                .map(CommandLine::getCommandName)
+                .distinct()
+                .toList();
     }
 
     private static List<String> options(CommandLine command) {
@@ -149,8 +153,8 @@ public final class Main {
                 "unexpected " + exception.getClass().getSimpleName()
                         + (exception.getMessage() == null ? "" : ": " + exception.getMessage()),
                 root.debug()
-                        ? "This is a defect of the harness."
-                        : "This is a defect of the harness; ./chaos " + command + " --debug shows where."));
+                        ? "This is a bug in the harness."
+                        : "This is a bug in the harness. ./chaos " + command + " --debug prints the stack trace."));
         return ExitCode.PROBLEM;
     }
 

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** Which stack it is about, where that is not Aeterna's; used as a picocli mixin. */
+/** Selects a custom stack; used as a picocli mixin. */
 final class OwnStackOption {
     @Option(
             names = "--stack",
             paramLabel = "FILE",
             defaultValue = "${sys:chaos.stack:-}",
             description =
-                    "A stack of your own in place of Aeterna's, as that file describes it (docs/custom-stack.md).")
+                    "Use the custom stack that this file describes instead of the built-in stack (docs/custom-stack.md).")
     private String file;
 
     /** Whether there is one. */
@@ -29,9 +29,9 @@ final class OwnStackOption {
     /**
      * It, as the other options want it.
      *
-     * @param losses what is taken from it; everything when none is named
+     * @param faults the names of the faults to inject; empty for the default faults
      */
-    Optional<StackRequest> request(StackOptions options, List<String> losses) {
-        return file().map(path -> options.own(path, losses));
+    Optional<StackRequest> request(StackOptions options, List<String> faults) {
+        return file().map(path -> options.own(path, faults));
     }
 }

@@ -11,7 +11,8 @@ final class ProfileOption {
             names = "--profile",
             paramLabel = "NAME",
             defaultValue = "${sys:chaos.profile:-" + StackRequest.PROFILE + "}",
-            description = "How the stack is configured: a file of stack/profiles/ (default: ${DEFAULT-VALUE}).")
+            description =
+                    "The configuration of the built-in stack: a file in stack/profiles/ (default: ${DEFAULT-VALUE}).")
     private String name;
 
     String name() {

@@ -10,9 +10,12 @@ import picocli.CommandLine.Spec;
 /** What every command has in common; alone it only explains itself. */
 @Command(
         name = "./chaos",
-        description = "Proves or refutes the high-availability promises of Aeterna on a real zoned Kubernetes cluster.",
+        description =
+                "Chaos and failover testing for Kubernetes. Injects pod, node, zone and network faults into a stack under load, and checks"
+                        + " recovery time and data loss from the client side."
+                        + " Tests your own stack (--stack FILE) or the built-in Aeterna stack.",
         synopsisSubcommandLabel = "COMMAND",
-        footer = {"", "Each command explains itself: ./chaos COMMAND --help"})
+        footer = {"", "Run ./chaos help COMMAND for the options of a command."})
 final class RootCommand implements Runnable {
     @Spec
     private CommandSpec spec;
@@ -21,14 +24,14 @@ final class RootCommand implements Runnable {
             names = {"-h", "--help"},
             usageHelp = true,
             scope = ScopeType.INHERIT,
-            description = "Explain the command.")
+            description = "Show this help.")
     private boolean help;
 
-    @Option(names = "--debug", scope = ScopeType.INHERIT, description = "Show stack traces when something goes wrong.")
+    @Option(names = "--debug", scope = ScopeType.INHERIT, description = "Print stack traces for errors.")
     private boolean debug;
 
     /** Named here for the help alone: the launcher says it, also where nothing is compiled yet. */
-    @Option(names = "--version", description = "Say the version, with the commit where that is known.")
+    @Option(names = "--version", description = "Print the version, and the commit if it is known.")
     private boolean version;
 
     boolean debug() {
@@ -39,6 +42,6 @@ final class RootCommand implements Runnable {
     public void run() {
         throw new ParameterException(
                 spec.commandLine(),
-                help ? "" : version ? "the version is said by the launcher" : "no command was given");
+                help ? "" : version ? "--version is handled by the ./chaos script" : "no command was specified");
     }
 }

@@ -10,7 +10,7 @@ final class RunArgument {
     @Parameters(
             arity = "0..1",
             paramLabel = "RUN",
-            description = "The run's name, as its folder is called; the last run unless given.")
+            description = "The name of the run's directory (default: the latest run).")
     private String run;
 
     @Mixin

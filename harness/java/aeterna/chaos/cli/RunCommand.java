@@ -1,30 +1,28 @@
 package aeterna.chaos.cli;
 
+import aeterna.chaos.fault.FaultKind;
 import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.junit.EveryFault;
-import aeterna.chaos.junit.EveryLoss;
-import aeterna.chaos.junit.Loss;
-import aeterna.chaos.junit.ScenarioExtension;
 import aeterna.chaos.junit.ScenarioRun;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Shard;
 import aeterna.chaos.observe.StopWhen;
-import aeterna.chaos.own.OwnManifests;
 import aeterna.chaos.report.Report;
 import aeterna.chaos.report.ShardFile;
-import aeterna.chaos.run.Runner;
 import aeterna.chaos.time.DurationText;
 import aeterna.chaos.wiring.ReportRequest;
 import aeterna.chaos.wiring.RunRequest;
 import aeterna.chaos.wiring.RunResult;
-import aeterna.chaos.wiring.Session;
 import aeterna.chaos.wiring.ShardProgress;
 import aeterna.chaos.wiring.ShardRequest;
+import aeterna.chaos.wiring.StackRequest;
 import aeterna.chaos.wiring.TrialRequest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
@@ -35,38 +33,25 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * Runs scenarios. From here to an experiment and back, each step is called by the one above it:
- *
- * <ol>
- *   <li>{@link #call} makes the {@link RunRequest} of its options
- *   <li>{@link ScenarioRun#of} hands it to JUnit, which runs the scenarios
- *   <li>{@link ScenarioExtension#resolveParameter} gives each scenario what it asks for
- *   <li>{@link Session#open} makes testbed and stack, once; {@link Session#runner} makes the scenario's runner
- *   <li>{@link Runner#run} carries out the scenario's experiment
- *   <li>{@link Session#finish} writes the report and returns the {@link RunResult}
- *   <li>{@link RunResult#exitCode} is what the command ends with
- * </ol>
- */
+/** Runs scenarios or faults. {@code docs/architecture.md} follows a run from this command to its report. */
 @Command(
         name = "run",
-        description = "Run scenarios: makes what is missing, breaks the stack under load, judges, reports.",
+        description = "Run scenarios or faults against the stack under load, and report the verdicts.",
         footer = {
             "",
-            "Exit code: 0 all as expected, 1 a promise was unexpectedly BROKEN, or something got worse (--gate), 2"
-                    + " usage or environment, 3 something was VOID or unproven (--gate), and nothing BROKEN."
-                    + " The testbed stays warm; ./chaos"
-                    + " down removes it."
+            "Creates the testbed and deploys the stack if necessary. The testbed keeps running; ./chaos down removes it.",
+            "Exit code: 0 all verdicts as expected, 1 an unexpected verdict or a regression (--gate), 2 usage or environment error,"
+                    + " 3 an experiment was VOID or unproven (--gate) and none was BROKEN."
         })
 final class RunCommand implements Callable<Integer> {
     private final CliContext cliContext;
 
     @Parameters(
             arity = "0..*",
-            paramLabel = "SCENARIO",
+            paramLabel = "NAME",
             description =
-                    "Class, Class.method or 'Class.method[case]', with or without its Scenario, or a group: 'run smoke'"
-                            + " is short for 'run --group smoke'. All of them if none is named.")
+                    "A scenario (Class, Class.method or 'Class.method[case]'; the suffix Scenario is optional) or a group, such as smoke."
+                            + " With --faults or --stack, a fault. Default: all scenarios, or the custom stack's default faults.")
     private List<String> names = List.of();
 
     @Mixin
@@ -83,35 +68,36 @@ final class RunCommand implements Callable<Integer> {
 
     @Option(
             names = "--yes",
-            description = "With --context: hit the pods. Without it a run there ends with their names.")
+            description = "With --context: inject the faults. Without --yes the run only prints the target pods.")
     private boolean yes;
 
     @Option(
             names = "--probe-image",
             paramLabel = "REFERENCE",
-            description =
-                    "With --context: what the cluster's nodes pull for the pods in which the stack's clients work.")
+            description = "With --context: the image of the client pods. The cluster must be able to pull it.")
     private String probeImage = "";
 
     @Option(
             names = "--stop-when",
             paramLabel = "'" + StopWhen.FORM + "'",
-            description =
-                    "With --context: end the run when that alert fires in Alertmanager, or that expression returns"
-                            + " anything in Prometheus. Can be given several times.")
+            description = "With --context: stop the run when that alert fires in Alertmanager, or that Prometheus query"
+                    + " returns a result. Repeatable.")
     private List<String> stopWhen = List.of();
 
     @Mixin
     private Prerequisites prerequisites;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Where every choice comes from; drawn unless given.")
+    @Option(
+            names = "--seed",
+            paramLabel = "N",
+            description = "The seed of all random choices (default: a random seed).")
     private Long seed;
 
     @Option(
             names = "--group",
             paramLabel = "NAME",
-            description = "Of the scenarios that are named, or of all, only those of that group, such as smoke or gate"
-                    + " (./chaos list names them).")
+            description =
+                    "Run only the selected scenarios that are in this group, such as smoke or gate (see ./chaos list).")
     private String group;
 
     @Option(
@@ -119,16 +105,18 @@ final class RunCommand implements Callable<Integer> {
             paramLabel = "I/N",
             defaultValue = "${sys:chaos.shard:-}",
             description = "Split the selection into N parts of about equal duration, and run part I, counted from 1."
-                    + " ./chaos report --merge makes one report of the parts.")
+                    + " ./chaos report --merge combines the reports.")
     private String shard;
 
     @Option(
-            names = "--into",
+            names = "--resume",
             paramLabel = "RUN",
-            defaultValue = "${sys:chaos.into:-}",
-            description =
-                    "Go on with a run, latest for the last one: what it has proven is not run again, and its report"
-                            + " becomes one of all parts.")
+            description = "Resume a run; 'latest' is the most recent one."
+                    + " Experiments with a verdict other than VOID are skipped, and the report covers all parts.")
+    private String resume;
+
+    /** The earlier spelling of {@code --resume}. */
+    @Option(names = "--into", hidden = true)
     private String into;
 
     @Mixin
@@ -139,7 +127,7 @@ final class RunCommand implements Callable<Integer> {
             paramLabel = "N|auto",
             defaultValue = "${sys:chaos.trials:-1}",
             description =
-                    "How often each experiment is carried out (default: ${DEFAULT-VALUE}). With auto, until a sequential"
+                    "The number of trials of each experiment (default: ${DEFAULT-VALUE}). With auto, trials continue until a sequential"
                             + " test decides or the trial budget ends.")
     private String trials;
 
@@ -147,7 +135,7 @@ final class RunCommand implements Callable<Integer> {
             names = "--trial-budget",
             paramLabel = "TIME",
             defaultValue = "${sys:chaos.trialBudget:-}",
-            description = "With --trials auto: begin no more trials of an experiment after this time (default: 45m).")
+            description = "With --trials auto: start no more trials of an experiment after this time (default: 45m).")
     private String trialBudget;
 
     @Option(
@@ -156,7 +144,7 @@ final class RunCommand implements Callable<Integer> {
             defaultValue = "${sys:chaos.repeatVoid:-true}",
             fallbackValue = "true",
             description =
-                    "Repeat a VOID whose cause does not depend on the outcome, as is usual; the first attempt stays to be seen."
+                    "Repeat a VOID trial whose cause does not depend on the outcome (default: true). The report shows every attempt."
                             + " An attempt that missed a limit is never repeated.")
     private boolean repeatVoid;
 
@@ -164,10 +152,9 @@ final class RunCommand implements Callable<Integer> {
             names = "--heal-after",
             paramLabel = "TIME",
             defaultValue = "${sys:chaos.healAfter:-}",
-            description =
-                    "Heal a fault that stays after that time, 60s or more, when clients are still not served, and give"
-                            + " the stack as long to come back, or as long as it promises (default: 5m). What is known"
-                            + " to be BROKEN takes less of a night then.")
+            description = "Remove the fault after TIME if clients have not recovered, then wait TIME again, or the"
+                    + " promised recovery time if longer."
+                    + " Minimum 60s, default 5m. Shortens runs with known failures.")
     private String healAfter;
 
     @Option(
@@ -183,20 +170,20 @@ final class RunCommand implements Callable<Integer> {
             names = "--push-metrics",
             paramLabel = "URL",
             defaultValue = "${sys:chaos.pushMetrics:-}",
-            description = "Also send metrics.prom there when the run is over: a Pushgateway's"
-                    + " http://host:9091/metrics/job/NAME. That it cannot be sent changes no verdict.")
+            description =
+                    "After the run, send metrics.prom to this Pushgateway URL, such as http://host:9091/metrics/job/NAME."
+                            + " A failure to send changes no verdict.")
     private String pushMetrics;
 
     @Option(
             names = "--faults",
             description =
-                    "Try faults of the catalogue on the stack, each once, in place of scenarios; NAME… are kinds of"
-                            + " fault then (./chaos list faults).")
+                    "Inject the named faults, or all that the stack can aim, in one experiment each (see ./chaos list faults).")
     private boolean faults;
 
     @Option(
             names = "--dry-run",
-            description = "Touch nothing: say whom the faults would hit on the testbed that is there.")
+            description = "Print the targets of each fault on the running testbed, without injecting it.")
     private boolean dryRun;
 
     RunCommand(CliContext cliContext) {
@@ -205,10 +192,14 @@ final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var selected = faults || own.isGiven()
-                ? List.<Catalogue.Case>of()
-                : Catalogue.onClassPath().chosen(names, group);
-        var request = request(selected);
+        var wanted = wanted();
+        var plan = testbed.harness(cliContext).plan(wanted);
+        var catalogue = plan.scenarioPackage().filter(any -> !faults).map(Catalogue::in);
+        var selected = catalogue.map(all -> all.chosen(names, group)).orElse(List.of());
+        var request = request(wanted, selected);
+        if (catalogue.isEmpty()) {
+            request.faultSelection().planned(plan.faults(), request.testbed().topology());
+        }
         if (request.shard().filter(ShardRequest::idle).isPresent()) {
             return ShardProgress.finishIdle(
                             request, cliContext.clock(), cliContext.console().out()::println)
@@ -219,10 +210,7 @@ final class RunCommand implements Callable<Integer> {
                         .filter(part -> part.excludes(one.toString()))
                         .isEmpty())
                 .toList();
-        request.stack()
-                .own()
-                .filter(stack -> stack.file().source().isPresent())
-                .ifPresent(stack -> Loss.demandKnown(stack, OwnManifests.of(stack.file(), cliContext.programs())));
+
         var policy = request.trials().gate();
         policy.ifPresent(with -> warnIfUnprovable(with, required(with, selected, List.of())));
         if (!context.isGiven()) {
@@ -230,7 +218,9 @@ final class RunCommand implements Callable<Integer> {
         }
         var result = ScenarioRun.of(
                 request,
-                own.isGiven() ? only(EveryLoss.class) : faults ? only(EveryFault.class) : selectors(scenarios));
+                catalogue.isPresent()
+                        ? selectors(scenarios)
+                        : List.of(DiscoverySelectors.selectClass(EveryFault.class)));
         if (request.trials().dryRun()) {
             return previewed(result.histories());
         }
@@ -256,7 +246,7 @@ final class RunCommand implements Callable<Integer> {
         return gateCode == ExitCode.MISSED || runCode == ExitCode.OK ? gateCode : runCode;
     }
 
-    /** The selected experiments, or the baseline's if none is selected. Losses and faults get their names only when they run. */
+    /** The selected experiments, or the baseline's if none is selected. Faults get their names only when they run. */
     List<String> required(GatePolicy policy, List<Catalogue.Case> scenarios, List<History> histories) {
         if (!narrowed()) {
             return List.copyOf(policy.baseline().scenarios().keySet());
@@ -290,39 +280,52 @@ final class RunCommand implements Callable<Integer> {
         return scenarios.stream().map(Catalogue.Case::selector).toList();
     }
 
-    private static List<DiscoverySelector> only(Class<?> tests) {
-        return List.of(DiscoverySelectors.selectClass(tests));
-    }
-
-    /** @param scenarios those that are selected; none for faults, which are one test to JUnit however many they are */
-    RunRequest request(List<Catalogue.Case> scenarios) {
-        var home = cliContext.home();
-        if (own.isGiven() && (group != null || faults)) {
+    /** The stack that the options select. Refuses options that contradict each other. */
+    private StackRequest wanted() {
+        if (group != null && (own.isGiven() || faults)) {
             throw new Problem(
-                    "--group and --faults are about Aeterna's stack, and --stack is about one of your own",
-                    "Leave them out, and name what it loses: `./chaos list` with the same --stack says what it can.");
+                    "--group selects scenarios, but " + (faults ? "--faults" : "--stack") + " runs faults",
+                    "Omit --group, and name the faults. `./chaos list faults` with the same --stack shows them.");
         }
         if ((yes || !stopWhen.isEmpty()) && !context.isGiven()) {
             throw new Problem(
-                    (yes ? "--yes" : "--stop-when") + " is about a cluster that is not the harness's own",
-                    "Say which with --context NAME.");
+                    (yes ? "--yes" : "--stop-when") + " applies only to an existing cluster",
+                    "Specify the cluster with --context NAME.");
         }
         if (yes && probeImage.isBlank()) {
             throw new Problem(
-                    "no image is named for the pods in which the stack's clients work",
-                    "Say --probe-image REFERENCE, which the cluster can pull (docs/existing-clusters.md).");
+                    "the image of the client pods is not specified",
+                    "Add --probe-image with an image that the cluster can pull (docs/existing-clusters.md).");
         }
         var part = Shard.parse(shard);
         if (part.isPresent() && context.isGiven()) {
             throw new Problem(
                     "--shard cannot be used with --context: the shards would inject their faults into one cluster at the same time",
-                    "Leave out --shard.");
+                    "Omit --shard.");
         }
-        var wanted = context.of(
+        var home = cliContext.home();
+        return context.of(
                 own.request(stack, names).orElseGet(() -> stack.request(home, testbed.flavours(home))),
                 probeImage,
                 stopWhen,
                 cliContext.environment());
+    }
+
+    private String resumedRun() {
+        if (resume != null && into != null) {
+            throw new Problem("--into is the earlier spelling of --resume", "Specify only --resume.");
+        }
+        return Optional.ofNullable(resume != null ? resume : into)
+                .orElseGet(() -> System.getProperty("chaos.resume", System.getProperty("chaos.into", "")));
+    }
+
+    /** @param scenarios the selected scenarios; none for a run of faults */
+    RunRequest request(List<Catalogue.Case> scenarios) {
+        return request(wanted(), scenarios);
+    }
+
+    private RunRequest request(StackRequest wanted, List<Catalogue.Case> scenarios) {
+        var home = cliContext.home();
         var whole = new RunRequest(
                 home,
                 context.of(testbed.request(cliContext, wanted.profile())),
@@ -336,15 +339,25 @@ final class RunCommand implements Callable<Integer> {
                         dryRun || (context.isGiven() && !yes),
                         TrialRequest.budget(trials, trialBudget),
                         gated ? Optional.of(gate.policy(home)) : Optional.empty()),
-                ReportRequest.of(reports.or(cliContext.reports()), into, pushMetrics),
-                faults ? EveryFault.chosen(String.join(",", names)) : List.of(),
+                ReportRequest.of(reports.or(cliContext.reports()), resumedRun(), pushMetrics),
+                faults ? FaultKind.named(own.isGiven() ? "" : String.join(",", names)) : List.of(),
                 scenarios.stream().map(one -> DurationText.parse(one.usually())).toList());
-        var experiments = faults ? EveryFault.experiments(whole.faults()) : Catalogue.durations(scenarios);
-        return part.map(one -> whole.in(new ShardRequest(one, narrowed(), experiments)))
+        return Shard.parse(shard)
+                .map(part -> whole.in(new ShardRequest(part, narrowed(), experiments(whole, scenarios))))
                 .orElse(whole);
     }
 
-    /** What each would hit; 0 when all could be said, 2 when one cannot be aimed or hits more than it may. */
+    /** The experiments to split; none for a custom stack, whose selection depends on the testbed's capabilities. */
+    private Map<String, Duration> experiments(RunRequest request, List<Catalogue.Case> scenarios) {
+        if (!faults || own.isGiven()) {
+            return Catalogue.durations(scenarios);
+        }
+        var aimed = testbed.harness(cliContext).plan(request.stack()).faults();
+        return aimed.durations(
+                request.faultSelection().planned(aimed, request.testbed().topology()));
+    }
+
+    /** Prints the targets of each fault. Returns 2 if a fault has no target or exceeds its blast radius, and otherwise 0. */
     private int previewed(List<History> histories) {
         var out = cliContext.console().out();
         var code = 0;
@@ -357,8 +370,8 @@ final class RunCommand implements Callable<Integer> {
             code = hit.isPresent() ? code : 2;
         }
         if (context.isGiven()) {
-            out.println("Nothing was touched. With --yes --seed "
-                    + histories.get(0).began().setting().seed() + " they are hit, one loss after the other.");
+            out.println("Nothing was touched. Add --yes --seed "
+                    + histories.get(0).began().setting().seed() + " to inject these faults, one at a time.");
         }
         return code;
     }

@@ -17,14 +17,14 @@ final class StackOptions {
             names = "--steady-within",
             paramLabel = "TIME",
             defaultValue = "${sys:chaos.steadyWithin:-" + StackRequest.STEADY_WITHIN + "}",
-            description = "When to give up on a stack that does not become steady, such as 90s"
-                    + " (default: ${DEFAULT-VALUE}).")
+            description =
+                    "How long to wait for the stack to become steady, such as 90s" + " (default: ${DEFAULT-VALUE}).")
     private String steadyWithin;
 
     @Option(
             names = "--keep",
-            description = "Keep what was started for a look when the stack does not become steady; otherwise it is"
-                    + " removed again. What was there before always stays.")
+            description =
+                    "If the stack does not become steady, keep the new testbed and stack for inspection instead of removing them.")
     private boolean keep;
 
     /** The option that configures the stack so again. */
@@ -37,8 +37,8 @@ final class StackOptions {
         return new StackRequest(profile.read(home), flavours, DurationText.parse(steadyWithin), keep);
     }
 
-    /** @param losses what is taken from that stack */
-    StackRequest own(Path file, List<String> losses) {
-        return StackRequest.own(file, losses, DurationText.parse(steadyWithin), keep);
+    /** @param faults the names of the faults to inject */
+    StackRequest own(Path file, List<String> faults) {
+        return StackRequest.own(file, faults, DurationText.parse(steadyWithin), keep);
     }
 }

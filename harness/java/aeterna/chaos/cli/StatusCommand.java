@@ -1,39 +1,40 @@
 package aeterna.chaos.cli;
 
-import aeterna.chaos.aeterna.AeternaStack;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.console.Console;
 import aeterna.chaos.journal.Watcher;
 import aeterna.chaos.model.Image;
-import aeterna.chaos.model.Problem;
-import aeterna.chaos.stack.Profile;
-import aeterna.chaos.stack.RealFlavours;
+import aeterna.chaos.model.Words;
+import aeterna.chaos.own.StackFile;
+import aeterna.chaos.plan.StackPlan;
+import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.status.StatusChanges;
 import aeterna.chaos.status.StatusCollector;
 import aeterna.chaos.status.StatusRenderer;
 import aeterna.chaos.status.StatusSnapshot;
 import aeterna.chaos.time.Timekeeper;
-import aeterna.chaos.wiring.StackRequest;
+import aeterna.chaos.wiring.FlavourChoice;
+import aeterna.chaos.wiring.OwnRequest;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Shows zones, nodes, pods and who leads, once or live. */
+/** Shows zones, nodes, pods and leaders, once or continuously. */
 @Command(
         name = "status",
-        description = "Show the testbed's zones, nodes and pods, who leads, and whether each component is steady.",
-        footer = {"", "It also works while things are broken: what does not answer is named and shown as last seen."})
+        description = "Show the testbed's zones, nodes and pods, and the stack's leaders and health.",
+        footer = {
+            "",
+            "It also works during a fault: a part that does not respond is marked and shown in its last known state."
+        })
 final class StatusCommand implements Runnable {
     /** Longer than every answer takes, and longer than the timeout of those that do not come. */
     private static final Duration ONE_LOOK = Duration.ofSeconds(8);
@@ -53,9 +54,13 @@ final class StatusCommand implements Runnable {
     @Mixin
     private TestbedOptions options;
 
+    @Mixin
+    private OwnStackOption own;
+
     @Option(
             names = {"-w", "--watch"},
-            description = "Go on until Ctrl-C: on a terminal drawn anew every second, elsewhere a line per change.")
+            description =
+                    "Keep running until Ctrl-C. Redraws a terminal every second; otherwise prints one line per change.")
     private boolean watch;
 
     StatusCommand(CliContext cliContext) {
@@ -64,20 +69,33 @@ final class StatusCommand implements Runnable {
 
     @Override
     public void run() {
-        var time = Timekeeper.system();
+        var plan = plan();
+        plan.validate();
         try (var testbed = options.testbed(options.finder(cliContext))) {
-            var statusCollector = new StatusCollector(testbed, AeternaStack.DEFINITION, stack(testbed, time), time);
-            statusCollector.look();
-            time.eventually(ONE_LOOK, statusCollector::complete);
-            var statusSnapshot = statusCollector.picture();
-            if (watch) {
-                watch(statusCollector, statusSnapshot, testbed, time);
-            } else {
-                print(new StatusRenderer(width(), cliContext.console().colours()).of(statusSnapshot));
-                print(damage(testbed));
-                print(flavours(testbed, time));
-                print(List.of("kubeconfig: " + testbed.kubeconfig()));
+            show(plan, testbed, Timekeeper.system());
+        }
+    }
+
+    StackPlan plan() {
+        var custom = own.file().map(file -> new OwnRequest(StackFile.read(file), List.of()));
+        return options.harness(cliContext).plan(FlavourChoice.none(), custom);
+    }
+
+    void show(StackPlan plan, Testbed testbed, Timekeeper time) {
+        var stack = stack(plan, testbed, time);
+        var statusCollector = new StatusCollector(testbed, plan.namespace(), stack, time);
+        statusCollector.look();
+        time.eventually(ONE_LOOK, statusCollector::complete);
+        var statusSnapshot = statusCollector.picture();
+        if (watch) {
+            watch(statusCollector, statusSnapshot, testbed, time);
+        } else {
+            print(new StatusRenderer(width(), cliContext.console().colours()).of(statusSnapshot));
+            print(damage(testbed));
+            if (!own.isGiven()) {
+                stack.map(StatusCommand::upstream).ifPresent(this::print);
             }
+            print(List.of("kubeconfig: " + testbed.kubeconfig()));
         }
     }
 
@@ -87,52 +105,21 @@ final class StatusCommand implements Runnable {
         return console.terminal() ? console.columns() : Integer.MAX_VALUE;
     }
 
-    /** Empty when the testbed was made to a topology that does not let the stack be reached. */
-    private Optional<AeternaStack> stack(Testbed testbed, Timekeeper time) {
+    /** Empty if the stack cannot be reached, for example because the topology does not publish its ports. */
+    private Optional<ComponentStack> stack(StackPlan plan, Testbed testbed, Timekeeper time) {
         try {
-            return Optional.of(options.harness(cliContext)
-                    .stack(testbed, profile(testbed, time), upstream(testbed, time), cliContext.clock()));
-        } catch (Problem unreachable) {
-            print(List.of("the stack cannot be looked at: " + unreachable.getMessage()));
+            return Optional.of(plan.deployedOn(testbed, time));
+        } catch (RuntimeException unreachable) {
+            print(List.of("cannot inspect the stack: " + Words.of(unreachable)));
             return Optional.empty();
         }
     }
 
-    private static List<String> flavours(Testbed testbed, Timekeeper time) {
-        var upstream = new TreeSet<>(
-                upstream(testbed, time).values().stream().map(Image::reference).toList());
-        return List.of(
-                "upstream's software: " + (upstream.isEmpty() ? "none, all is ours" : String.join(", ", upstream)));
-    }
-
-    /** Upstream's components answer otherwise than ours do. */
-    private static Map<String, Image> upstream(Testbed testbed, Timekeeper time) {
-        try {
-            return time
-                    .within(ONE_LOOK.dividedBy(2), () -> AeternaStack.DEFINITION.deployedUpstream(testbed.cluster()))
-                    .stream()
-                    .map(id -> new Image(RealFlavours.PREFIX + id, Image.Flavour.REAL, id))
-                    .collect(Collectors.toMap(Image::name, Function.identity()));
-        } catch (Exception unknown) {
-            return Map.of();
-        }
-    }
-
-    /** The profile that the stack was deployed with, which says what steady means; the usual one while the cluster does not answer. */
-    private Profile profile(Testbed testbed, Timekeeper time) {
-        var folder = cliContext.home().resolve("stack");
-        try {
-            return Profile.read(
-                            folder,
-                            time.within(
-                                            ONE_LOOK.dividedBy(2),
-                                            () -> AeternaStack.DEFINITION.deployedProfile(testbed.cluster()))
-                                    .orElse(StackRequest.PROFILE))
-                    .without(time.within(
-                            ONE_LOOK.dividedBy(2), () -> AeternaStack.DEFINITION.leftOut(testbed.cluster())));
-        } catch (Exception unknown) {
-            return Profile.read(folder, StackRequest.PROFILE);
-        }
+    private static List<String> upstream(ComponentStack stack) {
+        var upstream = new TreeSet<>(stack.settings().images().values().stream()
+                .map(Image::reference)
+                .toList());
+        return List.of("upstream software: " + (upstream.isEmpty() ? "none" : String.join(", ", upstream)));
     }
 
     private List<String> damage(Testbed testbed) {
@@ -141,8 +128,8 @@ final class StatusCommand implements Runnable {
         harness.watcherLog().lines().forEach(line -> lines.add("watcher: " + line));
         harness.journal(cliContext.clock(), Watcher.none())
                 .open(testbed.name())
-                .forEach(announced -> lines.add("broken, or may be: " + announced.fault() + " (announced "
-                        + announced.wallTime() + "); unless a run is at work, ./chaos heal undoes it"));
+                .forEach(announced -> lines.add("fault that may be active: " + announced.fault() + " (started "
+                        + announced.wallTime() + "). If no run is in progress, ./chaos heal rolls it back."));
         return lines;
     }
 
@@ -192,7 +179,7 @@ final class StatusCommand implements Runnable {
         var lines = new ArrayList<>(picture);
         lines.addAll(damage);
         if (!changes.isEmpty()) {
-            lines.add("lately:");
+            lines.add("recent changes:");
             lines.addAll(changes);
         }
         int room = cliContext.console().rows() - 1;
@@ -201,7 +188,7 @@ final class StatusCommand implements Runnable {
             int tail = changes.isEmpty() ? 0 : changes.size() + 1;
             int head = Math.max(0, room - tail - 1);
             var shown = new ArrayList<>(lines.subList(0, head));
-            shown.add("… " + (lines.size() - head - tail) + " more lines: make the terminal higher or wider");
+            shown.add("… " + (lines.size() - head - tail) + " more lines: enlarge the terminal to see them");
             shown.addAll(lines.subList(lines.size() - tail, lines.size()));
             lines = shown;
         }

@@ -1,9 +1,7 @@
 package aeterna.chaos.cli;
 
-import aeterna.chaos.aeterna.AeternaStack;
 import aeterna.chaos.stack.Component;
 import aeterna.chaos.time.DurationText;
-import aeterna.chaos.wiring.FlawList;
 import aeterna.chaos.wiring.TestbedDefaults;
 import aeterna.chaos.wiring.TestbedPlan;
 import java.util.List;
@@ -13,13 +11,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Makes the testbed, or finds it again. */
+/** Creates or reuses the testbed, and deploys the stack. */
 @Command(
         name = "up",
-        description =
-                "Make the testbed, a multi-node Kubernetes cluster in zones, and deploy the stack. What is warm is"
-                        + " found again and healed.",
-        footer = {"", "It stays until ./chaos down. Images that are missing are built first."})
+        description = "Create or reuse the testbed, a multi-zone Kubernetes cluster in Docker, and deploy the stack.",
+        footer = {
+            "",
+            "Missing images are built first, and faults of earlier runs are rolled back. The testbed runs until ./chaos down."
+        })
 final class UpCommand implements Runnable {
     private final CliContext cliContext;
 
@@ -35,10 +34,10 @@ final class UpCommand implements Runnable {
     @Mixin
     private Prerequisites prerequisites;
 
-    @Option(names = "--bare", description = "The cluster alone, without the stack.")
+    @Option(names = "--bare", description = "Create only the cluster, without the stack.")
     private boolean bare;
 
-    @Option(names = "--dry-run", description = "Make nothing: say what would be made.")
+    @Option(names = "--dry-run", description = "Print what would be created, without creating it.")
     private boolean dryRun;
 
     UpCommand(CliContext cliContext) {
@@ -79,17 +78,19 @@ final class UpCommand implements Runnable {
                         wanted.profile().name(),
                         stack.components().stream().map(Component::id).collect(Collectors.joining(", ")),
                         DurationText.of(cliContext.clock().since(began)));
-                if (stack instanceof AeternaStack known) {
-                    var flaws = FlawList.of(known, up.topology(), cliContext.progress(), cliContext.clock());
-                    flaws.lines().forEach(out::println);
-                    flaws.requireAsKnown(wanted.profile().name());
-                }
+                setup.plan()
+                        .findings(stack, cliContext.progress(), cliContext.clock())
+                        .ifPresent(findings -> {
+                            findings.lines().forEach(out::println);
+                            findings.requireAsKnown(wanted.profile().name());
+                        });
             }
             out.println("  export KUBECONFIG=" + up.kubeconfig());
             var other = up.name().equals(TestbedDefaults.NAME) ? "" : " --name " + up.name();
-            out.println(
-                    "  ./chaos status" + other + "    " + (other.isEmpty() ? "" : "CHAOS_TESTBED=" + up.name() + " ")
-                            + "./chaos kubectl get pods -A    ./chaos down" + other);
+            out.println("  ./chaos status" + other
+                    + own.file().map(file -> " --stack " + file).orElse("") + "    "
+                    + (other.isEmpty() ? "" : "CHAOS_TESTBED=" + up.name() + " ")
+                    + "./chaos kubectl get pods -A    ./chaos down" + other);
         }
     }
 }

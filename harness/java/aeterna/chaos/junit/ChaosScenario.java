@@ -8,21 +8,20 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A class of experiments on the stack ({@link Uses}). Its tests take a {@link aeterna.chaos.aeterna.AeternaStack} and a
- * {@link aeterna.chaos.run.Runner}; the testbed and the stack are made when they are first asked for, and stay warm.
+ * Marks a class of experiments. Its test methods take the stack, such as {@link aeterna.chaos.own.OwnStack}, and a
+ * {@link aeterna.chaos.run.Runner} as parameters. The testbed and the stack are created on first use, and keep running afterwards.
  */
 @Documented
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith({ShardCondition.class, ScenarioExtension.class})
 public @interface ChaosScenario {
-    /** The topology it needs, or any with as many zones: a file of {@code kind-config/}; empty when every one will do. */
+    /** The required topology, a file in {@code kind-config/}; one with as many zones also qualifies. Empty for any topology. */
     String topology() default "";
 
     /**
-     * How long one of its experiments usually takes on two cores, with what is mended before it, such as {@code 75s}: how long a run
-     * will still take and how it is split into shards are computed from it. Empty for tests that see to a steady stack themselves,
-     * experiment by experiment.
+     * The usual duration of one experiment on two CPUs, including the repair before it, such as {@code 75s}. The remaining time and the
+     * shards are computed from it. Empty for tests that call {@code Session.ready} themselves before each experiment.
      */
     String usually() default "75s";
 }

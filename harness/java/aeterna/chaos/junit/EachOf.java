@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ArgumentsSource;
 import org.junit.jupiter.params.support.ParameterDeclarations;
 
 /**
- * An experiment that is carried out once for each of some cases, such as zones: its first parameter. One case can be run alone, as
+ * Runs an experiment once for each case, such as each zone. The case is the first parameter. To run one case, use
  * {@code ./chaos run 'ZoneOutage.losesItsPower[zone-a]'}.
  */
 @Documented
@@ -24,10 +24,10 @@ import org.junit.jupiter.params.support.ParameterDeclarations;
 @ParameterizedTest(name = "{0}")
 @ArgumentsSource(EachOf.Cases.class)
 public @interface EachOf {
-    /** The cases, in the order in which they are carried out. */
+    /** The cases, in the order in which they run. */
     String[] value();
 
-    /** Hands them on to JUnit. */
+    /** Passes the cases to JUnit. */
     final class Cases implements ArgumentsProvider {
         @Override
         public Stream<? extends Arguments> provideArguments(

@@ -6,11 +6,11 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** What the HA page says that a scenario proves or refutes: numbers of {@code docs/promises.md}, which reports spell out. */
+/** The HA requirements of Aeterna that a scenario tests, by their numbers in {@code docs/promises.md}. Reports quote them. */
 @Documented
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface FromPage {
-    /** The numbers, such as {@code 3.3}; the one that matters most first. */
+    /** The numbers, such as {@code 3.3}, with the most important one first. */
     String[] value();
 }

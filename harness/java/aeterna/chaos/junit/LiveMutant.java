@@ -1,11 +1,11 @@
 package aeterna.chaos.junit;
 
-import aeterna.chaos.fault.Targets;
 import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.mutation.Ruling;
+import aeterna.chaos.plan.FaultSelection;
 import aeterna.chaos.wiring.Session;
 import java.time.Duration;
 import java.util.List;
@@ -46,7 +46,7 @@ public record LiveMutant(String name, Ruling right) {
     public static List<LiveMutant> named(List<String> names) {
         var known = ALL.stream().map(LiveMutant::name).toList();
         names.stream().filter(name -> !known.contains(name)).findFirst().ifPresent(name -> {
-            throw new Problem("there is no live case '" + name + "'", Nearest.remedy(name, known));
+            throw new Problem("unknown live case '" + name + "'", Nearest.remedy(name, known));
         });
         return ALL.stream()
                 .filter(mutant -> names.isEmpty() || names.contains(mutant.name()))
@@ -59,14 +59,14 @@ public record LiveMutant(String name, Ruling right) {
         arm(session, "none");
         session.ready(scenario, USUALLY);
         var stack = session.ownStack();
-        var loss = Loss.named(
-                        List.of("kill-pod-abruptly[web]"),
-                        Loss.of(stack.controllers(), stack.deployments(), stack.file()))
+        var faults = session.plan().faults();
+        var fault = new FaultSelection(List.of("kill-pod-abruptly[web]"), false)
+                .on(faults, session.testbed())
                 .get(0);
         try {
             // Armed for each attempt, by the check that comes last before the clients start.
             var armed = SteadyCheck.named("armed", () -> new SteadyCheck.Look(true, arm(session, name)));
-            var experiment = loss.from(stack, Targets.on(session.testbed())).beginWhen(armed);
+            var experiment = faults.experiment(fault, stack).beginWhen(armed);
             // The health checks send requests too, so by chance they may report the same defect a second time.
             return Ruling.of(List.of(session.runner(scenario).run(experiment).history()))
                     .mainCause();

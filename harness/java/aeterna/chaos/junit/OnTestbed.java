@@ -8,8 +8,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A test class that gets the warm testbed as a {@link aeterna.chaos.cluster.Testbed} parameter; it is made when there is none,
- * kept for this process while the tests run, and left as it is afterwards.
+ * Marks a test class whose methods take a {@link aeterna.chaos.cluster.Testbed} parameter. The testbed is created if necessary, locked
+ * while the tests run, and keeps running afterwards.
  */
 @Documented
 @Target(ElementType.TYPE)

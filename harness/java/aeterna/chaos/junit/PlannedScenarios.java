@@ -18,8 +18,8 @@ import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Tells a run that Maven starts how many scenarios there will be; {@code ./chaos run} says so in its request. Tells every
- * run which components they use. JUnit finds it by its service file.
+ * Passes the number and duration of the selected scenarios, and the components that they use, from JUnit's test plan to the run. JUnit
+ * finds this listener through its service file.
  */
 public final class PlannedScenarios implements LauncherSessionListener, TestExecutionListener {
     private Consumer<TestPlan> tell = plan -> {};

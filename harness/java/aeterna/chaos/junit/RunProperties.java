@@ -1,6 +1,7 @@
 package aeterna.chaos.junit;
 
 import aeterna.chaos.console.Console;
+import aeterna.chaos.fault.FaultKind;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.model.Shard;
 import aeterna.chaos.process.Environment;
@@ -77,8 +78,11 @@ final class RunProperties {
                         flag("dryRun"),
                         TrialRequest.budget(text("trials", "1"), text("trialBudget", "")),
                         Optional.empty()),
-                ReportRequest.of(ReportRequest.reports(home, properties), text("into", ""), text("pushMetrics", "")),
-                EveryFault.chosen(text("faults", "")),
+                ReportRequest.of(
+                        ReportRequest.reports(home, properties),
+                        text("resume", text("into", "")),
+                        text("pushMetrics", "")),
+                stack.own().isPresent() ? List.of() : FaultKind.named(text("faults", "")),
                 properties.containsKey("chaos.planned") ? durations(text("planned", "")) : planned);
     }
 
@@ -90,7 +94,15 @@ final class RunProperties {
                         FlavourChoice.of(properties),
                         steady,
                         flag("keep"))
-                : StackRequest.own(Path.of(text("stack", "")), List.of(), steady, flag("keep"));
+                : StackRequest.own(Path.of(text("stack", "")), faultNames(), steady, flag("keep"));
+    }
+
+    /** A custom stack has faults that are not in the catalogue, so its plan checks the names. */
+    private List<String> faultNames() {
+        return Arrays.stream(text("faults", "").split(","))
+                .map(String::strip)
+                .filter(name -> !name.isEmpty())
+                .toList();
     }
 
     private String text(String name, String usual) {

@@ -4,15 +4,18 @@ import aeterna.chaos.cluster.TopologyFile;
 import aeterna.chaos.fault.Targets;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Topology;
-import aeterna.chaos.own.OwnStack;
+import aeterna.chaos.plan.StackPlan;
 import aeterna.chaos.process.Environment;
 import aeterna.chaos.process.SystemPrograms;
 import aeterna.chaos.run.Runner;
+import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.time.DurationText;
 import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.wiring.Harness;
 import aeterna.chaos.wiring.RunRequest;
 import aeterna.chaos.wiring.RunResult;
 import aeterna.chaos.wiring.Session;
+import aeterna.chaos.wiring.Stacks;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -21,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtensionContext.Store;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/** Gives scenarios the stack and a runner; everything of one process is one run with one report. */
+/** Resolves the parameters of scenarios. All scenarios of one process share one run and one report. */
 public final class ScenarioExtension implements ParameterResolver {
     private static final Namespace STORE = Namespace.create(ScenarioExtension.class);
     private static final Set<Class<?>> GIVEN =
@@ -30,7 +33,7 @@ public final class ScenarioExtension implements ParameterResolver {
     @Override
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
         var type = parameter.getParameter().getType();
-        return StackParameter.is(type) || type.equals(OwnStack.class) || GIVEN.contains(type);
+        return Stacks.isStack(type) || GIVEN.contains(type);
     }
 
     @Override
@@ -53,11 +56,8 @@ public final class ScenarioExtension implements ParameterResolver {
         if (type.equals(RunRequest.class)) {
             return request;
         }
-        if (type.equals(OwnStack.class)) {
-            return session.ownStack();
-        }
-        if (StackParameter.is(type)) {
-            var stack = session.stack();
+        if (Stacks.isStack(type)) {
+            var stack = session.stack(ComponentStack.class);
             var used = UsedComponents.of(scenario, context.getRequiredTestMethod());
             return StackParameter.as(type, used.ids().map(stack::limitedTo).orElse(stack));
         }
@@ -78,8 +78,8 @@ public final class ScenarioExtension implements ParameterResolver {
                 && !given.standsFor(new TopologyFile(request.home().resolve("kind-config")).read(needed))) {
             throw new Problem(
                     scenario.getSimpleName() + " needs the topology " + needed
-                            + " or one with as many zones, the run has " + given.name(),
-                    "Run it with --topology " + needed + " (for Maven -Dchaos.topology=" + needed + ").");
+                            + " or one with as many zones, but the run uses " + given.name(),
+                    "Run it with --topology " + needed + " (Maven: -Dchaos.topology=" + needed + ").");
         }
     }
 
@@ -96,9 +96,19 @@ public final class ScenarioExtension implements ParameterResolver {
                 .orElse(new String[0]);
     }
 
+    /** The plan of the requested stack, before there is a session. */
+    static StackPlan plan(RunRequest request) {
+        var environment = Environment.ofProcess();
+        return Harness.of(request, new SystemPrograms(environment.getOrDefault("PATH", "")), environment)
+                .plan(request.stack());
+    }
+
     private static OpenSession open(RunRequest request, ExtensionContext context) {
         var environment = Environment.ofProcess();
-        var needed = ScenarioRun.used(context).ids().map(request::using).orElse(request);
+        var needed = ScenarioRun.used(context)
+                .ids()
+                .map(ids -> request.using(ids, plan(request)))
+                .orElse(request);
         return new OpenSession(
                 Session.open(needed, new SystemPrograms(environment.getOrDefault("PATH", "")), environment),
                 ScenarioRun.store(context));

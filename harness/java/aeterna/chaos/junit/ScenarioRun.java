@@ -21,8 +21,8 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /**
- * Has JUnit carry out scenarios: one request in, one result out. Both are handed over in the store of JUnit's session,
- * where {@link ScenarioExtension} takes the one and leaves the other.
+ * Runs scenarios through JUnit. The request and the result are passed through the store of JUnit's session, which
+ * {@link ScenarioExtension} reads and writes.
  */
 public final class ScenarioRun {
     private static final String STORE = ScenarioRun.class.getName();
@@ -31,9 +31,9 @@ public final class ScenarioRun {
     private ScenarioRun() {}
 
     /**
-     * Carries out scenarios.
+     * Runs the scenarios.
      *
-     * @throws RuntimeException what kept one from being run at all; a verdict is in the result
+     * @throws RuntimeException if a scenario could not be run. Verdicts are in the result, and never thrown
      */
     public static RunResult of(RunRequest request, List<? extends DiscoverySelector> scenarios) {
         var obstacles = new Obstacles();
@@ -50,7 +50,8 @@ public final class ScenarioRun {
                 throw obstacles.found.get(0);
             }
             return result(junit)
-                    .orElseThrow(() -> new Problem("the run left no history", "Run it again with --debug."));
+                    .orElseThrow(
+                            () -> new Problem("the run recorded no history", "Run the command again with --debug."));
         }
     }
 

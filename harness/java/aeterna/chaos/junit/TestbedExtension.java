@@ -1,15 +1,16 @@
 package aeterna.chaos.junit;
 
-import aeterna.chaos.aeterna.AeternaStack;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.console.Console;
 import aeterna.chaos.console.ConsoleProgress;
 import aeterna.chaos.model.Image;
 import aeterna.chaos.process.Environment;
 import aeterna.chaos.process.SystemPrograms;
+import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.wiring.Harness;
 import aeterna.chaos.wiring.RunRequest;
+import aeterna.chaos.wiring.Stacks;
 import aeterna.chaos.wiring.TestbedSetup;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
@@ -20,8 +21,8 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Gives tests the testbed of this process, the images it runs, and the stack on it, steady; each is made when it is first
- * asked for. The testbed stays warm when the process ends.
+ * Resolves test parameters for the testbed, its images and the steady stack. Each is created on first use. The testbed keeps running
+ * after the process exits.
  */
 public final class TestbedExtension implements ParameterResolver {
     private static final Namespace STORE = Namespace.create(TestbedExtension.class);
@@ -30,7 +31,7 @@ public final class TestbedExtension implements ParameterResolver {
     public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
         var type = parameter.getParameter().getParameterizedType();
         return type.equals(Testbed.class)
-                || StackParameter.is(parameter.getParameter().getType())
+                || Stacks.isStack(parameter.getParameter().getType())
                 || isImages(type);
     }
 
@@ -47,15 +48,15 @@ public final class TestbedExtension implements ParameterResolver {
                 .getOrComputeIfAbsent(
                         KeptTestbed.class, key -> KeptTestbed.make(ScenarioRun.request(context)), KeptTestbed.class);
         var type = parameter.getParameter().getType();
-        if (StackParameter.is(type)) {
+        if (Stacks.isStack(type)) {
             return StackParameter.as(
                     type,
                     context.getRoot()
                             .getStore(STORE)
                             .getOrComputeIfAbsent(
-                                    AeternaStack.class,
-                                    key -> (AeternaStack) kept.setup().deploy(steady -> {}),
-                                    AeternaStack.class));
+                                    ComponentStack.class,
+                                    key -> kept.setup().deploy(steady -> {}),
+                                    ComponentStack.class));
         }
         return type.equals(Testbed.class) ? kept.setup().testbed() : kept.images();
     }
@@ -65,8 +66,7 @@ public final class TestbedExtension implements ParameterResolver {
         static KeptTestbed make(RunRequest request) {
             var environment = Environment.ofProcess();
             var programs = new SystemPrograms(environment.getOrDefault("PATH", ""));
-            var harness =
-                    new Harness(request.home(), request.testbed().name(), request.images(), programs, environment);
+            var harness = Harness.of(request, programs, environment);
             var console = Console.ofSystem();
             var progress = new ConsoleProgress(console, Timekeeper.system());
             var images = harness.ensureImages(request.testbed().provider(), progress);

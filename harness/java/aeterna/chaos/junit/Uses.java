@@ -7,13 +7,14 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * The components of Aeterna's stack that an experiment asks for. A run deploys only those of its selection, with their dependencies. On
- * a method it replaces the one on the class. An experiment without it gets the whole stack, as one that hits nodes or zones should.
+ * The components that an experiment uses. A run deploys only the components of its experiments, with their dependencies. An annotation
+ * on a method overrides the one on the class. Without it the experiment gets the complete stack, which node and zone faults need. A custom
+ * stack is always deployed completely.
  */
 @Documented
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Uses {
-    /** Their ids, such as {@code Postgres.ID}. */
+    /** The component ids, such as {@code Postgres.ID}. */
     String[] value();
 }

@@ -5,15 +5,16 @@ import aeterna.chaos.model.Verdict;
 import aeterna.chaos.run.Result;
 import java.util.stream.Collectors;
 
-/** Turns verdicts into what JUnit understands. */
+/** Converts verdicts to JUnit results. */
 public final class Verdicts {
     private Verdicts() {}
 
     /**
-     * Passes when the run ended as it was expected to, which is HELD unless {@code scenarios/expected.yaml} says otherwise.
+     * Passes if the experiment has the expected verdict. That is HELD, unless {@code scenarios/expected.yaml} or the stack file has
+     * another.
      *
      * @throws AssertionError when a promise was BROKEN, or one that was expected to break held
-     * @throws NothingProven when the run was VOID: never an abort, which Maven would call skipped and green
+     * @throws NothingProven if the verdict was VOID. The test is not aborted, because Maven would count that as skipped and succeed
      */
     public static void assertHeld(Result result) {
         var expected = result.history().began().setting().expected();
@@ -37,7 +38,7 @@ public final class Verdicts {
                 result.cause().orElse(null));
     }
 
-    /** Nothing was proven, for a reason that lies outside the promises. */
+    /** The verdict was VOID: the experiment proved nothing about the promises. */
     public static final class NothingProven extends RuntimeException {
         private static final long serialVersionUID = 1L;
 

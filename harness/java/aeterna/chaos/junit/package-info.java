@@ -1,2 +1,2 @@
-/** The JUnit front door: testbeds as parameters of tests. */
+/** The JUnit integration: the annotations of scenarios, and the extensions that supply their parameters. */
 package aeterna.chaos.junit;

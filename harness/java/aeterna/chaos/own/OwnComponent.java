@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The whole of a stack of one's own: what it consists of is Kubernetes' to say. */
+/** A custom stack as one component, which consists of its Deployments and StatefulSets. */
 final class OwnComponent implements Component, HasSteadyChecks, HasRoles, NeedsSetup, NeedsHelp, KeepsWrites {
     private final StackFile file;
     private final List<String> controllers;
@@ -89,13 +89,14 @@ final class OwnComponent implements Component, HasSteadyChecks, HasRoles, NeedsS
 
     @Override
     public void deleteEarlierWrites() {
-        for (var way : clientSide.endpoints()) {
+        for (var endpoint : clientSide.endpoints()) {
             try {
-                way.deleteAll();
+                endpoint.deleteAll();
             } catch (Exception refused) {
                 throw new Problem(
-                        way + " does not forget what clients of earlier runs wrote: " + refused.getMessage(),
-                        "See that its login may drop what it has made.",
+                        "cannot delete the data that the client " + endpoint + " wrote in earlier runs: "
+                                + refused.getMessage(),
+                        "Allow the client's credentials to delete the data that it creates.",
                         refused);
             }
         }
@@ -124,7 +125,7 @@ final class OwnComponent implements Component, HasSteadyChecks, HasRoles, NeedsS
                         proofs.stream(),
                         file.leaders().stream()
                                 .map(leader -> SteadyCheck.named(
-                                        "one pod leads " + leader.name(),
+                                        leader.name() + " has exactly one leader",
                                         () -> new Look(true, leaders.one(leader).name() + " leads " + leader.name()))))
                 .toList();
     }

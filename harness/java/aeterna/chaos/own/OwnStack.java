@@ -7,6 +7,7 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Target;
 import aeterna.chaos.probe.Probes;
+import aeterna.chaos.stack.Component;
 import aeterna.chaos.stack.ComponentSpec;
 import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.stack.Profile;
@@ -22,17 +23,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A stack of one's own on a testbed. */
+/** A custom stack on a testbed or in an existing cluster. A scenario receives it as a parameter. */
 public final class OwnStack extends ComponentStack {
     private final StackFile file;
     private final OwnManifests manifests;
     private final Map<String, String> replaced;
 
     /**
-     * Nothing of it is deployed yet, unless its file says that it is there.
+     * Creates the stack without deploying it.
      *
-     * @param manifests none where it is there already
-     * @param replaced images that others stand in for, by what the manifests say
+     * @param manifests empty if the stack is already deployed
+     * @param replaced replacement images, by the reference in the manifests
      */
     public OwnStack(StackFile file, OwnManifests manifests, Map<String, String> replaced, StackSettings settings) {
         super(
@@ -52,17 +53,17 @@ public final class OwnStack extends ComponentStack {
         this.replaced = Map.copyOf(replaced);
     }
 
-    /** What reports and expectations call how it is configured: its name, for its file says all. */
+    /** The only profile of a custom stack. It is named after the stack. */
     public static Profile profile(StackFile file) {
         return new Profile(file.name(), new TreeMap<>(Map.of("profile.name", file.name())));
     }
 
-    /** As it is described. */
+    /** The stack file. */
     public StackFile file() {
         return file;
     }
 
-    /** What is applied: nothing where it is there already. */
+    /** The manifests to apply; none if the stack is already deployed. */
     @Override
     protected List<String> texts() {
         if (file.source().isEmpty()) {
@@ -80,7 +81,7 @@ public final class OwnStack extends ComponentStack {
     }
 
     /**
-     * Many a chart draws its passwords at each rendering. Databases remember their first one, so that no later one would let anybody in.
+     * Many charts generate new passwords at each rendering, but a database keeps its first password.
      */
     @Override
     protected Optional<String> outdated() {
@@ -97,7 +98,7 @@ public final class OwnStack extends ComponentStack {
                 .map(secret -> "the one with another Secret " + OwnManifests.name(secret));
     }
 
-    /** Only a testbed is asked: in a cluster of others nothing of the stack is made. */
+    /** Applies only to testbeds, because nothing is deployed in an existing cluster. */
     @Override
     protected void demandAccepted() {
         if (!settings().testbed().disposable()) {
@@ -119,39 +120,57 @@ public final class OwnStack extends ComponentStack {
         return component(OwnComponent.class);
     }
 
-    /** The Deployments and StatefulSets that it consists of. */
+    /** The names of the stack's Deployments and StatefulSets. */
     public List<String> controllers() {
         return component().controllers();
     }
 
-    /** The Deployments among them. */
+    /** The names of the stack's Deployments. */
     public List<String> deployments() {
         return component().deployments();
     }
 
-    /** A client's way in. */
+    /** The endpoint of a client in the stack file. */
     public Endpoint endpoint(String client) {
         return named(client, component().endpoints(), "client");
     }
 
-    /** All clients of its file at work: on a testbed of the harness's own in this process, elsewhere in {@link #probes}. */
+    /**
+     * The workload of all clients in the stack file. They run in this process on a testbed, and in {@link #probes} in an existing cluster.
+     */
     public Workload clients() {
         return component().clientSide().clients();
     }
 
-    /** What must hold while they work, or the run proves nothing. */
+    /** The checks that must pass while the clients run; otherwise the verdict is VOID. */
     public SteadyCheck[] demandedOfClients() {
         return component().clientSide().demanded().toArray(SteadyCheck[]::new);
     }
 
-    /** The pods in which its clients work; empty on a testbed of the harness's own. To be closed when the last run is over. */
+    /** The client pods in an existing cluster; empty on a testbed. */
     public Optional<Probes> probes() {
         return component().clientSide() instanceof ProbeClients inside
                 ? Optional.of(inside.probes())
                 : Optional.empty();
     }
 
-    /** One pod of a Deployment or StatefulSet, chosen by chance. */
+    @Override
+    public Optional<String> clientRunLabel() {
+        return probes().map(Probes::run);
+    }
+
+    @Override
+    public void closeClients() {
+        probes().ifPresent(Probes::close);
+    }
+
+    /** Checks only the workloads, because the clients' health checks write to the stack's databases. */
+    @Override
+    public SteadyCheck status(Component component) {
+        return rolledOut(component);
+    }
+
+    /** A random Ready pod of a Deployment or StatefulSet. */
     public Target podOf(String controller) {
         named(controller, controllers(), "Deployment or StatefulSet");
         return Selection.target(
@@ -163,7 +182,7 @@ public final class OwnStack extends ComponentStack {
                 failureMode -> Optional.empty());
     }
 
-    /** One of its pods, chosen by chance. */
+    /** A random Ready pod of the stack. */
     public Target anyPod() {
         return Selection.target(
                 "a pod of " + file.name(),
@@ -174,13 +193,13 @@ public final class OwnStack extends ComponentStack {
                 failureMode -> Optional.empty());
     }
 
-    /** The pod that leads, by the name that the file gives to its group. */
+    /** The current leader of a group under {@code leaders} in the stack file. */
     public Target leader(String group) {
         var leader = file.leaders().stream()
                 .filter(one -> one.name().equals(group))
                 .findFirst()
                 .orElseThrow(() -> unknown(
-                        group, file.leaders().stream().map(LeaderSpec::name).toList(), "group with a leader"));
+                        group, file.leaders().stream().map(LeaderSpec::name).toList(), "leader group"));
         return Selection.target(
                 "the leader of " + group,
                 chance -> List.of(component().leaders().one(leader)),
@@ -196,7 +215,8 @@ public final class OwnStack extends ComponentStack {
                 .filter(name -> !all.containsKey(name))
                 .findFirst()
                 .ifPresent(name -> {
-                    throw new Problem("no pod of " + name + " is Ready", "Look at the pods with `./chaos status`.");
+                    throw new Problem(
+                            "no pod of " + name + " is Ready", "Check the pods with `./chaos status --stack FILE`.");
                 });
         return ofControllers.stream().flatMap(name -> all.get(name).stream()).toList();
     }
@@ -210,6 +230,6 @@ public final class OwnStack extends ComponentStack {
     }
 
     private static Problem unknown(String name, List<String> known, String what) {
-        return new Problem("there is no " + what + " '" + name + "'", Nearest.remedy(name, known));
+        return new Problem("unknown " + what + " '" + name + "'", Nearest.remedy(name, known));
     }
 }

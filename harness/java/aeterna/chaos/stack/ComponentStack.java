@@ -19,6 +19,7 @@ import aeterna.chaos.observe.ZoneView;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A stack of components on a testbed. What its components are is said by its definition and by themselves. */
+/** A stack on a testbed: the components that a {@link StackDefinition} lists, with their health checks. */
 public class ComponentStack {
     private final StackDefinition definition;
     private final StackSettings settings;
@@ -42,7 +43,7 @@ public class ComponentStack {
     private final Set<String> real;
     private final ComponentAccess access;
 
-    /** Nothing of it is deployed yet. */
+    /** Creates the stack without deploying it. */
     public ComponentStack(StackDefinition definition, StackSettings settings) {
         this(definition, settings, ComponentAccess.ALL);
     }
@@ -65,28 +66,41 @@ public class ComponentStack {
         components = List.copyOf(made);
     }
 
-    /** Where all of it is. */
+    /** The stack's namespace. */
     public final String namespace() {
         return definition.namespace();
     }
 
-    /** Where it runs, and how it is configured. */
+    /** The stack's testbed, profile and images. */
     public final StackSettings settings() {
         return settings;
     }
 
-    /** All of its components, in the order in which they can come up. */
+    /** All components, in dependency order. */
     public final List<Component> components() {
         return components;
     }
 
-    /** Those that have an ability, in the same order. */
+    /** The components that implement an interface, in dependency order. */
     public final <T> List<T> having(Class<T> ability) {
         return components.stream()
                 .filter(ability::isInstance)
                 .map(ability::cast)
                 .toList();
     }
+
+    /** The stack as a scenario sees it that uses only those components. By default the scenario may use all of them. */
+    public ComponentStack limitedTo(Collection<String> used) {
+        return this;
+    }
+
+    /** The run label of the pods in which the stack's clients run; empty if the clients run in this process. */
+    public Optional<String> clientRunLabel() {
+        return Optional.empty();
+    }
+
+    /** Deletes the client pods, if there are any. The session calls it after the last experiment. */
+    public void closeClients() {}
 
     /** The component of that type. */
     public final <T extends Component> T component(Class<T> type) {
@@ -114,7 +128,7 @@ public class ComponentStack {
                 .toList();
     }
 
-    /** How it is configured. */
+    /** The stack's configuration. */
     public final Profile profile() {
         return profile;
     }
@@ -135,7 +149,7 @@ public class ComponentStack {
                         TreeMap::new));
     }
 
-    /** What only the stack itself can tell of a finished run. */
+    /** The evidence that the components collect after an experiment. */
     public final List<Evidence> evidence() {
         return having(HasEvidence.class).stream()
                 .flatMap(component -> component.evidence().stream())
@@ -159,7 +173,7 @@ public class ComponentStack {
         return observers;
     }
 
-    /** Each writes down once what a component waits for. */
+    /** Observers that each record once what a component is waiting for. */
     public final List<Observer> waits(Timekeeper time) {
         return components.stream()
                 .filter(HasWaits.class::isInstance)
@@ -189,12 +203,21 @@ public class ComponentStack {
         return SteadyChecks.all("everything is ready", checks);
     }
 
-    /** One component is whole: its own pods, its ways in, and what it says of itself. */
+    /** The health check that {@code status} shows for a component. It must not write to the user's data. */
+    public SteadyCheck status(Component component) {
+        return steady(component);
+    }
+
+    /** The component's workloads are rolled out, and their pods are Ready. */
+    protected final SteadyCheck rolledOut(Component component) {
+        return SteadyCheck.named(
+                component.id() + ": rolled out", () -> readiness().look(component));
+    }
+
+    /** One component is healthy: its pods are Ready, its endpoints respond, and its own checks pass. */
     public final SteadyCheck steady(Component component) {
         var checks = Stream.of(
-                        Stream.of(SteadyCheck.named(
-                                component.id() + ": rolled out",
-                                () -> readiness().look(component))),
+                        Stream.of(rolledOut(component)),
                         component.endpoints().stream().map(SteadyChecks::open),
                         demanded(component, HasSteadyChecks::steady))
                 .flatMap(Function.identity())
@@ -202,11 +225,11 @@ public class ComponentStack {
         return SteadyChecks.all(component.id() + " is steady", checks);
     }
 
-    /** One component is whole, and so is everything that it needs; the rest of the stack may be as it likes. */
+    /** One component and its dependencies are healthy. The rest of the stack is not checked. */
     public final SteadyCheck steadyWithNeeds(Component component) {
         var needed = definition.withNeeds(component.id());
         return SteadyChecks.all(
-                component.id() + " and what it needs are steady",
+                component.id() + " and its dependencies are steady",
                 components.stream()
                         .filter(one -> needed.contains(one.id()))
                         .map(this::steady)
@@ -226,7 +249,7 @@ public class ComponentStack {
         List<SteadyCheck> of(HasSteadyChecks component, Profile profile);
     }
 
-    /** Everything is ready, and each component says of itself that it is whole. */
+    /** {@link #everythingReady} and each component's own health checks. */
     public final List<SteadyCheck> steady() {
         return all(HasSteadyChecks::steady);
     }
@@ -259,12 +282,12 @@ public class ComponentStack {
                 .toList();
     }
 
-    /** Does what an administrator would for a stack that does not come back; what was done, a line for each. */
+    /** Applies the manual repairs of a stack that does not recover by itself, and returns one line for each. */
     public final List<String> help() {
         return NeedsHelp.helpAll(components);
     }
 
-    /** Deletes what clients of earlier experiments wrote: each begins with stores as small as the first one found. */
+    /** Deletes the data that clients wrote in earlier experiments, so that every experiment starts with stores of the same size. */
     public final void deleteEarlierWrites() {
         having(KeepsWrites.class).forEach(KeepsWrites::deleteEarlierWrites);
     }
@@ -273,12 +296,12 @@ public class ComponentStack {
         return Readiness.take(cluster, definition.namespace(), known);
     }
 
-    /** The flaws that its profile is known to have on this testbed. */
+    /** The profile's known issues on this testbed. */
     public final ExpectedFlaws known() {
         return known;
     }
 
-    /** What cannot be as it should, seen on the running stack. */
+    /** The findings in the running stack. */
     public final List<Flaw> flaws() {
         var readiness = readiness();
         var flaws = new ArrayList<>(readiness.placeless());
@@ -298,14 +321,13 @@ public class ComponentStack {
     }
 
     /**
-     * Deploys it, or what is missing or different of it, and waits until it is steady; on a testbed where all is well
-     * already this takes seconds.
+     * Deploys or updates the stack, and waits until it is steady. This takes seconds if it is already healthy.
      *
-     * @param patience when to give up
+     * @param timeout how long to wait
      * @throws Problem when it does not become steady: which check, since when, the last log lines, events
      */
-    public final void deploy(Progress progress, Duration patience) {
-        var deployer = new StackDeployer(definition, settings, progress, patience, known);
+    public final void deploy(Progress progress, Duration timeout) {
+        var deployer = new StackDeployer(definition, settings, progress, timeout, known);
         deployer.makeRoom(StackManifests.software(upstream, settings.images()), outdated());
         demandAccepted();
         deployer.carryOut(operatorManifests(), ConfigurationChecksum.annotate(texts()), components, usable());
@@ -350,7 +372,7 @@ public class ComponentStack {
                 .toList();
     }
 
-    /** What it is deployed with. */
+    /** The stack's manifests. */
     public final StackManifests manifests() {
         return definition.manifests(settings.folder(), profile, settings.images());
     }

@@ -62,6 +62,6 @@ final class PolledValue<T> {
 
     synchronized LastValue<T> seen() {
         var late = underWay && time.since(began).compareTo(PATIENCE) > 0;
-        return new LastValue<>(value, late ? "no answer for " + DurationText.of(time.since(began)) : trouble);
+        return new LastValue<>(value, late ? "no response for " + DurationText.of(time.since(began)) : trouble);
     }
 }

@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What became different from one picture to the next. */
+/** The changes between two snapshots. */
 public final class StatusChanges {
-    private static final String ABSENT = "not there";
+    private static final String ABSENT = "absent";
 
     private StatusChanges() {}
 
@@ -56,7 +56,7 @@ public final class StatusChanges {
                             now.at(),
                             subject.substring(POD.length()),
                             was == null ? ABSENT : was.text(),
-                            is == null ? "gone" : is.whole(),
+                            is == null ? "deleted" : is.whole(),
                             is == null || is.good()));
                 }
             } else if (!was.text().equals(is.text())) {
@@ -81,7 +81,7 @@ public final class StatusChanges {
                         "machine machine " + machine.node(),
                         new PodState(
                                 machine.power().name().toLowerCase(Locale.ROOT)
-                                        + (machine.network() == Machine.Network.CUT_OFF ? ", cut off" : ""),
+                                        + (machine.network() == Machine.Network.CUT_OFF ? ", isolated" : ""),
                                 "",
                                 machine.whole()));
             }

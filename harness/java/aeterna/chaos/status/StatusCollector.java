@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Looks at a testbed from all sides at once, so that a side that hangs hides no other. Thread-safe. */
+/** Polls Docker, the API server and each component in parallel, so that one that hangs does not hide the others. Thread-safe. */
 public final class StatusCollector {
     private final Testbed testbed;
     private final String namespace;
@@ -31,13 +31,14 @@ public final class StatusCollector {
             Component component, PolledValue<Map<String, String>> roles, PolledValue<Look> steady) {}
 
     /**
-     * @param definition which stack may be deployed on it
-     * @param stack the same on this testbed, as it may be deployed on it; empty when its components cannot be reached from here
+     * @param namespace the stack's namespace
+     * @param stack the stack; empty if its components cannot be reached from this machine
      */
     public StatusCollector(
-            Testbed testbed, StackDefinition definition, Optional<? extends ComponentStack> stack, Timekeeper time) {
+            Testbed testbed, String namespace, Optional<? extends ComponentStack> stack, Timekeeper time) {
         this.testbed = testbed;
-        namespace = definition.namespace();
+        this.namespace = namespace;
+        var definition = new StackDefinition(namespace, List.of());
         this.time = time;
         profile = new PolledValue<>(time, () -> definition.deployedProfile(testbed.cluster()));
         machines = new PolledValue<>(time, () -> testbed.machines().all());
@@ -49,7 +50,7 @@ public final class StatusCollector {
                                 component,
                                 new PolledValue<>(time, () -> HasRoles.of(component)),
                                 new PolledValue<>(
-                                        time, () -> found.steady(component).look()))))
+                                        time, () -> found.status(component).look()))))
                 .toList();
     }
 

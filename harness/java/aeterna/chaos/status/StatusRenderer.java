@@ -34,7 +34,7 @@ public record StatusRenderer(int columns, boolean colours) {
     public List<String> of(StatusSnapshot statusSnapshot) {
         var styledLines = new ArrayList<StyledLine>();
         styledLines.add(head(statusSnapshot));
-        trouble("the machines", statusSnapshot.machines()).ifPresent(styledLines::add);
+        trouble("Docker", statusSnapshot.machines()).ifPresent(styledLines::add);
         trouble(
                         "the API server",
                         statusSnapshot.nodes().trouble().isEmpty() ? statusSnapshot.pods() : statusSnapshot.nodes())
@@ -79,9 +79,9 @@ public record StatusRenderer(int columns, boolean colours) {
         if (lastValue.trouble().isEmpty()) {
             return lastValue.value().isPresent()
                     ? Optional.empty()
-                    : Optional.of(StyledLine.of(who + ": not seen yet", Ink.FAINT));
+                    : Optional.of(StyledLine.of(who + ": no data yet", Ink.FAINT));
         }
-        var stale = lastValue.value().isPresent() ? "; what is shown was seen before" : "";
+        var stale = lastValue.value().isPresent() ? "; showing the last known state" : "";
         return Optional.of(StyledLine.of(who + ": " + lastValue.trouble() + stale, Ink.BAD));
     }
 
@@ -93,7 +93,10 @@ public record StatusRenderer(int columns, boolean colours) {
                 && statusSnapshot.stackPods().isEmpty()
                 && statusSnapshot.profile().isEmpty()) {
             return List.of(
-                    StyledLine.of("Aeterna's stack is not deployed; ./chaos up deploys it", Ink.WARNING),
+                    StyledLine.of(
+                            "no stack is deployed in the namespace " + statusSnapshot.namespace()
+                                    + "; ./chaos up deploys it",
+                            Ink.WARNING),
                     StyledLine.of(""));
         }
         var styledLines = new ArrayList<StyledLine>();
@@ -132,8 +135,7 @@ public record StatusRenderer(int columns, boolean colours) {
     private static List<List<StyledLine>> zones(StatusSnapshot statusSnapshot) {
         var names = Widths.of(statusSnapshot);
         var blocks = new ArrayList<List<StyledLine>>();
-        blocks.add(
-                zone("outside every zone", List.of(statusSnapshot.topology().controlPlane()), statusSnapshot, names));
+        blocks.add(zone("control plane", List.of(statusSnapshot.topology().controlPlane()), statusSnapshot, names));
         for (Zone zone : statusSnapshot.topology().zones()) {
             blocks.add(zone(zone.name(), statusSnapshot.topology().nodesIn(zone), statusSnapshot, names));
         }
@@ -143,7 +145,7 @@ public record StatusRenderer(int columns, boolean colours) {
                 .toList();
         if (!homeless.isEmpty()) {
             var block = new ArrayList<StyledLine>();
-            block.add(StyledLine.of("on no node", Ink.BAD));
+            block.add(StyledLine.of("not scheduled", Ink.BAD));
             homeless.forEach(pod -> block.add(pod(statusSnapshot, pod, names)));
             block.add(StyledLine.of(""));
             blocks.add(block);
@@ -173,7 +175,7 @@ public record StatusRenderer(int columns, boolean colours) {
                 }
             }
             if (others > 0) {
-                block.add(StyledLine.of("    and " + others + (others == 1 ? " add-on" : " add-ons"), Ink.FAINT));
+                block.add(StyledLine.of("    and " + others + (others == 1 ? " other pod" : " other pods"), Ink.FAINT));
             }
         }
         block.add(StyledLine.of(""));
@@ -189,7 +191,7 @@ public record StatusRenderer(int columns, boolean colours) {
             styledLine = styledLine.plus(
                     "  " + lower(machine.power()), machine.power() == Machine.Power.ON ? Ink.FAINT : Ink.BAD);
             if (machine.network() == Machine.Network.CUT_OFF) {
-                styledLine = styledLine.plus(", cut off", Ink.BAD);
+                styledLine = styledLine.plus(", isolated", Ink.BAD);
             }
         }
         var state = states.get(node.name());
@@ -210,7 +212,7 @@ public record StatusRenderer(int columns, boolean colours) {
                 .orElse("");
         var role = statusSnapshot.role(pod);
         var whole = pod.ready() && !pod.terminating();
-        var leads = Stream.of("primary", "leader", "master").anyMatch(role::equals);
+        var leads = Stream.of("primary", "leader", "master").anyMatch(role::startsWith);
         var styledLine = StyledLine.of(
                         "    " + (whole ? "● " : pod.terminating() ? "✕ " : "○ "), whole ? Ink.GOOD : Ink.BAD)
                 .plus(pod.name(), whole ? Ink.PLAIN : Ink.WARNING)

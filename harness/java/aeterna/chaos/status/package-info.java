@@ -1,5 +1,2 @@
-/**
- * How a testbed is at this moment, seen in bounded time even if much is broken. Knows {@code model}, {@code time}, {@code
- * stack} and the ports of {@code cluster}.
- */
+/** Collects and renders the current state of a testbed. Every request has a timeout, so it also works during a fault. */
 package aeterna.chaos.status;

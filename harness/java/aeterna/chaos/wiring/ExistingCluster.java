@@ -21,20 +21,22 @@ import aeterna.chaos.model.Topology;
 import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.wiring.testbed.ExistingClusterRun;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * A cluster that is not the harness's own, put together from a context of the user's kubeconfig.
+ * An existing cluster, reached through a context of the user's kubeconfig.
  *
  * @param context the context's name, typed by the user
- * @param environment the process's variables, which say where kubeconfigs are
+ * @param environment the environment variables, which locate the kubeconfig files
  */
 public record ExistingCluster(String context, Map<String, String> environment, Timekeeper time) {
     private static final int READABLE = 24;
@@ -53,7 +55,7 @@ public record ExistingCluster(String context, Map<String, String> environment, T
     }
 
     /**
-     * What a run there asks for in place of a testbed. Its nodes are seen when it is reached.
+     * The testbed request for a run in the cluster. The real nodes are read when the run connects.
      *
      * @param usual what would be asked for otherwise
      */
@@ -65,7 +67,7 @@ public record ExistingCluster(String context, Map<String, String> environment, T
                 ExistingTestbed.PROVIDER);
     }
 
-    /** What a run is about there. */
+    /** The namespace, Secrets and faults that a run needs access to. */
     public static Scope scope(OwnRequest stack) {
         return new Scope(
                 stack.file().namespace(),
@@ -75,32 +77,32 @@ public record ExistingCluster(String context, Map<String, String> environment, T
                 Removal.of(stack.losses()));
     }
 
-    /** A connection, unguarded: for looking at what its owner allows. */
+    /** A connection without the safety checks, for inspecting permissions. */
     public ForeignApi connect() {
         var kubernetes = KubeContext.of(context, environment);
         var cluster = kubernetes.connect(time);
         return new ForeignApi(context, kubernetes.files().get(0), cluster, cluster.access());
     }
 
-    /** What must be so before a run with that stack hits anything. */
+    /** The preconditions of a run with that stack. */
     public Conditions conditions(ForeignApi api, OwnRequest stack) {
         return new Conditions(api, scope(stack));
     }
 
-    /** The cluster as a run with that stack sees it, for a look. */
+    /** The cluster as a testbed for that stack, for inspection. */
     public Testbed find(OwnRequest stack) {
         return provider(stack).find(name(context)).orElseThrow();
     }
 
     /**
-     * The stack that is there, for a look at its pods.
+     * The deployed stack, for inspecting its pods.
      *
-     * @param home the project's folder
+     * @param home the project directory
      */
     public OwnStack stack(OwnRequest stack, Testbed testbed, Path home, Programs programs) {
-        return new Harness(home, name(context), programs, environment)
-                .deployment(stack)
-                .on(testbed, Map.of(), time);
+        return (OwnStack) new Harness(home, name(context), programs, environment)
+                .plan(FlavourChoice.none(), Optional.of(stack))
+                .deployedOn(testbed, time);
     }
 
     /** What finds it, for a run of that stack. */
@@ -113,16 +115,16 @@ public record ExistingCluster(String context, Map<String, String> environment, T
     }
 
     /**
-     * Removes all that runs have left there.
+     * Deletes everything that runs have left in the cluster.
      *
-     * @param home the project's folder
+     * @param home the project directory
      * @param tell gets what is removed, line by line
      */
     public void heal(Path home, Programs programs, Consumer<String> tell) {
         var journal = new Harness(home, name(context), programs, environment).journal(time, Watcher.none());
         try (var kept = lock(name(context), ReservedFor.WORK);
                 var api = connect()) {
-            var run = new ForeignRun(journal, api.ask(api.cluster()::uid));
+            var run = new ExistingClusterRun(journal, api.ask(api.cluster()::uid));
             run.demandNoOther(context);
             for (var job : api.ask(() -> api.access().runs(Mark.NAMESPACE))) {
                 api.access().endRun(Mark.NAMESPACE, job);

@@ -1,11 +1,11 @@
 package aeterna.chaos.wiring;
 
-import aeterna.chaos.aeterna.AeternaStack;
 import aeterna.chaos.client.OperatorManifest;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.image.Images.Whence;
 import aeterna.chaos.image.Recipe;
 import aeterna.chaos.image.Recipes;
+import aeterna.chaos.plan.FlavourResolver;
 import aeterna.chaos.stack.RealFlavours;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Whose software each component would run if the stack was deployed now, and why. */
+/** The flavour that each component of the built-in stack would run if it were deployed now, with the reason. */
 public final class FlavourOutlook {
     private FlavourOutlook() {}
 
@@ -35,13 +35,14 @@ public final class FlavourOutlook {
                 .values()
                 .forEach(upstreamComponent ->
                         references.addAll(upstreamComponent.images().values()));
-        var ids = AeternaStack.DEFINITION.ids();
+        var ids = Stacks.BUILT_IN.ids();
         ids.stream()
                 .filter(id -> !upstream.components().containsKey(id))
                 .forEach(id -> image(ours, id).real().ifPresent(references::add));
         var found = whence.apply(references);
         var chosenFlavours = FlavourChoice.none()
-                .decide(upstream, ImageMode.AUTO, Map.of(), new FlavourChoice.Source() {
+                .resolver()
+                .decide(upstream, ImageMode.AUTO, Map.of(), new FlavourResolver.Source() {
                     @Override
                     public Set<String> obtain(Collection<String> wanted) {
                         // Images that only an operator's manifest names are looked for when they are needed.
@@ -64,9 +65,9 @@ public final class FlavourOutlook {
                         image(ours, id)
                                 .real()
                                 .map(reference -> found.get(reference) == Whence.NOWHERE
-                                        ? "offline: " + reference + " is neither in the engine nor to be pulled"
+                                        ? "offline: " + reference + " is not in Docker and cannot be pulled"
                                         : real(Set.of(reference), found))
-                                .orElse("offline: there is no upstream image for it"));
+                                .orElse("offline: no upstream image exists"));
             } else if (chosenFlavours.obstacles().containsKey(id)) {
                 outlook.put(id, "offline: " + chosenFlavours.obstacles().get(id));
             } else {
@@ -77,7 +78,7 @@ public final class FlavourOutlook {
     }
 
     private static Recipe image(Recipes ours, String component) {
-        return ours.get(AeternaStack.DEFINITION.component(component).images().get(0));
+        return ours.get(Stacks.BUILT_IN.component(component).images().get(0));
     }
 
     private static String real(Collection<String> references, Map<String, Whence> found) {
@@ -85,8 +86,6 @@ public final class FlavourOutlook {
                 .filter(reference -> found.get(reference) != Whence.ENGINE)
                 .sorted()
                 .toList();
-        return away.isEmpty()
-                ? "real: in the engine"
-                : "real: the registry of " + String.join(" and ", away) + " answers, so it will be pulled";
+        return away.isEmpty() ? "real: already in Docker" : "real: will pull " + String.join(" and ", away);
     }
 }

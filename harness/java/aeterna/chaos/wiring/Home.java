@@ -1,6 +1,7 @@
 package aeterna.chaos.wiring;
 
 import aeterna.chaos.image.BuildCache;
+import aeterna.chaos.wiring.home.ShippedFiles;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,13 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 
-/** The project's folder, in which a run finds its topologies, manifests and recipes of images. */
+/** Locates the project directory, which has the topologies, manifests and image recipes. */
 public final class Home {
     private Home() {}
 
     /**
-     * The folder that {@code -Dchaos.home} names; else the files that a released jar brings; else, for classes that were compiled here,
-     * the current folder.
+     * The value of {@code -Dchaos.home}. Without it, the files that the jar includes, or the working directory if there is no jar.
      *
      * @param environment this process's variables
      */
@@ -29,7 +29,7 @@ public final class Home {
                 .orElseGet(() -> Path.of(named).toAbsolutePath().normalize());
     }
 
-    /** Where reports and baselines are: in a checkout of the project, and outside of one in the current folder. */
+    /** The directory for reports and baselines: the checkout, or the working directory if there is no checkout. */
     public static Path ofResults(Path home) {
         return Files.exists(home.resolve(ShippedFiles.VERSION)) ? Path.of("").toAbsolutePath() : home;
     }

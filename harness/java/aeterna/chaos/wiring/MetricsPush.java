@@ -17,9 +17,9 @@ public record MetricsPush(HttpUrl url) {
     private static final MediaType TEXT = MediaType.get("text/plain; version=0.0.4; charset=utf-8");
 
     /**
-     * To that address; empty for an empty one.
+     * The Pushgateway at that URL; empty for an empty string.
      *
-     * @throws Problem when it is no address
+     * @throws Problem if the URL is invalid
      */
     public static Optional<MetricsPush> to(String url) {
         if (url.isEmpty()) {
@@ -28,8 +28,8 @@ public record MetricsPush(HttpUrl url) {
         var parsed = HttpUrl.parse(url);
         if (parsed == null) {
             throw new Problem(
-                    "'" + url + "' is no address that metrics could be sent to",
-                    "Say one such as http://pushgateway:9091/metrics/job/aeterna-chaos.");
+                    "invalid Pushgateway URL '" + url + "'",
+                    "Use a URL such as http://pushgateway:9091/metrics/job/aeterna-chaos.");
         }
         return Optional.of(new MetricsPush(parsed));
     }
@@ -42,9 +42,9 @@ public record MetricsPush(HttpUrl url) {
                 .put(RequestBody.create(metrics.toFile(), TEXT))
                 .build();
         try (var response = client.newCall(request).execute()) {
-            return response.isSuccessful() ? Optional.empty() : Optional.of(url + " answered " + response.code());
+            return response.isSuccessful() ? Optional.empty() : Optional.of(url + " returned HTTP " + response.code());
         } catch (IOException unreachable) {
-            return Optional.of(url + " was not reached: " + unreachable.getMessage());
+            return Optional.of(url + " is unreachable: " + unreachable.getMessage());
         } finally {
             client.dispatcher().executorService().shutdown();
             client.connectionPool().evictAll();

@@ -1,51 +1,59 @@
 package aeterna.chaos.wiring;
 
 import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.fault.FaultKind;
+import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.own.StackFile;
+import aeterna.chaos.plan.StackConditions;
 import aeterna.chaos.run.StopConditions;
+import aeterna.chaos.wiring.session.RunConditions;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A stack of one's own, in place of Aeterna's.
+ * A custom stack.
  *
- * @param losses what is taken from it, by name; everything when none is named
- * @param there where it is deployed already; empty for a testbed
+ * @param losses the faults to inject, by their {@linkplain FaultKind#storedName stored names}; empty for the default faults
+ * @param there the existing cluster in which it runs; empty for a testbed
  */
 public record OwnRequest(StackFile file, List<String> losses, Optional<There> there) {
     public OwnRequest {
-        losses = List.copyOf(losses);
+        losses = losses.stream().map(FaultKind::storedName).toList();
     }
 
-    /** One on a testbed. */
+    /** A custom stack on a testbed. */
     public OwnRequest(StackFile file, List<String> losses) {
         this(file, losses, Optional.empty());
     }
 
     /**
-     * A cluster that is not the harness's own.
+     * An existing cluster.
      *
-     * @param context the context of the user's kubeconfig that leads there
-     * @param probeImage what its nodes pull for the pods of the stack's clients; empty for a look alone
-     * @param stopUnless what its owner's monitoring must keep saying, or the run ends
+     * @param context the cluster's context in the user's kubeconfig
+     * @param probeImage the image of the client pods; empty for a dry run
+     * @param stopUnless checks of the cluster's monitoring; the run stops when one fails
      */
     public record There(String context, String probeImage, List<SteadyCheck> stopUnless) {
         public There {
             stopUnless = List.copyOf(stopUnless);
         }
 
-        /** One whose monitoring is not asked. */
+        /** A cluster without stop conditions. */
         public There(String context, String probeImage) {
             this(context, probeImage, List.of());
         }
 
-        /** What ends a run there: its owner's word, and that monitoring. */
+        ExperimentConditions conditions(StackConditions stack) {
+            return RunConditions.onExistingCluster(stack, context, probeImage, !stopUnless.isEmpty());
+        }
+
+        /** The run stops if the owner withdraws consent, or a monitoring check fails. */
         StopConditions stopConditions(Testbed testbed) {
             return new StopConditions(Stream.concat(
-                            Stream.of(SteadyCheck.named("the owner's word", () -> stillAllowed(testbed))),
+                            Stream.of(SteadyCheck.named("the owner's consent", () -> stillAllowed(testbed))),
                             stopUnless.stream())
                     .toList());
         }
@@ -62,16 +70,16 @@ public record OwnRequest(StackFile file, List<String> losses, Optional<There> th
     }
 
     /**
-     * The same stack in such a cluster.
+     * The same stack in an existing cluster.
      *
-     * @throws Problem when it would have to be deployed there first
+     * @throws Problem if the stack file has a {@code deploy} key
      */
     public OwnRequest in(There cluster) {
         file.source().ifPresent(source -> {
             throw source.place()
                     .problem(
-                            "nothing is deployed in the cluster of a context",
-                            "Leave 'deploy' out: the stack must be there already.");
+                            "the harness does not deploy to an existing cluster",
+                            "Remove 'deploy'. With --context the stack must already be running.");
         });
         return new OwnRequest(file, losses, Optional.of(cluster));
     }

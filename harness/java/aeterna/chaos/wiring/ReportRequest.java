@@ -7,15 +7,15 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * Where the report of a run shall go.
+ * Where a run's report is written.
  *
- * @param reports the folder of all runs
- * @param into the run that this one is a further part of; empty for a run of its own
- * @param pushMetrics where the metrics are also sent to; empty for nowhere
+ * @param reports the directory of all runs
+ * @param into the run to resume; empty for a new run
+ * @param pushMetrics the Pushgateway that also receives the metrics, if any
  */
 public record ReportRequest(Reports reports, Optional<RunFolder> into, Optional<MetricsPush> pushMetrics) {
     /**
-     * The same in words, of which the empty ones ask for nothing.
+     * Creates the request from option values. An empty string means that the option is not set.
      *
      * @throws aeterna.chaos.model.Problem when there is no such run, or metrics cannot be sent to such an address
      */
@@ -27,7 +27,7 @@ public record ReportRequest(Reports reports, Optional<RunFolder> into, Optional<
                 MetricsPush.to(pushMetrics));
     }
 
-    /** Where runs leave their folders: {@code reports/}, or what {@code -Dchaos.reports} says. */
+    /** The directory of all runs: {@code reports/}, or the value of {@code -Dchaos.reports}. */
     public static Reports reports(Path home, Properties properties) {
         return new Reports(Home.ofResults(home).resolve(properties.getProperty("chaos.reports", "reports")));
     }

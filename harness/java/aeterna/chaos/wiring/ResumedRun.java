@@ -57,9 +57,9 @@ record ResumedRun(RunFolder folder, List<History> histories) {
     private static void demandSame(RunFolder folder, String what, String there, String here, String option) {
         if (!there.equals(here)) {
             throw new Problem(
-                    "the run " + folder.name() + " has the " + what + " " + (there.isEmpty() ? "(unknown)" : there)
-                            + ", and this part of it would have " + here,
-                    "Say " + option + "=" + there + ", or leave out --into for a run of its own.");
+                    "the run " + folder.name() + " used the " + what + " " + (there.isEmpty() ? "(unknown)" : there)
+                            + ", so it cannot be resumed with " + here,
+                    "Use " + option + "=" + there + ", or omit --resume to start a new run.");
         }
     }
 

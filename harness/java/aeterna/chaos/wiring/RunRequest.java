@@ -1,11 +1,10 @@
 package aeterna.chaos.wiring;
 
-import aeterna.chaos.aeterna.Api;
-import aeterna.chaos.aeterna.PartialStack;
 import aeterna.chaos.cluster.TestbedRequest;
 import aeterna.chaos.fault.FaultKind;
 import aeterna.chaos.image.ImageMode;
-import aeterna.chaos.stack.RealFlavours;
+import aeterna.chaos.plan.FaultSelection;
+import aeterna.chaos.plan.StackPlan;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -13,12 +12,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a run of scenarios is asked for: made once by {@code ./chaos run} from its options, by JUnit's front door from
- * {@code -Dchaos.…} properties or by a program, and handed over as it is.
+ * All settings of a run. They come from the options of {@code ./chaos run}, from {@code -Dchaos.…} properties, or from a program.
  *
- * @param home the project's folder
+ * @param home the project directory
  * @param images where images come from
- * @param faults what is tried when the catalogue of faults is run in place of scenarios
+ * @param faults the kinds that {@code EveryFault} injects into the built-in stack. For a custom stack that names no faults, any entry
+ *     selects all faults instead of the default ones
  * @param planned how long each of the scenarios usually takes; empty when that is not known
  * @param shard the part of the selection to carry out; empty for all of it
  */
@@ -37,7 +36,7 @@ public record RunRequest(
         planned = List.copyOf(planned);
     }
 
-    /** One for the whole selection. */
+    /** A request without shards. */
     public RunRequest(
             Path home,
             TestbedRequest testbed,
@@ -56,15 +55,17 @@ public record RunRequest(
         return new RunRequest(home, testbed, images, stack, trials, report, faults, own, Optional.of(part));
     }
 
-    /** The same run with only those components of Aeterna's stack and their dependencies; a custom stack is always deployed whole. */
-    public RunRequest using(Collection<String> components) {
-        if (stack.own().isPresent()) {
-            return this;
-        }
-        var profile = stack.profile();
-        var api = RealFlavours.read(home.resolve("stack")).get(Api.ID);
-        var leftOut = PartialStack.leftOut(components, profile, stack.flavours().asksForUpstream(api, images, profile));
-        return new RunRequest(
-                home, testbed, images, stack.with(profile.without(leftOut)), trials, report, faults, planned, shard);
+    /** The faults that {@code EveryFault} injects. */
+    public FaultSelection faultSelection() {
+        var names = stack.own()
+                .map(OwnRequest::losses)
+                .orElseGet(() -> faults.stream().map(FaultKind::toString).toList());
+        return new FaultSelection(names, !faults.isEmpty());
+    }
+
+    /** A copy that deploys only those components and their dependencies, if the stack can be deployed in part. */
+    public RunRequest using(Collection<String> components, StackPlan plan) {
+        var profile = stack.profile().without(plan.unusedComponents(stack.profile(), components));
+        return new RunRequest(home, testbed, images, stack.with(profile), trials, report, faults, planned, shard);
     }
 }

@@ -6,22 +6,22 @@ import aeterna.chaos.report.RunFolder;
 import java.util.List;
 
 /**
- * What came of a run.
+ * The result of a run.
  *
- * @param folder where its report is
- * @param histories every scenario's, those of its earlier parts included
+ * @param folder the directory of the report
+ * @param histories the history of every experiment, including those from before the run was resumed
  */
 public record RunResult(RunFolder folder, List<History> histories) {
     public RunResult {
         histories = List.copyOf(histories);
     }
 
-    /** The verdicts, held against what was expected. */
+    /** The verdicts, compared with the expected ones. */
     public Tally verdicts() {
         return Tally.of(histories);
     }
 
-    /** 0 when all is as expected, 1 when something proved otherwise, 3 when something was not proven and nothing proved otherwise. */
+    /** 0 if every verdict is as expected, 1 if one contradicts its expectation, and otherwise 3 if one is VOID. */
     public int exitCode() {
         return verdicts().exitCode();
     }

@@ -1,6 +1,5 @@
 package aeterna.chaos.wiring;
 
-import aeterna.chaos.aeterna.AeternaStack;
 import aeterna.chaos.check.ImplicitChecks;
 import aeterna.chaos.client.RememberedKeys;
 import aeterna.chaos.cluster.Testbed;
@@ -23,7 +22,7 @@ import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.own.OwnStack;
-import aeterna.chaos.probe.Probes;
+import aeterna.chaos.plan.StackPlan;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.report.Report;
 import aeterna.chaos.report.RunFolder;
@@ -31,10 +30,17 @@ import aeterna.chaos.report.VerdictTable;
 import aeterna.chaos.run.RunContext;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.run.StopConditions;
-import aeterna.chaos.stack.Component;
 import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.wiring.session.GracefulEnd;
+import aeterna.chaos.wiring.session.RunConditions;
+import aeterna.chaos.wiring.session.RunProgress;
+import aeterna.chaos.wiring.session.SchedulingPriority;
+import aeterna.chaos.wiring.session.StackObservers;
+import aeterna.chaos.wiring.testbed.ExistingClusterRun;
+import aeterna.chaos.wiring.testbed.TestbedRepair;
+import aeterna.chaos.wiring.watcher.WatcherProcess;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -42,8 +48,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** One run of scenarios: gives each of them the stack, steady, and a runner; all of them share one history and one report. */
-public final class Session {
+/** One run. It gives each scenario a steady stack and a runner, and writes one history and one report for all of them. */
+@SuppressWarnings("deprecation")
+public final class Session implements AeternaSession {
     static final DateTimeFormatter RUN_NAME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss").withZone(ZoneOffset.UTC);
 
@@ -74,30 +81,36 @@ public final class Session {
     /** Reads every file that is needed: a mistake in one is told before anything is made. */
     private Session(RunRequest request, Programs programs, Map<String, String> environment) {
         this.request = request;
-        // Who would be hit is all that a look has to say, and the command says it.
+        // A dry run prints only the targets, and the command does that.
         progress = request.trials().dryRun() ? Progress.none() : new ConsoleProgress(console, time);
+        var harness = Harness.of(request, programs, environment);
+        setup = new TestbedSetup(harness, request.testbed(), request.stack(), time, progress, console.out()::println);
         expectations = Expectations.read(request.home().resolve("scenarios/expected.yaml"))
-                .and(request.stack().own().map(own -> own.file().expectations()).orElse(Expectations.none()));
+                .and(plan().expectations());
         page = PromisePage.read(request.home().resolve("docs/promises.md"));
         earlier = ResumedRun.of(request, RUN_NAME.format(time.wallTime()));
         shard = new ShardProgress(request, earlier.folder(), console.out()::println);
         seed = request.trials().seedOr(earlier.seed());
-        runProgress = RunProgress.of(progress, time, request);
-        var harness = new Harness(request.home(), request.testbed().name(), request.images(), programs, environment);
-        setup = new TestbedSetup(harness, request.testbed(), request.stack(), time, progress, console.out()::println);
+        // The number of trials of a sequential test is unknown.
+        runProgress = new RunProgress(
+                progress,
+                time,
+                request.planned(),
+                request.trials().budget().isPresent() ? 0 : request.trials().number());
+
         watcher = harness.watcher(time);
         journal = harness.journal(time, watcher);
         pace = new MachinePace(Host.ofProcess(programs, environment), time);
         repair = new TestbedRepair(setup, harness.leftovers(journal), time, console.out()::println);
         RememberedKeys.install();
         // Last: from here on release() ends it.
-        priority = request.trials().dryRun()
-                        || request.stack().own().flatMap(OwnRequest::there).isPresent()
-                ? SchedulingPriority.usual()
-                : SchedulingPriority.raise(SchedulingPriority.OF_SESSION);
+        priority =
+                request.trials().dryRun() || request.stack().existingCluster().isPresent()
+                        ? SchedulingPriority.usual()
+                        : SchedulingPriority.raise(SchedulingPriority.OF_SESSION);
     }
 
-    /** Finds or makes the testbed, and deploys the stack on it. */
+    /** Finds or creates the testbed, and deploys the stack on it. */
     public static Session open(RunRequest request, Programs programs, Map<String, String> environment) {
         var session = new Session(request, programs, environment);
         try {
@@ -111,9 +124,9 @@ public final class Session {
 
     private void begin() {
         var dryRun = request.trials().dryRun();
-        var there = request.stack().own().flatMap(OwnRequest::there);
+        var there = request.stack().existingCluster();
         if (!dryRun) {
-            // In a cluster of others, clients and servers are on other machines than this one.
+            // In an existing cluster neither clients nor servers run on this machine.
             there.ifPresentOrElse(cluster -> new StopConditions(cluster.stopUnless()).demand(), this::tellIfSlow);
         }
         var testbed = dryRun ? setup.find() : setup.up(true);
@@ -125,22 +138,13 @@ public final class Session {
         var profile = request.stack().profile();
         stack = dryRun
                 ? setup.stack(profile)
-                : setup.deploy(steady -> {
-                    if (steady instanceof AeternaStack known) {
-                        FlawList.of(known, testbed.topology(), progress, time).requireAsKnown(profile.name());
-                    }
-                });
+                : setup.deploy(steady -> plan().findings(steady, progress, time)
+                        .ifPresent(found -> found.requireAsKnown(profile.name())));
         // Read once: a setting is also needed when the testbed is lost.
-        conditions = RunConditions.of(
-                testbed,
-                request.stack(),
-                stack.flavours().keySet(),
-                stack.settings().images().keySet());
-        if (stack instanceof AeternaStack) {
-            conditions = conditions.withComponents(
-                    stack.components().stream().map(Component::id).toList(),
-                    stack.profile().leftOut().stream().sorted().toList());
-        }
+        var ofStack = plan().conditions(
+                        stack.flavours().keySet(), stack.settings().images().keySet(), stack.profile());
+        conditions = there.map(cluster -> cluster.conditions(ofStack))
+                .orElseGet(() -> RunConditions.onTestbed(testbed, ofStack));
         request.trials().gate().ifPresent(gate -> gate.baseline().demandComparable(setting("")));
         shard.begin();
         histories = HistoryFile.open(earlier.folder().history(), setup.times()::take);
@@ -154,15 +158,15 @@ public final class Session {
             pace.objection().ifPresent(console.out()::println);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw new Problem("interrupted before anything was made", "Run it again.", stopped);
+            throw new Problem("interrupted before anything was created", "Run the command again.", stopped);
         }
     }
 
     /**
-     * Sees to it that a scenario finds the stack steady, and repairs what the one before it left.
+     * Prepares the stack for a scenario, and repairs any damage from the previous one.
      *
      * @param usually how long it usually takes
-     * @throws Problem when the process was told to end, or the testbed is lost; that the scenario was VOID for it is in the history then
+     * @throws Problem if the process is shutting down, or if the testbed is lost; the scenario is then recorded as VOID
      */
     public void ready(String scenario, Duration usually) {
         if (scenario.equals(current)) {
@@ -184,13 +188,14 @@ public final class Session {
         try {
             if (lost == null) {
                 // That it is steady was proven when it was deployed, a moment ago.
-                stack = first ? repair.even(stack) : repair.mend(stack);
+                stack = first ? repair.even(stack) : repair.repair(stack);
                 return;
             }
         } catch (RuntimeException gone) {
             lost = gone instanceof Problem problem
                     ? problem
-                    : new Problem("the testbed could not be mended: " + gone, "See ./chaos status.", gone);
+                    : new Problem(
+                            "the testbed could not be repaired: " + gone, "Check it with `./chaos status`.", gone);
         }
         neverBegun(setting(scenario), lost.getMessage());
         throw lost;
@@ -199,58 +204,63 @@ public final class Session {
     private void neverBegun(Setting setting, String because) {
         var now = time.nanos();
         try (var recording = histories.begin(new Entry.Began(
-                now, time.wallTime(), setting, "(never begun)", "nothing", Hold.oneShot(), List.of()))) {
+                now, time.wallTime(), setting, "(not started)", "nothing", Hold.oneShot(), List.of()))) {
             recording.record(
                     new Entry.Judged(now, Verdict.VOID, "the testbed was lost: " + because, Reason.TESTBED_LOST));
         }
     }
 
-    /** Aeterna's stack, steady. */
-    public AeternaStack stack() {
-        return of(AeternaStack.class, "Aeterna's stack");
+    /** The plan of the stack under test. */
+    public StackPlan plan() {
+        return setup.plan();
     }
 
-    /** The stack of one's own, steady. */
-    public OwnStack ownStack() {
-        return of(OwnStack.class, "a stack of one's own");
-    }
-
-    private <T extends ComponentStack> T of(Class<T> type, String what) {
+    /**
+     * The deployed stack.
+     *
+     * @throws Problem if the run tests another type of stack
+     */
+    @Override
+    public <T extends ComponentStack> T stack(Class<T> type) {
         if (!type.isInstance(stack)) {
-            throw new Problem(
-                    "the scenario is about " + what + ", and the run about "
-                            + stack.profile().name(),
-                    "--stack FILE names a stack of one's own; without it a run is about Aeterna's.");
+            throw Stacks.mismatch(type, stack);
         }
         return type.cast(stack);
     }
 
-    /** The same stack configured otherwise; not deployed yet. */
-    public AeternaStack stack(Profile profile) {
-        return (AeternaStack) setup.stack(profile);
+    /** The same stack with another profile. It is not deployed until {@link #redeploy}. */
+    @Override
+    public <T extends ComponentStack> T stack(Class<T> type, Profile profile) {
+        return type.cast(setup.stack(profile));
     }
 
-    /** Deploys a stack in place of the one that is there, and waits until it is steady. */
-    public void deploy(AeternaStack other) {
-        setup.deploy(other);
+    /** The deployed custom stack. */
+    public OwnStack ownStack() {
+        return stack(OwnStack.class);
     }
 
-    /** The testbed it is on. */
+    /** Deploys a stack over the current one, and waits until it is steady. */
+    @Override
+    public void redeploy(ComponentStack other) {
+        setup.redeploy(other);
+    }
+
+    /** The current testbed. */
     public Testbed testbed() {
         return setup.testbed();
     }
 
     /**
-     * Has the testbed show that it can cause those losses, before it causes any.
+     * Verifies that the testbed can inject those faults, without touching the stack.
      *
      * @throws Problem when it cannot
      */
-    public void tryOut(List<String> losses) {
+    public void tryOut(List<String> faults) {
         try {
-            testbed().tryOut(losses, progress, time);
+            testbed().tryOut(faults, progress, time);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw new Problem("interrupted before anything was lost", "Run it again.", stopped);
+            throw new Problem("interrupted before any fault was injected", "Run the command again.", stopped);
         }
     }
 
@@ -263,12 +273,12 @@ public final class Session {
         return shard.share(experiments);
     }
 
-    /** The time that the run's entries are stamped with. */
+    /** The clock of the run's history. */
     public Timekeeper time() {
         return time;
     }
 
-    /** The folder in which its report is. */
+    /** The directory of the run's report. */
     public RunFolder folder() {
         return earlier.folder();
     }
@@ -276,8 +286,8 @@ public final class Session {
     /**
      * A runner for one scenario.
      *
-     * @param sources what of the page it tests: numbers of {@code docs/promises.md}
-     * @throws Problem when the process was told to end
+     * @param sources the requirements that it tests: numbers in {@code docs/promises.md}
+     * @throws Problem if the process is shutting down
      */
     public Runner runner(String scenario, String... sources) {
         shard.demandOwn(scenario);
@@ -311,9 +321,7 @@ public final class Session {
                 stack.flavours(),
                 expectations.of(scenario, profile, testbed().variant(), provider),
                 page.named(sources).stream().map(PromisePage.PageLine::toString).toList(),
-                stack instanceof OwnStack own
-                        ? own.probes().map(Probes::run).map(ForeignRun::end).orElse("")
-                        : "",
+                stack.clientRunLabel().map(ExistingClusterRun::end).orElse(""),
                 conditions);
     }
 
@@ -331,7 +339,7 @@ public final class Session {
                 folder().evidence(setting));
     }
 
-    /** Ends the run: writes the report, and leaves the testbed warm. */
+    /** Ends the run and writes the report. The testbed keeps running. */
     public RunResult finish() {
         // Writing files is refused to an interrupted thread, and the report is wanted all the same.
         var interrupted = Thread.interrupted();
@@ -369,8 +377,8 @@ public final class Session {
     }
 
     private void release() {
-        if (stack instanceof OwnStack own) {
-            own.probes().ifPresent(Probes::close);
+        if (stack != null) {
+            stack.closeClients();
         }
         watcher.close();
         setup.close();

@@ -17,8 +17,7 @@ import java.util.function.Predicate;
 
 /** Keeps the {@link ShardFile} of a run up to date. It writes nothing for a run that is not a shard, and for a dry run. */
 public final class ShardProgress {
-    private static final String SAME_COMMAND =
-            "Continue it with the selection and the --shard that it began with, or leave out --into.";
+    private static final String SAME_COMMAND = "Resume it with its original selection and --shard, or omit --resume.";
 
     private final RunRequest request;
     private final RunFolder folder;
@@ -35,8 +34,8 @@ public final class ShardProgress {
         }
         if (Files.exists(folder.merge())) {
             throw new Problem(
-                    "the run " + folder.name() + " was merged from shards and cannot be continued",
-                    "Continue its shards with --shard and --into, and merge them again.");
+                    "the run " + folder.name() + " was merged from shards and cannot be resumed",
+                    "Resume its shards with --shard and --resume, and merge them again.");
         }
         var before = ShardFile.read(folder).map(stored -> stored.plan().shard());
         var now = request.shard().map(ShardRequest::shard);
@@ -81,9 +80,7 @@ public final class ShardProgress {
             demandAsStored(plan);
             store(plan);
         } else if (!file.get().plan().equals(plan)) {
-            throw new Problem(
-                    "scenarios, faults and losses cannot be split into shards together",
-                    "Select one kind for each run.");
+            throw new Problem("scenarios and faults cannot be split into shards together", "Run them separately.");
         }
         return plan.experiments()::contains;
     }

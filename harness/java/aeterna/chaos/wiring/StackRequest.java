@@ -9,45 +9,50 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How the stack shall be deployed.
+ * Which stack to deploy, and how.
  *
- * @param profile how it is configured
- * @param flavours which components run upstream's software, as far as that is said one by one
- * @param steadyWithin how long it may take to become steady; more than zero
- * @param keep whether what was started stays for a look when it does not become steady
- * @param own another stack than Aeterna's
+ * @param profile the stack's configuration
+ * @param flavours the explicit choices of upstream images or substitutes
+ * @param steadyWithin how long the stack may take to become steady; more than zero
+ * @param keep whether to keep a new testbed and stack for inspection if the stack does not become steady
+ * @param own the custom stack; empty for the built-in stack
  */
 public record StackRequest(
         Profile profile, FlavourChoice flavours, Duration steadyWithin, boolean keep, Optional<OwnRequest> own) {
-    /** Aeterna's stack. */
+    /** The built-in stack. */
     public StackRequest(Profile profile, FlavourChoice flavours, Duration steadyWithin, boolean keep) {
         this(profile, flavours, steadyWithin, keep, Optional.empty());
     }
 
-    /** A stack of one's own, which has one way to be configured. */
-    public static StackRequest own(Path file, List<String> losses, Duration steadyWithin, boolean keep) {
+    /** The custom stack in that file, with the names of the faults to inject; none for its default faults. */
+    public static StackRequest own(Path file, List<String> faults, Duration steadyWithin, boolean keep) {
         var own = StackFile.read(file);
         return new StackRequest(
                 OwnStack.profile(own),
                 FlavourChoice.none(),
                 steadyWithin,
                 keep,
-                Optional.of(new OwnRequest(own, losses)));
+                Optional.of(new OwnRequest(own, faults)));
     }
 
-    /** The same in a cluster that is not the harness's own. */
+    /** The same custom stack in an existing cluster. */
     public StackRequest in(OwnRequest.There cluster) {
         return new StackRequest(profile, flavours, steadyWithin, keep, own.map(one -> one.in(cluster)));
     }
 
-    /** The same with another profile. */
+    /** The existing cluster in which the stack runs; empty for a testbed. */
+    Optional<OwnRequest.There> existingCluster() {
+        return own.flatMap(OwnRequest::there);
+    }
+
+    /** A copy with another profile. */
     StackRequest with(Profile other) {
         return new StackRequest(other, flavours, steadyWithin, keep, own);
     }
 
-    /** The profile unless told otherwise. */
-    public static final String PROFILE = "recommended";
+    /** The default profile of the built-in stack. */
+    public static final String PROFILE = Stacks.BUILT_IN_PROFILE;
 
-    /** How long a stack may take to become steady unless told otherwise: several times what it usually takes. */
+    /** The default time that a stack may take to become steady: several times the usual time. */
     public static final String STEADY_WITHIN = "6m";
 }

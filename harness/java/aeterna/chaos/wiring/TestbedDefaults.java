@@ -1,6 +1,5 @@
 package aeterna.chaos.wiring;
 
-import aeterna.chaos.aeterna.AeternaStack;
 import aeterna.chaos.cluster.NodeTimersFile;
 import aeterna.chaos.cluster.TestbedRequest;
 import aeterna.chaos.cluster.TopologyFile;
@@ -8,13 +7,13 @@ import aeterna.chaos.cluster.k3s.K3s;
 import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Topology;
-import aeterna.chaos.own.OwnPorts;
 import aeterna.chaos.stack.Profile;
+import aeterna.chaos.wiring.testbed.LocalTestbeds;
 import java.nio.file.Path;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
-/** What a testbed is called and made to unless told otherwise. */
+/** The default name, topology, node timers and provider of a testbed. */
 public final class TestbedDefaults {
     /** The testbed's name. */
     public static final String NAME = "aeterna-chaos";
@@ -30,9 +29,9 @@ public final class TestbedDefaults {
 
     private TestbedDefaults() {}
 
-    /** With the ports of every stack that a testbed may get: Aeterna's, and one of one's own. */
+    /** The topology with the node ports of every stack published. */
     public static Topology published(Topology topology) {
-        return AeternaStack.DEFINITION.publishedOn(topology, OwnPorts.all());
+        return Stacks.publishedOn(topology);
     }
 
     /**
@@ -44,23 +43,23 @@ public final class TestbedDefaults {
         if (name.isEmpty() || name.equals(AUTO)) {
             return K3s.NAME;
         }
-        var known = new TreeSet<>(Harness.providers());
+        var known = new TreeSet<>(LocalTestbeds.providers());
         if (!known.contains(name)) {
             known.add(AUTO);
-            throw new Problem("there is no provider '" + name + "'", Nearest.remedy(name, known));
+            throw new Problem("unknown provider '" + name + "'", Nearest.remedy(name, known));
         }
         return name;
     }
 
     /**
-     * What a new testbed shall be, by the usual provider.
+     * The request for a new testbed of the default provider.
      *
-     * @param home the project's folder
-     * @param profile what it is for: its own topology and node timers are used where none are named
+     * @param home the project directory
+     * @param profile supplies the stack's default topology and node timers
      * @param topology its name or the path of its file; empty when none is named
      * @param timers empty when none are named
-     * @param tell gets what of the topology is read otherwise than written, line by line
-     * @throws Problem for names that do not exist, and for a topology that is none
+     * @param tell receives one line for each setting of the topology file that is changed or ignored
+     * @throws Problem if a name is unknown or the topology is invalid
      */
     public static TestbedRequest request(
             Path home, Profile profile, String name, String topology, String timers, Consumer<String> tell) {

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** What {@code ./chaos up} would make, said without making it. */
+/** Describes what {@code ./chaos up} would create. */
 public final class TestbedPlan {
     private TestbedPlan() {}
 
@@ -26,29 +26,30 @@ public final class TestbedPlan {
             Harness harness, Provider provider, TestbedRequest request, Optional<StackRequest> stack) {
         var lines = new ArrayList<String>();
         var prospect = look(lines, () -> provider.prospect(request))
-                .orElseGet(() -> new Prospect(request.topology(), false, "would be made"));
+                .orElseGet(() -> new Prospect(request.topology(), false, "would be created"));
         var topology = prospect.topology();
         lines.add("testbed " + request.name() + ", topology " + topology.name() + ", node timers "
                 + request.timers().name() + ": " + prospect.fate());
-        lines.add("nodes   " + topology.controlPlane().name() + " the control plane, in no zone and never broken");
+        lines.add("nodes   " + topology.controlPlane().name() + " is the control plane, outside all zones");
         topology.zones()
                 .forEach(zone -> lines.add("        "
                         + topology.nodesIn(zone).stream().map(Node::name).collect(Collectors.joining(", ")) + " in "
                         + zone));
-        lines.add("ports   " + look(lines, harness::ports).orElse("") + ":" + topology.apiPort() + " the API; "
-                + ports(topology));
+        lines.add("ports   " + look(lines, harness::ports).orElse("") + ":" + topology.apiPort()
+                + " for the API server; " + ports(topology));
         var images = look(
                 lines, () -> harness.imageOutlook(request.provider(), stack).names());
         images.ifPresent(outlook ->
                 outlook.forEach((state, names) -> lines.add("images  " + state + ": " + String.join(", ", names))));
-        var upstream =
-                images.isPresent() ? harness.upstreamShare(request.provider(), stack) : Headroom.UpstreamShare.NONE;
+        var upstream = images.isPresent()
+                ? harness.imageOutlook(request.provider(), stack).upstreamShare()
+                : Headroom.UpstreamShare.NONE;
         lines.add("needs   " + Headroom.needed(topology.nodes().size(), stack.isPresent(), upstream));
         if (!prospect.there()) {
             try {
                 harness.requireRoom(request, stack);
             } catch (Problem refused) {
-                lines.add("up would refuse it: " + refused.getMessage() + ". " + refused.remedy());
+                lines.add("up would fail: " + refused.getMessage() + ". " + refused.remedy());
             }
         }
         return lines;
@@ -59,7 +60,7 @@ public final class TestbedPlan {
         try {
             return Optional.of(asked.get());
         } catch (Problem away) {
-            lines.add("not looked at: " + away.getMessage());
+            lines.add("not checked: " + away.getMessage());
             return Optional.empty();
         }
     }
@@ -69,6 +70,6 @@ public final class TestbedPlan {
                 .map(port -> port.hostPort() == port.containerPort()
                         ? String.valueOf(port.hostPort())
                         : port.hostPort() + " for " + port.containerPort())
-                .collect(Collectors.joining(", ", "of the nodes ", ""));
+                .collect(Collectors.joining(", ", "node ports ", ""));
     }
 }

@@ -1,6 +1,5 @@
 package aeterna.chaos.wiring;
 
-import aeterna.chaos.aeterna.AeternaStack;
 import aeterna.chaos.cluster.Provider;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.TestbedRequest;
@@ -9,19 +8,26 @@ import aeterna.chaos.model.Activity;
 import aeterna.chaos.model.Image;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
+import aeterna.chaos.plan.StackPlan;
 import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.wiring.testbed.CreatedResources;
+import aeterna.chaos.wiring.testbed.ExistingClusterRun;
+import aeterna.chaos.wiring.testbed.MovedPorts;
+import aeterna.chaos.wiring.testbed.PreparationTimes;
+import aeterna.chaos.wiring.testbed.TestbedRepair;
+import aeterna.chaos.wiring.testbed.TestbedStart;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Finds or makes a testbed with the stack on it, and keeps it for this process until closed; it stays warm then. What was
- * made for a stack that does not become steady is removed again.
+ * Finds or creates a testbed, deploys the stack, and holds the testbed's lock until it is closed. The testbed keeps running afterwards.
+ * If the stack does not become steady, what was created for it is removed.
  */
-public final class TestbedSetup implements AutoCloseable {
+public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairable {
     private final Harness harness;
     private final TestbedRequest request;
 
@@ -29,14 +35,14 @@ public final class TestbedSetup implements AutoCloseable {
     private final Progress progress;
     private final Consumer<String> tell;
     private final Provider provider;
-    private final Optional<OwnDeployment> own;
+    private final StackPlan plan;
     private final PreparationTimes times;
     private StackRequest wanted;
     private CreatedResources created;
     private Map<String, Image> images;
     private Provider.Reservation reservation;
     private Testbed testbed;
-    private Optional<ForeignRun> begun = Optional.empty();
+    private Optional<ExistingClusterRun> begun = Optional.empty();
 
     /** @param tell what is undone of earlier runs, line by line */
     public TestbedSetup(
@@ -64,14 +70,15 @@ public final class TestbedSetup implements AutoCloseable {
         this.clock = clock;
         this.progress = progress;
         this.tell = tell;
-        own = wanted.own().map(harness::deployment);
+        plan = harness.plan(wanted);
+        plan.validate();
         times = new PreparationTimes(clock);
     }
 
     /**
-     * The warm testbed, rid of what earlier runs left broken, or a new one.
+     * Creates the testbed, or reuses the running one after rolling back the faults of earlier runs.
      *
-     * @param withStack whether the stack follows: its images are got too, and this machine must have room for it
+     * @param withStack whether to prepare the stack's images too, and to check that this machine has room for the stack
      */
     public Testbed up(boolean withStack) {
         created = CreatedResources.look(provider, request.name(), wanted.keep());
@@ -91,16 +98,16 @@ public final class TestbedSetup implements AutoCloseable {
         harness.leftovers(journal).undo(testbed, tell);
         keepDeployed();
         if (!testbed.disposable()) {
-            begun = Optional.of(ForeignRun.begin(journal, testbed));
-            tell.accept(ForeignRun.HOW_TO_END);
+            begun = Optional.of(ExistingClusterRun.begin(journal, testbed));
+            tell.accept(ExistingClusterRun.HOW_TO_END);
         }
         return testbed;
     }
 
     private void keepDeployed() {
-        wanted = wanted.with(AeternaStack.DEFINITION.keepingDeployed(wanted.profile(), testbed.cluster()));
+        wanted = wanted.with(plan.keepingDeployed(wanted.profile(), testbed.cluster()));
         if (!wanted.profile().leftOut().isEmpty()) {
-            tell.accept("stack: left out, as no selected scenario uses them: "
+            tell.accept("stack: skipping components that no selected scenario uses: "
                     + String.join(", ", new TreeSet<>(wanted.profile().leftOut())));
         }
     }
@@ -109,10 +116,7 @@ public final class TestbedSetup implements AutoCloseable {
     private Testbed startBesideImages() {
         try (var start = new TestbedStart(() -> provider.up(request, progress), () -> provider.down(request.name()))) {
             times.begin(Activity.IMAGES);
-            images = own.isPresent()
-                    ? own.get().images(() -> beginWithImages(start), progress)
-                    : harness.ensureStack(
-                            wanted.profile(), wanted.flavours(), request.provider(), start::begin, progress);
+            images = plan.ensureImages(wanted.profile(), () -> beginWithImages(start), progress);
             times.begin(Activity.TESTBED);
             return start.take();
         }
@@ -129,20 +133,19 @@ public final class TestbedSetup implements AutoCloseable {
         reservation = provider.reserve(request.name());
         testbed = provider.find(request.name())
                 .orElseThrow(() -> new Problem(
-                        "there is no testbed " + request.name() + " on which to see whom a fault would hit",
-                        "Make it with `./chaos up`."));
+                        "a dry run needs the testbed " + request.name() + ", which does not exist",
+                        "Create it with `./chaos up`."));
         return testbed;
     }
 
     /**
-     * The stack, steady on the testbed.
+     * Deploys the stack, and returns it once it is steady.
      *
      * @param proof throws a problem when the steady stack is not as it should be
      * @throws Problem that also says what was removed, or kept
      */
     public ComponentStack deploy(Consumer<ComponentStack> proof) {
-        created.beforeTheStack(
-                testbed, wanted.own().map(one -> one.file().namespace()).orElse(AeternaStack.NAMESPACE));
+        created.beforeTheStack(testbed, plan.namespace());
         try {
             var stack = deployOn(testbed);
             proof.accept(stack);
@@ -152,31 +155,28 @@ public final class TestbedSetup implements AutoCloseable {
         }
     }
 
-    /** The stack, steady on any testbed. */
+    /** Deploys the stack on another testbed, and returns it once it is steady. */
     public ComponentStack deployOn(Testbed other) {
         times.begin(Activity.IMAGES);
         other.provide(images().values(), progress);
-        return deploy(stackOn(other, wanted.profile()));
+        return redeploy(stackOn(other, wanted.profile()));
     }
 
-    /** The same stack, steady. */
-    ComponentStack deploy(ComponentStack stack) {
+    @Override
+    public ComponentStack redeploy(ComponentStack stack) {
         times.begin(Activity.DEPLOY);
         stack.deploy(progress, wanted.steadyWithin());
         return stack;
     }
 
-    /**
-     * A new testbed in place of this one, with the stack steady on it.
-     *
-     * @throws Problem when this one is not the harness's own
-     */
-    ComponentStack replace() {
+    /** @throws Problem in an existing cluster */
+    @Override
+    public ComponentStack replace() {
         testbed.demandDisposable();
         try {
             testbed.close();
         } catch (RuntimeException gone) {
-            tell.accept("its connections were gone already: " + gone.getMessage());
+            tell.accept("the connections to the testbed were already closed: " + gone.getMessage());
         }
         provider.down(request.name());
         testbed = provider.up(request, progress);
@@ -189,18 +189,13 @@ public final class TestbedSetup implements AutoCloseable {
     }
 
     private ComponentStack stackOn(Testbed other, Profile profile) {
-        if (own.isPresent()) {
-            return own.get().on(other, images(), clock);
-        }
-        return harness.stack(other, profile, images(), harness.operators(wanted.flavours(), images()), clock);
+        return plan.on(other, profile, images(), clock);
     }
 
-    /** Every image of the stack, by name; they are in the engine then. */
+    /** Builds or pulls the stack's images once, and returns them by name. */
     public Map<String, Image> images() {
         if (images == null) {
-            images = own.isPresent()
-                    ? own.get().images(() -> {}, progress)
-                    : harness.ensureStack(wanted.profile(), wanted.flavours(), progress);
+            images = plan.ensureImages(wanted.profile(), () -> {}, progress);
         }
         return images;
     }
@@ -210,7 +205,12 @@ public final class TestbedSetup implements AutoCloseable {
         return times;
     }
 
-    /** The testbed as it is now. */
+    /** The plan of the stack. */
+    public StackPlan plan() {
+        return plan;
+    }
+
+    @Override
     public Testbed testbed() {
         return testbed;
     }
@@ -221,7 +221,7 @@ public final class TestbedSetup implements AutoCloseable {
             if (testbed != null) {
                 testbed.close();
             }
-            begun.ifPresent(ForeignRun::end);
+            begun.ifPresent(ExistingClusterRun::end);
         } finally {
             if (reservation != null) {
                 reservation.close();

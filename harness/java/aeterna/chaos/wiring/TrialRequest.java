@@ -14,13 +14,13 @@ import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
- * How each experiment shall be carried out.
+ * How each experiment is run.
  *
- * @param seed where every choice comes from; empty to draw one
+ * @param seed the seed of all random choices; empty for a random seed
  * @param number how many trials of each, at least 1; the least number if there is a budget
  * @param repeatVoid whether a VOID is repeated if its cause does not depend on the outcome
- * @param healAfter when to heal a fault that stays although clients are still not served; empty for as long as each experiment has patience
- * @param dryRun true to touch nothing, and only say whom the faults would hit
+ * @param healAfter when to remove a fault although clients have not recovered; empty for each experiment's timeout
+ * @param dryRun true to print the targets without injecting any fault
  * @param budget how long each experiment may add trials until a sequential test decides; empty for a fixed number of trials
  * @param gate what the run will be compared with; empty if it is not gated
  */
@@ -46,14 +46,14 @@ public record TrialRequest(
         this(seed, number, repeatVoid, healAfter, dryRun, Optional.empty(), Optional.empty());
     }
 
-    /** The seed in a text; empty for an empty one. */
+    /** Parses a seed; empty for an empty string. */
     public static OptionalLong seed(String text) {
         try {
             return text.isEmpty() ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(text));
         } catch (NumberFormatException notANumber) {
             throw new Problem(
-                    "the seed '" + text + "' is not a whole number",
-                    "Copy it from a report, or leave it out.",
+                    "the seed '" + text + "' is not an integer",
+                    "Copy the seed from a report, or omit it.",
                     notANumber);
         }
     }
@@ -64,7 +64,7 @@ public record TrialRequest(
             return 1;
         }
         if (!text.matches("[1-9][0-9]{0,2}")) {
-            throw new Problem("'" + text + "' is no number of trials", "Say a whole number from 1 to 999, or auto.");
+            throw new Problem("invalid number of trials '" + text + "'", "Specify an integer from 1 to 999, or auto.");
         }
         return Integer.parseInt(text);
     }
@@ -77,7 +77,7 @@ public record TrialRequest(
         if (!budget.isEmpty()) {
             throw new Problem(
                     "a trial budget has no effect on a fixed number of trials",
-                    "Add --trials auto (for Maven -Dchaos.trials=auto), or leave the budget out.");
+                    "Add --trials auto (Maven: -Dchaos.trials=auto), or omit the budget.");
         }
         return Optional.empty();
     }
@@ -91,13 +91,14 @@ public record TrialRequest(
                 .orElseGet(() -> Repetition.toComplete(earlier, number, repeatVoid));
     }
 
-    /** The time in a text after which to heal; empty for an empty one. */
+    /** Parses the time after which a fault is removed; empty for an empty string. */
     public static Optional<Duration> healAfter(String text) {
         var given = Optional.of(text).filter(said -> !said.isEmpty()).map(DurationText::parse);
         if (given.filter(time -> time.compareTo(EARLIEST) < 0).isPresent()) {
             throw new Problem(
-                    "healing after " + text + " would keep promises in the stack's place",
-                    "Say 60s or more: that is how long the page's promises take.");
+                    "--heal-after " + text
+                            + " is too short: removing the fault that early could hide a missed recovery time",
+                    "Specify 60s or more.");
         }
         return given;
     }

@@ -1,2 +1,2 @@
-/** Puts the parts of a run together, for the two front doors {@code cli} and {@code junit}. */
+/** The entry points for {@code cli}, {@code junit} and other programs: requests, the harness, and the session that runs a request. */
 package aeterna.chaos.wiring;

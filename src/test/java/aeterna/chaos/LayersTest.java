@@ -199,24 +199,32 @@ class LayersTest {
                 .allowEmptyShould(true));
     }
 
+    /** Scenarios, benchmarks and deprecated aliases are about Aeterna's stack. All other code works with any stack. */
     @Test
-    void aeternasStackIsKnownToTheFrontDoorsAlone() {
-        String[] knowing = Stream.concat(FRONT_DOORS.stream(), Stream.of("aeterna"))
-                .map(name -> named(name) + "..")
-                .toArray(String[]::new);
-        check(noClasses()
-                .that()
-                .resideOutsideOfPackages(knowing)
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage(named("aeterna") + ".."));
+    void onlyTheRegistryOfStacksRefersToAeterna() {
+        var aeterna = resideInAPackage(named("aeterna") + "..");
+        var generic = not(aeterna.or(resideInAnyPackage(named("scenarios"), named("bench"))));
+        assertThat(harness.that(generic).stream()
+                        .filter(found ->
+                                !found.getName().matches(Pattern.quote(named("cli")) + "\\.(Bench|CrashSubject).*"))
+                        .flatMap(found -> found.getDirectDependenciesFromSelf().stream())
+                        .filter(known -> aeterna.test(known.getTargetClass().getBaseComponentType()))
+                        .map(known -> known.getOriginClass().getName() + " -> "
+                                + known.getTargetClass().getName())
+                        .distinct())
+                .containsExactly(named("wiring.Stacks") + " -> " + named("aeterna.plan.AeternaPlan"));
+    }
+
+    /** Its plan defines experiments, so it needs faults, workloads and promises. */
+    @Test
+    void aeternasComponentsKnowNoPeerOfTheStackPackage() {
         String[] peers = PEERS.stream()
                 .filter(peer -> !peer.equals("stack"))
                 .map(peer -> named(peer) + "..")
                 .toArray(String[]::new);
         check(noClasses()
                 .that()
-                .resideInAPackage(named("aeterna") + "..")
+                .resideInAnyPackage(named("aeterna"), named("aeterna.client"))
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage(peers));

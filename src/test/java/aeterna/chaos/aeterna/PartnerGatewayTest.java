@@ -7,11 +7,12 @@ import aeterna.chaos.fakes.FakeCluster;
 import aeterna.chaos.fakes.FakeMachines;
 import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.fakes.StackImages;
+import aeterna.chaos.plan.ManifestAudit;
 import aeterna.chaos.stack.Component;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.stack.StackDefinition;
 import aeterna.chaos.stack.StackSettings;
-import aeterna.chaos.wiring.ManifestAudit;
+import aeterna.chaos.wiring.AuditRules;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -60,7 +61,7 @@ class PartnerGatewayTest {
                 .containsExactlyInAnyOrder("Deployment", "PodDisruptionBudget", "Service");
         for (var name : List.of("three-zones", "two-zones")) {
             var topology = new TopologyFile(Path.of("kind-config")).read(name);
-            assertThat(ManifestAudit.of(objects, topology))
+            assertThat(new ManifestAudit(AuditRules.all()).of(objects, topology))
                     .allMatch(PARTNERS.expected().on(topology)::has);
         }
     }

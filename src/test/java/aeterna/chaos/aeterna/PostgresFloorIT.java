@@ -39,7 +39,7 @@ class PostgresFloorIT {
 
     @AfterEach
     void theStackAsItShouldBe() {
-        session.deploy(session.stack());
+        session.redeploy(session.stack(AeternaStack.class));
     }
 
     @Test
@@ -57,7 +57,7 @@ class PostgresFloorIT {
                     .promise(
                             Promises.servedAgainWithin(Duration.ofSeconds(30)),
                             Promises.redundantAgainWithin(Duration.ofMinutes(3)))
-                    .patience(Duration.ofMinutes(3)));
+                    .timeout(Duration.ofMinutes(3)));
             var floor = result.history()
                     .first(Entry.FloorComputed.class)
                     .orElseThrow()

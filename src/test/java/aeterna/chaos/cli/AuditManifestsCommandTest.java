@@ -43,9 +43,9 @@ class AuditManifestsCommandTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'', 'profile recommended on three-zones: 0 flaws, all of them known'",
-        "--profile as-documented, 'profile as-documented on two-zones: 16 flaws, all of them known'",
-        "--profile as-documented --topology three-zones --images real, 'on three-zones: 11 flaws, all of them known'"
+        "'', 'profile recommended on three-zones: 0 findings, all of them known issues'",
+        "--profile as-documented, 'profile as-documented on two-zones: 16 findings, all of them known issues'",
+        "--profile as-documented --topology three-zones --images real, 'on three-zones: 11 findings, all of them known issues'"
     })
     void whatIsKnownIsListedWithItsReason(String options, String last) {
         assertThat(audit(Path.of(""), options)).isZero();
@@ -68,9 +68,11 @@ class AuditManifestsCommandTest {
 
         assertThat(audit(home, "--profile as-documented")).isEqualTo(1);
 
-        assertThat(out.toString(StandardCharsets.UTF_8)).contains("NOT KNOWN of this profile");
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains("NEW: the profile does not list this finding");
         assertThat(err.toString(StandardCharsets.UTF_8))
-                .contains("not known: aeterna-qdrant stays Pending", "known, but not so: pending aeterna-opal-server");
+                .contains(
+                        "new finding: aeterna-qdrant stays Pending",
+                        "known issue not found: pending aeterna-opal-server");
     }
 
     @Test
@@ -83,7 +85,7 @@ class AuditManifestsCommandTest {
         assertThat(audit(home, "--profile as-documented")).isZero();
 
         assertThat(out.toString(StandardCharsets.UTF_8).strip())
-                .endsWith("profile as-documented on two-zones: 15 flaws, all of them known");
+                .endsWith("profile as-documented on two-zones: 15 findings, all of them known issues");
     }
 
     private static void copy(Path from, Path to) throws IOException {
@@ -99,16 +101,15 @@ class AuditManifestsCommandTest {
 
     @ParameterizedTest
     @CsvSource({
-        "--profile as-documentd, there is no profile 'as-documentd', Did you mean as-documented?",
-        "--topology two-zone, there is no topology 'two-zone', Did you mean two-zones?",
-        "--timers tunned, there are no node timers 'tunned', Did you mean tuned?",
-        "--images reel, there is no image mode 'reel', Did you mean real?",
-        "--flavour postgress=real, there is no component 'postgress', Did you mean postgres?",
-        "--flavour postgres=reel, there is no flavour 'reel' of postgres, Did you mean real?",
-        "--flavour postgres, value for option '--flavour' (COMPONENT=FLAVOUR) should be in KEY=VALUE format, --help"
-                + " explains",
-        "--image postgress=a:1, there is no upstream image 'postgress', Did you mean postgres?",
-        "--operator postgres=no/such.yaml, no/such.yaml' is not there, Name a file or a URL"
+        "--profile as-documentd, profile 'as-documentd', Did you mean as-documented?",
+        "--topology two-zone, unknown topology 'two-zone', Did you mean two-zones?",
+        "--timers tunned, unknown node timers 'tunned', Did you mean tuned?",
+        "--images reel, unknown image mode 'reel', Did you mean real?",
+        "--flavour postgress=real, component 'postgress', Did you mean postgres?",
+        "--flavour postgres=reel, unknown flavour 'reel' for postgres, Did you mean real?",
+        "--flavor postgres, value for option '--flavor', --help shows",
+        "--image postgress=a:1, unknown upstream image 'postgress', Did you mean postgres?",
+        "--operator postgres=no/such.yaml, no/such.yaml, a file or a URL"
     })
     void whoMistypesIsToldSo(String options, String what, String remedy) {
         assertThat(audit(Path.of(""), options)).isEqualTo(2);

@@ -3,12 +3,14 @@ package aeterna.chaos.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.console.Console;
+import aeterna.chaos.fault.FaultKind;
 import aeterna.chaos.model.Problem;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -17,6 +19,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 class MainTest {
+    private static final String WEBSITE = "--stack examples/website/stack.yaml";
+
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
@@ -90,18 +94,17 @@ class MainTest {
         assertThat(run("wrok")).isEqualTo(2);
         assertThat(err().lines())
                 .containsExactly(
-                        "chaos: ./chaos has no command 'wrok'",
-                        "  Did you mean work? ./chaos --help explains the command.");
+                        "chaos: ./chaos has no command 'wrok'", "  Did you mean work? ./chaos --help shows the usage.");
         assertThat(run("work", "--outcom=x")).isEqualTo(2);
         assertThat(err()).contains("has no option --outcom", "Did you mean --outcome?");
         assertThat(run("work", "--images", "offlin")).isEqualTo(2);
-        assertThat(err()).contains("there is no image mode 'offlin'", "Did you mean offline?");
+        assertThat(err()).contains("'offlin'", "Did you mean offline?");
     }
 
     @Test
     void badUsageSaysWhatAndWhere() {
         assertThat(run()).isEqualTo(2);
-        assertThat(err()).startsWith("chaos: no command was given\n");
+        assertThat(err()).startsWith("chaos: no command was specified\n");
         assertThat(run("work", "many")).isEqualTo(2);
         assertThat(err()).startsWith("chaos: ./chaos work: ").contains("many", "./chaos work --help");
         assertThat(run("work", "--outcome")).isEqualTo(2);
@@ -127,16 +130,82 @@ class MainTest {
         }
     }
 
+    private String real(String command) {
+        out.reset();
+        assertThat(new Main(console(), Main.commands(context())).run(command.split(" ")))
+                .as(command + ": " + err())
+                .isZero();
+        return out();
+    }
+
+    private CliContext context() {
+        var process = CliContext.ofProcess();
+        return new CliContext(process.home(), process.environment(), console(), process.clock(), process.programs());
+    }
+
+    private static Stream<CommandLine> withSubcommands(CommandLine command) {
+        return Stream.concat(
+                Stream.of(command), command.getSubcommands().values().stream().flatMap(MainTest::withSubcommands));
+    }
+
+    /** The list of commands shows only the first line of each description. */
+    @Test
+    void noDescriptionIsCutInMidSentence() {
+        assertThat(Main.commands(context()).stream()
+                        .map(command -> command instanceof CommandLine nested ? nested : new CommandLine(command))
+                        .flatMap(MainTest::withSubcommands)
+                        .map(command -> command.getCommandSpec().usageMessage().description()[0]))
+                .hasSizeGreaterThan(25)
+                .allSatisfy(line -> assertThat(line).endsWith("."));
+    }
+
+    @Test
+    void theHelpCommandPrintsWhatTheHelpOptionPrints() {
+        assertThat(real("help")).isEqualTo(real("--help")).contains("--stack FILE", "  version ");
+        assertThat(real("help bench crash")).isEqualTo(real("bench crash --help"));
+    }
+
+    @Test
+    void earlierSpellingsWorkAndAreHidden() {
+        assertThat(real("help run")).contains("--resume", "--flavor").doesNotContain("--into", "--flavour");
+        assertThat(real("help bench")).contains("existing-cluster").doesNotContain("foreign");
+        assertThat(real("bench foreign --help")).contains("--nodes");
+        assertThat(real("list flavours")).isEqualTo(real("list flavors"));
+        assertThat(FaultKind.named("loss,packet-loss")).containsExactly(FaultKind.LOSS, FaultKind.valueOf("LOSS"));
+    }
+
+    @Test
+    void faultsAreListedForAnyStack() {
+        assertThat(real("list faults")).contains("packet-loss ", "parameters: ", "witness: ");
+        assertThat(real("list " + WEBSITE).lines()).contains("power-off-node").doesNotContain("partition");
+        assertThat(real("list faults " + WEBSITE).lines())
+                .contains("power-off-node", "partition", "freeze-pod[web]")
+                .anyMatch(line -> line.startsWith("# not available: fill-volume"));
+    }
+
     /** The real commands, which would go on to a testbed: none of these does. */
     @Test
     void whatCannotBeMeantIsRefusedBeforeAnythingIsTouched() {
-        assertRefused("there is no kind of fault 'freez-zone'", "Did you mean freeze-zone", "run --faults freez-zone");
-        assertRefused("there is no kind of fault 'freez-zone'", "Did you mean freeze-zone", "bench faults freez-zone");
-        assertRefused("there is no scenario 'ZoneOutag'", "Did you mean ZoneOutage", "run ZoneOutag");
-        assertRefused("there is no such scenario in the group 'smok'", "./chaos list names", "run --group smok");
-        assertRefused("'0' is no number of trials", "Say a whole number from 1 to 999, or auto.", "run --trials 0");
+        assertRefused("unknown fault 'freez-zone'", "Did you mean freeze-zone", "run --faults freez-zone");
+        assertRefused("unknown fault 'freez-zone'", "Did you mean freeze-zone", "bench faults freez-zone");
+        assertRefused("unknown scenario 'ZoneOutag'", "Did you mean ZoneOutage", "run ZoneOutag");
+        assertRefused("no selected scenario is in the group 'smok'", "./chaos list shows", "run --group smok");
+        assertRefused("invalid number of trials '0'", "Specify an integer from 1 to 999, or auto.", "run --trials 0");
         assertRefused(
-                "healing after 5s would keep promises in the stack's place", "Say 60s or more", "run --heal-after 5s");
+                "--heal-after 5s is too short: removing the fault that early could hide a missed recovery time",
+                "Specify 60s or more",
+                "run --heal-after 5s");
+        assertRefused(
+                "unknown fault 'freez-zone' for this stack",
+                "Did you mean freeze-zone",
+                "run " + WEBSITE + " --faults freez-zone");
+        assertRefused(
+                "the fault lose-volume is not available: it needs a pod with a PersistentVolumeClaim, which this stack does not supply",
+                "`./chaos list faults`",
+                "run " + WEBSITE + " --faults lose-volume");
+        assertRefused(
+                "--into is the earlier spelling of --resume", "Specify only --resume.", "run --into a --resume b");
+        assertRefused("./chaos bench has no command 'crush'", "Did you mean crash", "help bench crush");
         assertRefused("--rounds is 0", "Measure at least one round.", "bench faults --rounds 0");
         assertRefused("--rounds is 0", "Measure at least one round.", "bench zone --rounds 0");
     }

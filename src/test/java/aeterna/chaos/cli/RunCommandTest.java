@@ -10,6 +10,7 @@ import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Shard;
+import aeterna.chaos.plan.FaultSelection;
 import aeterna.chaos.wiring.OwnRequest;
 import aeterna.chaos.wiring.RunRequest;
 import aeterna.chaos.wiring.ShardRequest;
@@ -83,6 +84,10 @@ class RunCommandTest {
                         "--operator=cache=pom.xml",
                         request -> request.stack().flavours().operators().get("cache"),
                         "pom.xml"),
+                fills(
+                        "--flavor=opal=real",
+                        request -> request.stack().flavours().flavours().get("opal"),
+                        "real"),
                 fills("--provider=kind", request -> request.testbed().provider(), "kind"),
                 fills("--steady-within=60s", request -> request.stack().steadyWithin(), Duration.ofMinutes(1)),
                 fills("--keep", request -> request.stack().keep(), true),
@@ -117,11 +122,30 @@ class RunCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"--group=smoke", "--faults"})
-    void whatIsAboutAeternasStackIsRefusedForAnother(String option) {
-        assertThatThrownBy(() -> request("--stack=examples/website/stack.yaml", option))
+    @ValueSource(strings = {"--stack=examples/website/stack.yaml", "--faults"})
+    void aGroupOfScenariosIsRefusedInARunOfFaults(String option) {
+        assertThatThrownBy(() -> request("--group=smoke", option))
                 .isInstanceOf(Problem.class)
-                .hasMessageStartingWith("--group and --faults are about Aeterna's stack");
+                .hasMessageStartingWith("--group selects scenarios");
+    }
+
+    @Test
+    void faultsOfACustomStackAreItsDefaultOnesUnlessAllOrSomeAreAskedFor() {
+        var stack = "--stack=examples/website/stack.yaml";
+        assertThat(request(stack).faultSelection()).isEqualTo(new FaultSelection(List.of(), false));
+        assertThat(request(stack, "--faults").faultSelection()).isEqualTo(new FaultSelection(List.of(), true));
+        assertThat(request(stack, "--faults", "roll-out[web]", "loss")
+                        .faultSelection()
+                        .names())
+                .containsExactly("roll-out[web]", "packet-loss");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--resume", "--into"})
+    void bothSpellingsNameTheRunToResume(String option, @TempDir Path reports) {
+        assertThatThrownBy(() -> request("--reports=" + reports, option, "earlier-run"))
+                .isInstanceOf(Problem.class)
+                .hasMessageContaining("earlier-run");
     }
 
     @Test
@@ -132,7 +156,7 @@ class RunCommandTest {
                 .collect(Collectors.toCollection(TreeSet::new));
         held.addAll(BESIDE);
         // That it must be a run that is there is held where runs are made for a test.
-        held.add("--into");
+        held.addAll(List.of("--resume", "--into"));
         // It needs --trials auto, and has a test of its own.
         held.add("--trial-budget");
         assertThat(new CommandLine(new RunCommand(CliContext.ofProcess()))
@@ -197,7 +221,7 @@ class RunCommandTest {
         assertThat(asked.testbed().name()).matches("on-arn-aws-eks-staging-[0-9a-f]{8}");
         assertThat(asked.stack().own().orElseThrow().there()).contains(new OwnRequest.There("arn:aws:eks:staging", ""));
         assertThatThrownBy(() -> request("--context=staging", "--yes", "--stack=" + file))
-                .hasMessageStartingWith("no image is named");
+                .hasMessageStartingWith("the image of the client pods is not specified");
         assertThat(request("--context=staging", "--yes", "--probe-image=p:1", "--stack=" + file)
                         .trials()
                         .dryRun())
@@ -206,9 +230,9 @@ class RunCommandTest {
                         .trials()
                         .dryRun())
                 .isTrue();
-        assertThatThrownBy(() -> request("--context=staging")).hasMessage("which stack it is about is not said");
+        assertThatThrownBy(() -> request("--context=staging")).hasMessage("no stack file was specified");
         assertThatThrownBy(() -> request("--context=staging", "--stack=examples/website/stack.yaml"))
-                .hasMessageEndingWith("nothing is deployed in the cluster of a context");
+                .hasMessageEndingWith("the harness does not deploy to an existing cluster");
     }
 
     @Test

@@ -17,6 +17,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/** The deprecated view of a custom stack's faults. */
+@SuppressWarnings("deprecation")
 class LossTest {
     private static final List<Loss> ALL =
             Loss.of(List.of("database", "web"), List.of("web"), StackFile.read(Path.of("examples/website/stack.yaml")));
@@ -37,7 +39,7 @@ class LossTest {
     @Test
     void aMistypedNameGetsTheNearest() {
         assertThatThrownBy(() -> Loss.named(List.of("frezee-node"), ALL))
-                .hasMessageContaining("the stack cannot lose 'frezee-node'")
+                .hasMessageContaining("'frezee-node'")
                 .extracting(problem -> ((Problem) problem).remedy())
                 .asString()
                 .contains("freeze-node");
@@ -51,7 +53,7 @@ class LossTest {
         assertThatCode(() -> Loss.demandKnown(new OwnRequest(file, List.of("roll-out[web]", "drain-node")), manifests))
                 .doesNotThrowAnyException();
         assertThatThrownBy(() -> Loss.demandKnown(new OwnRequest(file, List.of("roll-out[wbe]")), manifests))
-                .hasMessage("the stack cannot lose 'roll-out[wbe]'");
+                .hasMessageContaining("'roll-out[wbe]'");
     }
 
     /** Reads do not tell who is primary: asked for that, a stack whose databases are only read would always be VOID. */

@@ -35,7 +35,7 @@ class PlannedScenariosTest {
         assertThat(planned("aeterna.chaos.scenarios.PostgresStandbyLossScenario", "smoke"))
                 .containsExactly(Duration.ofSeconds(65));
         assertThat(planned(PlannedScenariosTest.class.getName())).isEmpty();
-        assertThat(planned(EveryLoss.class.getName())).isEmpty();
+        assertThat(planned(EveryFault.class.getName())).isEmpty();
     }
 
     private static Optional<Set<String>> used(String... scenarios) {

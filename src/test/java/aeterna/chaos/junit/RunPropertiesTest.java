@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Properties;
@@ -48,7 +49,7 @@ class RunPropertiesTest {
                         getClass(), "three-zones", request("chaos.topology", "two-zones")))
                 .isInstanceOf(Problem.class)
                 .hasMessageContaining(
-                        "needs the topology three-zones or one with as many zones, the run has two-zones");
+                        "needs the topology three-zones or one with as many zones, but the run uses two-zones");
     }
 
     @Test
@@ -61,10 +62,29 @@ class RunPropertiesTest {
     }
 
     @Test
+    void earlierAndCurrentPropertiesMeanTheSame(@TempDir Path reports) {
+        for (var prefix : List.of("chaos.flavor.", "chaos.flavour.")) {
+            var properties = new Properties();
+            properties.setProperty(prefix + "opal", "real");
+            assertThat(RunProperties.request(properties, List.of())
+                            .stack()
+                            .flavours()
+                            .flavours())
+                    .containsEntry("opal", "real");
+        }
+        for (var name : List.of("chaos.resume", "chaos.into")) {
+            var properties = new Properties();
+            properties.putAll(Map.of(name, "earlier-run", "chaos.reports", reports.toString()));
+            assertThatThrownBy(() -> RunProperties.request(properties, List.of()))
+                    .hasMessageContaining("earlier-run");
+        }
+    }
+
+    @Test
     void aProviderIsChosenByItsNameOrLeftToTheHarness() {
         assertThat(request("chaos.provider", "auto").testbed().provider()).isEqualTo("k3s");
         assertThatThrownBy(() -> request("chaos.provider", "kidn")).isInstanceOfSatisfying(Problem.class, unknown -> {
-            assertThat(unknown).hasMessage("there is no provider 'kidn'");
+            assertThat(unknown).hasMessage("unknown provider 'kidn'");
             assertThat(unknown.remedy()).isEqualTo("Did you mean kind?");
         });
     }

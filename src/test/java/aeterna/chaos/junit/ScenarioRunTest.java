@@ -13,6 +13,7 @@ import aeterna.chaos.report.RunFolder;
 import aeterna.chaos.wiring.RunResult;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -82,15 +83,15 @@ class ScenarioRunTest {
         assertThat(result.exitCode()).isZero();
         assertThatThrownBy(() -> ScenarioRun.of(request, List.of(selectClass(LeavesNone.class))))
                 .isInstanceOf(Problem.class)
-                .hasMessage("the run left no history");
+                .hasMessage("the run recorded no history");
     }
 
     /** Leaves the components that the run would leave out in the result's path. */
     static final class TellsComponents implements BeforeAllCallback {
         @Override
         public void beforeAll(ExtensionContext context) {
-            var request = ScenarioRun.request(context)
-                    .using(ScenarioRun.used(context).ids().orElseThrow());
+            var whole = ScenarioRun.request(context);
+            var request = whole.using(ScenarioRun.used(context).ids().orElseThrow(), ScenarioExtension.plan(whole));
             var leftOut =
                     String.join("+", new TreeSet<>(request.stack().profile().leftOut()));
             ScenarioRun.store(context)
@@ -108,6 +109,29 @@ class ScenarioRunTest {
         @Test
         @Uses("opal")
         void usesOpal() {}
+    }
+
+    @Test
+    void aFaultWithoutATargetIsRefusedBeforeASessionOpens() {
+        assertThatThrownBy(() ->
+                        everyFault(Map.of("chaos.stack", "examples/website/stack.yaml", "chaos.faults", "fill-volume")))
+                .isInstanceOf(Problem.class)
+                .hasMessageStartingWith("the fault fill-volume is not available");
+    }
+
+    @Test
+    void theFaultsOfTheBuiltInStackNeedThreeZones() {
+        assertThatThrownBy(() -> everyFault(Map.of("chaos.topology", "two-zones")))
+                .isInstanceOf(Problem.class)
+                .hasMessageStartingWith("EveryFault needs the topology three-zones");
+    }
+
+    /** A dry run on a testbed that does not exist: if the refusal is missing, nothing is created. */
+    private static void everyFault(Map<String, String> options) {
+        var properties = new Properties();
+        properties.putAll(Map.of("chaos.dryRun", "true", "chaos.testbed", "none-such"));
+        properties.putAll(options);
+        ScenarioRun.of(RunProperties.request(properties, List.of()), List.of(selectClass(EveryFault.class)));
     }
 
     @Test

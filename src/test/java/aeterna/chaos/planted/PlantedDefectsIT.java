@@ -33,7 +33,7 @@ class PlantedDefectsIT {
 
     @AfterEach
     void theStackAsItShouldBe() {
-        session.deploy(session.stack());
+        session.redeploy(session.stack(AeternaStack.class));
     }
 
     @Test
@@ -43,14 +43,16 @@ class PlantedDefectsIT {
                 .under(AckedWrites.through(stack.api()))
                 .inject(NoFault.on(stack.api().anyPod()))
                 .promise(servedAgainWithin(ofSeconds(30)), noAcknowledgedWriteLost())
-                .patience(ofSeconds(20)));
+                .timeout(ofSeconds(20)));
         assertThat(result.verdict()).as(result.because()).isEqualTo(Verdict.VOID);
     }
 
     @Test
     void asynchronousReplicationLosesWhatNoStandbyHas(Runner runner) {
-        var stack = session.stack(session.stack().profile().with("postgres.synchronousCommit", "local"));
-        session.deploy(stack);
+        var stack = session.stack(
+                AeternaStack.class,
+                session.stack(AeternaStack.class).profile().with("postgres.synchronousCommit", "local"));
+        session.redeploy(stack);
         var postgres = stack.postgres();
         var result = runner.run(Experiment.that("what one disk alone holds is lost with its machine")
                 .steadyWhen(stack.everythingReady(), postgres.standbysStreaming(2))
@@ -60,26 +62,28 @@ class PlantedDefectsIT {
                 .inject(new PowerOffWithStandbysBehind(postgres.primary(), postgres.standbys(), ofSeconds(2))
                         .untilServed())
                 .promise(noAcknowledgedWriteLost())
-                .patience(ofMinutes(3)));
+                .timeout(ofMinutes(3)));
         assertThat(result.verdict()).as(result.because()).isEqualTo(Verdict.BROKEN);
         assertThat(ledger(result).lost()).as("the lost writes are listed").isNotEmpty();
     }
 
     @Test
     void aSingleReplicaThatStartsTooSlowlyBreaksThePromise(Runner runner) {
-        var stack = session.stack(session.stack()
-                .profile()
-                .with("api.minReplicas", "1")
-                .with("api.maxReplicas", "1")
-                .with("api.minAvailable", "0")
-                .with("api.startDelay", "40s"));
-        session.deploy(stack);
+        var stack = session.stack(
+                AeternaStack.class,
+                session.stack(AeternaStack.class)
+                        .profile()
+                        .with("api.minReplicas", "1")
+                        .with("api.maxReplicas", "1")
+                        .with("api.minAvailable", "0")
+                        .with("api.startDelay", "40s"));
+        session.redeploy(stack);
         var result = runner.run(Experiment.that("one API replica that takes 40 s to start is not back within 30 s")
                 .steadyWhen(stack.everythingReady())
                 .under(AckedWrites.through(stack.api()), Reads.through(stack.api()))
                 .inject(KillPod.of(stack.api().anyPod()).abruptly())
                 .promise(servedAgainWithin(ofSeconds(30)), noAcknowledgedWriteLost())
-                .patience(ofMinutes(3)));
+                .timeout(ofMinutes(3)));
         assertThat(result.verdict()).as(result.because()).isEqualTo(Verdict.BROKEN);
         assertThat(result.because()).contains("promised 30 s");
     }

@@ -14,7 +14,8 @@ import aeterna.chaos.fakes.StackImages;
 import aeterna.chaos.model.Flaw;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Topology;
-import aeterna.chaos.wiring.ManifestAudit;
+import aeterna.chaos.plan.ManifestAudit;
+import aeterna.chaos.wiring.AuditRules;
 import aeterna.chaos.yaml.Yaml;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,8 +56,8 @@ class ProfilesTest {
         var known =
                 Profile.read(FOLDER, profile).expected().on(topology(topology)).ofKinds(ManifestAudit.KINDS);
 
-        var found = ManifestAudit.distinct(ManifestAudit.of(
-                objects(profile, upstream.isEmpty() ? new String[0] : upstream.split(" ")), topology(topology)));
+        var found = ManifestAudit.distinct(new ManifestAudit(AuditRules.all())
+                .of(objects(profile, upstream.isEmpty() ? new String[0] : upstream.split(" ")), topology(topology)));
 
         assertThat(found).filteredOn(flaw -> !known.has(flaw)).isEmpty();
         assertThat(known.missingFrom(found)).isEmpty();

@@ -32,7 +32,7 @@ class PolledValueTest {
         polledValue.look();
         assertThat(time.eventually(SOON, () -> !polledValue.seen().trouble().isEmpty()))
                 .isTrue();
-        assertThat(polledValue.seen().trouble()).startsWith("no answer for 2.");
+        assertThat(polledValue.seen().trouble()).startsWith("no response for 2.");
         assertThat(polledValue.seen().value()).contains("look 1");
         assertThat(looks).hasValue(2);
 

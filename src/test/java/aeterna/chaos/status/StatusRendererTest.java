@@ -22,13 +22,13 @@ class StatusRendererTest {
             postgres    2/2   steady   2 pods ready
             api         1/1   steady   1 pod ready
 
-            outside every zone
+            control plane
               node-0  on, Ready  10.0.0.0
 
             zone-a
               node-1  on, Ready  10.0.0.1
                 ● aeterna-postgres-1  postgres  primary
-                and 1 add-on
+                and 1 other pod
 
             zone-b
               node-2  on, Ready  10.0.0.2
@@ -51,7 +51,7 @@ class StatusRendererTest {
                         "postgres    2/2   UNSTEADY aeterna-postgres-2 is not ready",
                         "api         0/1   steady   1 pod ready",
                         "  node-2  frozen, NotReady (NodeStatusUnknown)  10.0.0.2",
-                        "on no node",
+                        "not scheduled",
                         "    ○ aeterna-5d8f-abcde  api                pending: 0/3 nodes fit");
     }
 
@@ -72,7 +72,7 @@ class StatusRendererTest {
 
         assertThat(NARROW.of(pictures.at(0)))
                 .contains(
-                        "the API server: no answer for 7.0 s; what is shown was seen before",
+                        "the API server: no answer for 7.0 s; showing the last known state",
                         "postgres    2/2   unknown  no answer for 7.0 s",
                         "    ● aeterna-postgres-1  postgres  primary");
     }
@@ -83,8 +83,7 @@ class StatusRendererTest {
                 .allMatch(line -> line.length() <= 30)
                 .anyMatch(line -> line.endsWith("…"));
         assertThat(new StatusRenderer(200, false).of(pictures.at(0)))
-                .anyMatch(line ->
-                        line.contains("outside every zone") && line.contains("zone-a") && line.contains("zone-b"));
+                .anyMatch(line -> line.contains("control plane") && line.contains("zone-a") && line.contains("zone-b"));
     }
 
     @Test
@@ -109,7 +108,7 @@ class StatusRendererTest {
                 bare.pods(),
                 bare.parts()));
 
-        assertThat(lines).contains("Aeterna's stack is not deployed; ./chaos up deploys it");
+        assertThat(lines).contains("no stack is deployed in the namespace aeterna; ./chaos up deploys it");
         assertThat(lines).noneMatch(line -> line.startsWith("postgres"));
     }
 
@@ -133,7 +132,7 @@ class StatusRendererTest {
                 .extracting(Object::toString)
                 .containsExactly(
                         "2026-01-01T12:00:01Z node-1: Ready -> NotReady: NodeStatusUnknown",
-                        "2026-01-01T12:00:01Z aeterna-5d8f-abcde: ready -> gone",
+                        "2026-01-01T12:00:01Z aeterna-5d8f-abcde: ready -> deleted",
                         "2026-01-01T12:00:01Z aeterna-postgres-2: replica, ready -> replica, not ready:"
                                 + " ContainerCreating");
         assertThat(StatusChanges.between(now, now)).isEmpty();

@@ -12,6 +12,7 @@ import aeterna.chaos.journal.Journal;
 import aeterna.chaos.journal.Watcher;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Undo;
+import aeterna.chaos.wiring.testbed.ExistingClusterRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ class ExistingClusterTest {
                 "kill-1", JsonMapper.shared().readTree("{\"kind\":\"PodChaos\",\"metadata\":{\"name\":\"kill-1\"}}"));
         server.jobs.addAll(List.of("aeterna-chaos/chaos-probe-1", "shop/nightly"));
         // The fake cluster has the uid cluster-1, as the server has.
-        ForeignRun.begin(journal(), new ForeignTestbed(new FakeCluster()));
+        ExistingClusterRun.begin(journal(), new ForeignTestbed(new FakeCluster()));
         journal().announce("staging", "a pod cut off", List.of(new Undo.ClearTraffic("1")));
     }
 
@@ -75,8 +76,7 @@ class ExistingClusterTest {
         server.uid = "cluster-2";
         assertThatThrownBy(() -> staging.heal(HOME, new FakePrograms(), told::add))
                 .isInstanceOf(Problem.class)
-                .hasMessageStartingWith(
-                        "the context leads to the cluster cluster-2, and what a run in the context staging")
+                .hasMessageStartingWith("the context points to the cluster cluster-2, but a run in the context staging")
                 .hasMessageEndingWith("is in the cluster cluster-1");
         assertThat(server.acts).isEmpty();
         assertThat(journal().open()).hasSize(2);

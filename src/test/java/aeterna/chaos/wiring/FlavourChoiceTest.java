@@ -9,6 +9,7 @@ import aeterna.chaos.image.Images;
 import aeterna.chaos.image.Recipes;
 import aeterna.chaos.model.Image;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.plan.FlavourResolver;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.stack.RealFlavours;
 import java.nio.file.Path;
@@ -38,10 +39,12 @@ class FlavourChoiceTest {
 
     /** Upstream's own images of those that were chosen. */
     private Map<String, Image> choose(Map<String, String> flavours, Map<String, String> images, ImageMode mode) {
-        return real(new FlavourChoice(flavours, images, Map.of()).decide(UPSTREAM, mode, Map.of(), this::obtain));
+        return real(new FlavourChoice(flavours, images, Map.of())
+                .resolver()
+                .decide(UPSTREAM, mode, Map.of(), this::obtain));
     }
 
-    private static Map<String, Image> real(FlavourChoice.ChosenFlavours chosen) {
+    private static Map<String, Image> real(FlavourResolver.ChosenFlavours chosen) {
         return chosen.images().entrySet().stream()
                 .filter(entry -> entry.getValue().flavour() == Image.Flavour.REAL)
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
@@ -73,6 +76,7 @@ class FlavourChoiceTest {
         there("pooler");
 
         var chosen = FlavourChoice.none()
+                .resolver()
                 .decide(UPSTREAM, ImageMode.AUTO, Map.of(), this::obtain)
                 .images();
 
@@ -120,7 +124,7 @@ class FlavourChoiceTest {
     void whatIsAskedForAndMissingIsNamed() {
         assertThatThrownBy(() -> choose(Map.of("opal", "real"), Map.of(), ImageMode.OFFLINE))
                 .isInstanceOf(Problem.class)
-                .hasMessageContaining("opal cannot run upstream's images: docker.io/permitio/opal-server:");
+                .hasMessageContaining("opal cannot run upstream images: docker.io/permitio/opal-server:");
         assertThatThrownBy(() -> choose(Map.of(), Map.of(), ImageMode.REAL)).isInstanceOf(Problem.class);
     }
 
@@ -137,7 +141,7 @@ class FlavourChoiceTest {
     @Test
     void whatAnOperatorsManifestNamesBesideIsNeededToo() {
         there("cache");
-        var source = new FlavourChoice.Source() {
+        var source = new FlavourResolver.Source() {
             @Override
             public Set<String> obtain(Collection<String> references) {
                 return FlavourChoiceTest.this.obtain(references);
@@ -150,13 +154,14 @@ class FlavourChoiceTest {
             }
         };
 
-        assertThat(FlavourChoice.none().decide(UPSTREAM, ImageMode.AUTO, Map.of(), source))
+        assertThat(FlavourChoice.none().resolver().decide(UPSTREAM, ImageMode.AUTO, Map.of(), source))
                 .satisfies(chosenFlavours -> assertThat(real(chosenFlavours)).isEmpty())
                 .satisfies(chosenFlavours -> assertThat(chosenFlavours.obstacles())
-                        .containsEntry("cache", "quay.io/proxy:1 is neither in the engine nor to be pulled"));
+                        .containsEntry("cache", "quay.io/proxy:1 is not in Docker and cannot be pulled"));
 
         engine.add("quay.io/proxy:1");
         assertThat(FlavourChoice.none()
+                        .resolver()
                         .decide(UPSTREAM, ImageMode.AUTO, Map.of(), source)
                         .images())
                 .containsKeys("real.cache", "real.cache-operator", "real.quay.io/proxy:1");
@@ -167,19 +172,20 @@ class FlavourChoiceTest {
         there("cache");
         var wants = Map.of("cache", "offline");
 
-        assertThat(real(FlavourChoice.none().decide(UPSTREAM, ImageMode.AUTO, wants, this::obtain)))
+        assertThat(real(FlavourChoice.none().resolver().decide(UPSTREAM, ImageMode.AUTO, wants, this::obtain)))
                 .isEmpty();
         assertThatThrownBy(() -> new FlavourChoice(Map.of("cache", "real"), Map.of(), Map.of())
+                        .resolver()
                         .decide(UPSTREAM, ImageMode.AUTO, wants, this::obtain))
                 .isInstanceOf(Problem.class)
-                .hasMessage("the profile only has cache as offline");
+                .hasMessage("the profile requires the flavour offline for cache");
     }
 
     @ParameterizedTest
     @CsvSource({
         "chaos.flavour.postgress, real, there is no component 'postgress' that has an upstream flavour",
-        "chaos.flavour.postgres, reel, there is no flavour 'reel' of postgres",
-        "chaos.image.postgress, x:1, there is no upstream image 'postgress'",
+        "chaos.flavour.postgres, reel, unknown flavour 'reel' for postgres",
+        "chaos.image.postgress, x:1, unknown upstream image 'postgress'",
         "chaos.image.qdrant, qdrant/qdrant, '''qdrant/qdrant'' is no image for qdrant that stays the same'",
         "chaos.image.qdrant, qdrant/qdrant:latest, '''qdrant/qdrant:latest'' is no image for qdrant that stays the"
                 + " same'",
@@ -207,7 +213,8 @@ class FlavourChoiceTest {
                 .recipes();
 
         var images = new FlavourChoice(Map.of("opal", "real"), Map.of(), Map.of())
-                .named(stack, recipes, ImageMode.AUTO, profile, this::obtain);
+                .resolver()
+                .named(Stacks.BUILT_IN, stack, recipes, ImageMode.AUTO, profile, this::obtain);
 
         assertThat(images)
                 .containsOnlyKeys(
@@ -234,7 +241,7 @@ class FlavourChoiceTest {
     @Test
     void aFailedPullOfWhatAManifestNamesIsNotAnsweredWithASubstitute() {
         there("cache");
-        var source = new FlavourChoice.Source() {
+        var source = new FlavourResolver.Source() {
             @Override
             public Set<String> obtain(Collection<String> references) {
                 if (references.contains("quay.io/proxy:1")) {
@@ -249,7 +256,7 @@ class FlavourChoiceTest {
             }
         };
 
-        assertThatThrownBy(() -> FlavourChoice.none().decide(UPSTREAM, ImageMode.AUTO, Map.of(), source))
+        assertThatThrownBy(() -> FlavourChoice.none().resolver().decide(UPSTREAM, ImageMode.AUTO, Map.of(), source))
                 .hasMessage("toomanyrequests");
     }
 }

@@ -33,13 +33,13 @@ class FlavourOutlookTest {
 
         assertThat(outlook.keySet()).containsExactlyElementsOf(AeternaStack.DEFINITION.ids());
         assertThat(outlook)
-                .containsEntry("qdrant", "real: in the engine")
-                .containsEntry("pooler", "real: in the engine");
+                .containsEntry("qdrant", "real: already in Docker")
+                .containsEntry("pooler", "real: already in Docker");
         assertThat(outlook.get("api")).startsWith("offline: upstream's is run only when asked for: ");
         assertThat(outlook.get("opal")).startsWith("real: the registry of docker.io/permitio/opal-server:");
         assertThat(outlook.get("postgres"))
                 .startsWith("offline: ghcr.io/cloudnative-pg/cloudnative-pg:")
-                .endsWith("are neither in the engine nor to be pulled");
+                .endsWith("are not in Docker and cannot be pulled");
         assertThat(outlook.get("backup")).startsWith("offline: ghcr.io/cloudnative-pg/plugin-barman-cloud-sidecar:");
         assertThat(outlook.get("monitoring")).startsWith("offline: prom/prometheus:");
     }

@@ -6,14 +6,18 @@ import aeterna.chaos.cluster.NodeTimersFile;
 import aeterna.chaos.cluster.NodeTimersInForce;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fakes.FakeCluster;
+import aeterna.chaos.fakes.FakePrograms;
 import aeterna.chaos.fakes.ForeignTestbed;
 import aeterna.chaos.model.ExperimentConditions;
+import aeterna.chaos.plan.StackConditions;
 import aeterna.chaos.stack.Profile;
+import aeterna.chaos.wiring.session.RunConditions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +36,12 @@ class RunConditionsTest {
         return StackRequest.own(file, List.of(), Duration.ofMinutes(1), false);
     }
 
+    private static StackConditions of(StackRequest request, Set<String> components, Set<String> images) {
+        return new Harness(Path.of("").toAbsolutePath(), "any", new FakePrograms(), Map.of())
+                .plan(request)
+                .conditions(components, images, request.profile());
+    }
+
     @Test
     void substitutesAreTheDeployedComponentsThatDoNotRunUpstreamsSoftware() {
         var aeterna = new StackRequest(
@@ -39,15 +49,27 @@ class RunConditionsTest {
                 FlavourChoice.none(),
                 Duration.ofMinutes(1),
                 false);
-        assertThat(RunConditions.of(
-                        madeWith("tuned"), aeterna, Set.of("postgres", "api", "qdrant"), Set.of("api", "real.qdrant")))
+        assertThat(RunConditions.onTestbed(
+                        madeWith("tuned"),
+                        of(
+                                aeterna.with(aeterna.profile().without(Set.of("opal", "cache", "monitoring"))),
+                                Set.of("postgres", "api", "qdrant"),
+                                Set.of("api", "real.qdrant"))))
                 .isEqualTo(new ExperimentConditions(
-                        "tuned", Duration.ofSeconds(40), Duration.ofSeconds(320), List.of("Aeterna API"), "", ""));
+                                "tuned",
+                                Duration.ofSeconds(40),
+                                Duration.ofSeconds(320),
+                                List.of("Aeterna API"),
+                                "",
+                                "")
+                        .withComponents(
+                                List.of("postgres", "pooler", "qdrant", "api", "backup"),
+                                List.of("cache", "monitoring", "opal")));
     }
 
     @Test
     void aCustomStackHasItsFileAndStockTimersAddNothing() {
-        assertThat(RunConditions.of(madeWith("stock"), custom(WEBSITE), Set.of("api"), Set.of()))
+        assertThat(RunConditions.onTestbed(madeWith("stock"), of(custom(WEBSITE), Set.of("api"), Set.of())))
                 .isEqualTo(new ExperimentConditions(
                         "stock", Duration.ZERO, Duration.ZERO, List.of(), WEBSITE.toString(), ""));
     }
@@ -57,7 +79,7 @@ class RunConditionsTest {
         var file = Files.writeString(
                 folder.resolve("stack.yaml"), Files.readString(WEBSITE).replaceAll("(?m)^deploy:.*$", ""));
         var request = custom(file).in(new OwnRequest.There("staging", "probe:1"));
-        assertThat(RunConditions.of(madeWith("tuned"), request, Set.of(), Set.of()))
+        assertThat(request.existingCluster().orElseThrow().conditions(of(request, Set.of(), Set.of())))
                 .isEqualTo(new ExperimentConditions(
                         "", Duration.ZERO, Duration.ZERO, List.of(), file.toString(), "staging", "probe:1", false));
     }

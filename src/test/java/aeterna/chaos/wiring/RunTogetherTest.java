@@ -82,7 +82,8 @@ class RunTogetherTest {
         assertThat(TrialRequest.healAfter("60s")).contains(Duration.ofMinutes(1));
         assertThatThrownBy(() -> TrialRequest.healAfter("59s"))
                 .isInstanceOf(Problem.class)
-                .hasMessage("healing after 59s would keep promises in the stack's place");
+                .hasMessage(
+                        "--heal-after 59s is too short: removing the fault that early could hide a missed recovery time");
     }
 
     @Test
@@ -128,7 +129,7 @@ class RunTogetherTest {
         var reports = earlierPart();
         assertThatThrownBy(() -> ResumedRun.of(request(reports, "two-zones", "recommended", "run-1"), "new"))
                 .isInstanceOf(Problem.class)
-                .hasMessage("the run run-1 has the topology two-nodes, and this part of it would have two-zones");
+                .hasMessage("the run run-1 used the topology two-nodes, so it cannot be resumed with two-zones");
         assertThatThrownBy(() -> ResumedRun.of(request(reports, "two-nodes", "as-documented", "run-1"), "new"))
                 .hasMessageContaining("profile recommended");
         assertThatThrownBy(() -> ResumedRun.of(request(reports, "two-nodes", "recommended", "run-2"), "new"))
@@ -158,8 +159,8 @@ class RunTogetherTest {
             var request = server.takeRequest();
             assertThat(request.getMethod()).isEqualTo("PUT");
             assertThat(request.getBody().utf8()).isEqualTo("chaos_requests 7\n");
-            assertThat(MetricsPush.to(url).orElseThrow().send(file)).contains(url + " answered 400");
+            assertThat(MetricsPush.to(url).orElseThrow().send(file)).contains(url + " returned HTTP 400");
         }
-        assertThat(MetricsPush.to(url).orElseThrow().send(file).orElseThrow()).startsWith(url + " was not reached: ");
+        assertThat(MetricsPush.to(url).orElseThrow().send(file).orElseThrow()).startsWith(url + " is unreachable: ");
     }
 }

@@ -12,6 +12,7 @@ import aeterna.chaos.image.Recipes;
 import aeterna.chaos.process.Output;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.stack.RealFlavours;
+import aeterna.chaos.wiring.testbed.MovedPorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,16 +48,17 @@ class TestbedPlanTest {
         programs.prints("docker image ls", node + " <none>@<none>\n");
 
         assertThat(plan("two-zones", false))
-                .startsWith(
-                        "testbed second, topology two-zones, node timers tuned: would be made",
-                        "nodes   node-0 the control plane, in no zone and never broken",
+                .anyMatch(line ->
+                        line.startsWith("testbed second, topology two-zones," + " node timers tuned: would be "))
+                .containsSequence(
+                        "nodes   node-0 is the control plane, outside all zones",
                         "        node-1, node-3 in zone-a",
                         "        node-2 in zone-b")
                 .contains(
-                        "images  in the engine: node",
+                        "images  in Docker: node",
                         "images  to be built: busybox, coredns, local-path, metrics-server, netops, pause, registry",
                         "needs   0.6 GiB of memory, 0.6 GiB of disk")
-                .anyMatch(line -> line.startsWith("ports   127.0.0.1:6443 the API; of the nodes 30"));
+                .anyMatch(line -> line.startsWith("ports   127.0.0.1:6443 for the API server; node ports 30"));
         assertThat(provider.acts).isEmpty();
         assertThat(programs.commands())
                 .allMatch(command -> command.matches("docker (image ls|info|context inspect) .*"));
@@ -103,16 +105,29 @@ class TestbedPlanTest {
         assertThat(plan(racks, true))
                 .last()
                 .asString()
-                .startsWith("up would refuse it: the stack does not fit on the topology " + racks
+                .startsWith("up would fail: the stack does not fit on the topology " + racks
                         + ": aeterna-postgres stays Pending: 3 pods must be apart, and there is room for 2; ");
         assertThat(plan(racks, false)).noneMatch(line -> line.contains("does not fit"));
+    }
+
+    @Test
+    void aCustomStackIsNotPlannedWithTheImagesOfTheBuiltInStack() {
+        var custom = StackRequest.own(Path.of("examples/website/stack.yaml"), List.of(), Duration.ofMinutes(1), false);
+        programs.prints("docker image ls", "");
+        assertThat(TestbedPlan.lines(
+                        new Harness(HOME, "second", mode, programs, Map.of()),
+                        provider,
+                        TestbedDefaults.request(HOME, custom.profile(), "second", "", "", remark -> {}),
+                        Optional.of(custom)))
+                .anyMatch(line -> line.contains("coredns"))
+                .noneMatch(line -> line.contains("qdrant"));
     }
 
     @Test
     void withoutAnEngineItSaysTheRest() {
         programs.when("docker", invocation -> new Output(1, "", "Cannot connect to the Docker daemon"));
         assertThat(plan("two-zones", false))
-                .anyMatch(line -> line.startsWith("not looked at: "))
+                .anyMatch(line -> line.startsWith("not checked: "))
                 .anyMatch(line -> line.startsWith("nodes   "))
                 .noneMatch(line -> line.startsWith("images"));
     }
@@ -123,7 +138,8 @@ class TestbedPlanTest {
                 .topology();
         assertThat(MovedPorts.line(wanted, wanted)).isEmpty();
         assertThat(MovedPorts.line(wanted, wanted.onFreePorts(port -> port != 6443 && port != 30080)))
-                .contains("ports of 127.0.0.1 that were taken when the testbed was made are higher on it, by 100: 6443,"
-                        + " 30080");
+                .contains(
+                        "some ports of 127.0.0.1 were in use when the testbed was created, so they were moved up by 100: 6443,"
+                                + " 30080");
     }
 }

@@ -60,7 +60,7 @@ class TestbedSetupTest {
         assertThat(setup.up(false).name()).isEqualTo("fake");
         assertThat(provider.acts).containsExactly("reserve for WORK", "up fake");
         assertThat(machines.acts()).containsExactly("thaw [node-1]");
-        assertThat(told).last().asString().startsWith("undone: freeze node-1 (announced ");
+        assertThat(told).last().asString().startsWith("rolled back: freeze node-1 (started ");
 
         setup.close();
         assertThat(provider.acts).endsWith("release");
@@ -81,7 +81,7 @@ class TestbedSetupTest {
         setup.up(false);
         assertThatThrownBy(setup::replace)
                 .isInstanceOf(Problem.class)
-                .hasMessageContaining("the testbed staging (foreign) is not the harness's own");
+                .hasMessageContaining("the testbed staging (foreign) is an existing cluster");
         assertThat(provider.acts).containsExactly("reserve for WORK", "up fake");
         assertThat(cluster.acts).isEmpty();
     }

@@ -1,0 +1,218 @@
+package aeterna.chaos.aeterna.plan;
+
+import aeterna.chaos.aeterna.AeternaStack;
+import aeterna.chaos.aeterna.Api;
+import aeterna.chaos.aeterna.Cache;
+import aeterna.chaos.aeterna.PartialStack;
+import aeterna.chaos.aeterna.Qdrant;
+import aeterna.chaos.cluster.Cluster;
+import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.expect.Expectations;
+import aeterna.chaos.image.Images;
+import aeterna.chaos.model.Image;
+import aeterna.chaos.model.Progress;
+import aeterna.chaos.model.Topology;
+import aeterna.chaos.plan.FlavourResolver;
+import aeterna.chaos.plan.FlawList;
+import aeterna.chaos.plan.ManifestAudit;
+import aeterna.chaos.plan.PlanContext;
+import aeterna.chaos.plan.StackConditions;
+import aeterna.chaos.plan.StackFaults;
+import aeterna.chaos.plan.StackPlan;
+import aeterna.chaos.stack.ComponentSpec;
+import aeterna.chaos.stack.ComponentStack;
+import aeterna.chaos.stack.Profile;
+import aeterna.chaos.stack.RealFlavours;
+import aeterna.chaos.stack.StackDefinition;
+import aeterna.chaos.stack.StackManifests;
+import aeterna.chaos.stack.StackSettings;
+import aeterna.chaos.time.Timekeeper;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The plan of Aeterna's stack, which is built into the harness. */
+public final class AeternaPlan implements StackPlan {
+    /** The stack's components. */
+    public static final StackDefinition DEFINITION = AeternaStack.DEFINITION;
+
+    /** The type of the deployed stack. */
+    public static final Class<? extends ComponentStack> TYPE = AeternaStack.class;
+
+    /** The profile of a run that specifies none. */
+    public static final String PROFILE = "recommended";
+
+    /** The package of the scenario catalogue. */
+    public static final String SCENARIOS = "aeterna.chaos.scenarios";
+
+    /** The programs, written for this project, that a component runs unless it runs an upstream image. */
+    private static final List<Map.Entry<String, String>> SUBSTITUTES = List.of(
+            Map.entry(Api.ID, "Aeterna API"),
+            Map.entry(Cache.ID, "Dragonfly operator (over Redis)"),
+            Map.entry(Qdrant.ID, "Qdrant server"));
+
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(4);
+
+    private final PlanContext context;
+    private final FlavourResolver flavours;
+    private final ManifestAudit audit;
+
+    /** Reads nothing yet. */
+    public AeternaPlan(PlanContext context, FlavourResolver flavours, ManifestAudit audit) {
+        this.context = context;
+        this.flavours = flavours;
+        this.audit = audit;
+    }
+
+    @Override
+    public String namespace() {
+        return DEFINITION.namespace();
+    }
+
+    @Override
+    public void validate() {
+        flavours.check(upstream());
+    }
+
+    @Override
+    public Optional<String> scenarioPackage() {
+        return Optional.of(SCENARIOS);
+    }
+
+    @Override
+    public StackFaults faults() {
+        return new AeternaFaults();
+    }
+
+    @Override
+    public Expectations expectations() {
+        return Expectations.none();
+    }
+
+    @Override
+    public Set<String> unusedComponents(Profile profile, Collection<String> used) {
+        return PartialStack.leftOut(
+                used, profile, flavours.asksForUpstream(upstream().get(Api.ID), context.mode(), profile));
+    }
+
+    @Override
+    public Profile keepingDeployed(Profile profile, Cluster cluster) {
+        return DEFINITION.keepingDeployed(profile, cluster);
+    }
+
+    @Override
+    public Collection<Image> expectedImages(Profile profile) {
+        return flavours.named(
+                        DEFINITION,
+                        context.stackDirectory(),
+                        context.images().recipes(),
+                        context.mode(),
+                        profile,
+                        this::obtainable)
+                .values();
+    }
+
+    /** The upstream images that are in Docker, or whose registry responds. */
+    private Set<String> obtainable(Collection<String> references) {
+        if (references.isEmpty()) {
+            return Set.of();
+        }
+        var sources = context.images().whence(references);
+        return references.stream()
+                .filter(reference -> sources.get(reference) != Images.Whence.NOWHERE)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public Map<String, Image> ensureImages(Profile profile, Runnable beforeBuilding, Progress progress) {
+        return flavours.ensure(DEFINITION, context, profile, beforeBuilding, progress);
+    }
+
+    @Override
+    public ComponentStack on(Testbed testbed, Profile profile, Map<String, Image> images, Timekeeper time) {
+        return new AeternaStack(
+                new StackSettings(testbed, context.stackDirectory(), profile, images, operators(images), time));
+    }
+
+    /** The sources of the operators' manifests that differ from the default. A locally built operator brings its own manifest. */
+    private Map<String, String> operators(Map<String, Image> images) {
+        var operators = new TreeMap<>(flavours.operators());
+        upstream().components().keySet().forEach(id -> {
+            var operator = images.get(RealFlavours.PREFIX + id + RealFlavours.OPERATOR);
+            if (operator != null && operator.flavour() == Image.Flavour.OFFLINE) {
+                operators.computeIfAbsent(
+                        id,
+                        absent -> context.images()
+                                .file(operator, RealFlavours.MANIFEST)
+                                .toString());
+            }
+        });
+        return operators;
+    }
+
+    /** The profile and the flavours determine the health checks, so both are read from the cluster. */
+    @Override
+    public ComponentStack deployedOn(Testbed testbed, Timekeeper time) {
+        var cluster = testbed.cluster();
+        var directory = context.stackDirectory();
+        var profile = answer(
+                        time,
+                        () -> Profile.read(
+                                        directory,
+                                        DEFINITION.deployedProfile(cluster).orElse(PROFILE))
+                                .without(DEFINITION.leftOut(cluster)))
+                .orElseGet(() -> Profile.read(directory, PROFILE));
+        var images = answer(time, () -> DEFINITION.deployedUpstream(cluster)).orElse(Set.of()).stream()
+                .map(id -> new Image(RealFlavours.PREFIX + id, Image.Flavour.REAL, id))
+                .collect(Collectors.toMap(Image::name, Function.identity()));
+        return on(testbed, profile, images, time);
+    }
+
+    /** Empty if the request fails or times out: {@code status} must work while the API server is down. */
+    private static <T> Optional<T> answer(Timekeeper time, Callable<T> request) {
+        try {
+            return Optional.of(time.within(STATUS_TIMEOUT, request));
+        } catch (Exception unavailable) {
+            return Optional.empty();
+        }
+    }
+
+    /** The manifests that would be deployed. Neither Docker nor a cluster is contacted. */
+    public StackManifests manifests(Profile profile) {
+        return DEFINITION.manifests(context.stackDirectory(), profile, flavours.named(DEFINITION, context, profile));
+    }
+
+    @Override
+    public Optional<FlawList> manifestFindings(Profile profile, Topology topology) {
+        return Optional.of(FlawList.written(audit, manifests(profile), topology));
+    }
+
+    @Override
+    public Optional<FlawList> findings(ComponentStack stack, Progress progress, Timekeeper time) {
+        return Optional.of(FlawList.of(audit, stack, progress, time));
+    }
+
+    @Override
+    public StackConditions conditions(Set<String> componentsWithImages, Set<String> images, Profile profile) {
+        return new StackConditions(
+                "",
+                SUBSTITUTES.stream()
+                        .filter(substitute -> componentsWithImages.contains(substitute.getKey()))
+                        .filter(substitute -> !images.contains(RealFlavours.PREFIX + substitute.getKey()))
+                        .map(Map.Entry::getValue)
+                        .toList(),
+                DEFINITION.deployedBy(profile).stream().map(ComponentSpec::id).toList(),
+                profile.leftOut().stream().sorted().toList());
+    }
+
+    private RealFlavours upstream() {
+        return RealFlavours.read(context.stackDirectory());
+    }
+}

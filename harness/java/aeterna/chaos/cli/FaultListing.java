@@ -1,0 +1,95 @@
+package aeterna.chaos.cli;
+
+import aeterna.chaos.fault.FaultKind;
+import aeterna.chaos.model.Topology;
+import aeterna.chaos.own.OwnManifests;
+import aeterna.chaos.own.OwnStack;
+import aeterna.chaos.own.StackFile;
+import aeterna.chaos.own.plan.OwnFaults;
+import aeterna.chaos.plan.FaultObstacles;
+import aeterna.chaos.plan.FaultSelection;
+import aeterna.chaos.plan.StackFaults;
+import aeterna.chaos.stack.Profile;
+import aeterna.chaos.wiring.ExistingCluster;
+import aeterna.chaos.wiring.FlavourChoice;
+import aeterna.chaos.wiring.Harness;
+import aeterna.chaos.wiring.OwnRequest;
+import aeterna.chaos.wiring.StackRequest;
+import aeterna.chaos.wiring.TestbedDefaults;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Prints the faults for {@code ./chaos list}. For a custom stack, each line is a fault's name or a comment that begins with #. */
+final class FaultListing {
+    private final CliContext cliContext;
+    private final PrintStream out;
+
+    FaultListing(CliContext cliContext) {
+        this.cliContext = cliContext;
+        out = cliContext.console().out();
+    }
+
+    void catalogue() {
+        for (var kind : FaultKind.values()) {
+            out.printf("%-22s %s%n", kind, kind.description());
+            out.printf("%-22s parameters: %s%n", "", kind.parameters().isEmpty() ? "none" : kind.parameters());
+            out.printf("%-22s witness: %s%n", "", kind.witness());
+        }
+        out.println();
+        out.println(
+                "./chaos run --faults NAME…  injects the named faults, or all of them. Add --stack FILE for a custom stack.");
+    }
+
+    /** The usual duration of each fault's experiment on the built-in stack, by name. */
+    Map<String, Duration> durations() {
+        var faults = faults(Optional.empty());
+        var profile = Profile.read(cliContext.home().resolve("stack"), StackRequest.PROFILE);
+        return faults.durations(new FaultSelection(List.of(), true).planned(faults, topology(profile)));
+    }
+
+    /** @param all whether to add the faults that run only on request, and those that the stack has no target for */
+    void ofCustomStack(StackFile file, boolean all) {
+        var topology = topology(OwnStack.profile(file));
+        var faults = new OwnFaults(file, OwnManifests.of(file, cliContext.programs()), false);
+        if (file.source().isEmpty()) {
+            out.println("# The faults for single workloads, such as kill-pod-abruptly[NAME], depend on the cluster."
+                    + " Add --context to list them.");
+        }
+        faults.planned(topology).orElseGet(() -> faults.withoutWorkloads(topology)).stream()
+                .filter(fault -> all || fault.byDefault())
+                .forEach(fault -> out.println(fault.name()));
+        if (all) {
+            FaultObstacles.withoutTarget(faults.targets(topology)).forEach(this::unavailable);
+        }
+    }
+
+    /** Prints the available faults first, and then the reason for each of the others. */
+    void inExistingCluster(ExistingCluster cluster, OwnRequest stack) {
+        var faults = faults(Optional.of(stack));
+        try (var testbed = cluster.find(stack)) {
+            var aimed = faults.on(testbed);
+            var obstacles = new FaultObstacles(testbed.capabilities());
+            aimed.stream().filter(fault -> obstacles.of(fault).isEmpty()).forEach(fault -> out.println(fault.name()));
+            aimed.forEach(fault -> obstacles.of(fault).ifPresent(reason -> unavailable(fault.name(), reason)));
+            obstacles.ofOtherKinds(aimed, faults.targets(testbed.topology())).forEach(this::unavailable);
+        }
+    }
+
+    private StackFaults faults(Optional<OwnRequest> own) {
+        return new Harness(cliContext.home(), TestbedDefaults.NAME, cliContext.programs(), cliContext.environment())
+                .plan(FlavourChoice.none(), own)
+                .faults();
+    }
+
+    private Topology topology(Profile profile) {
+        return TestbedDefaults.request(cliContext.home(), profile, TestbedDefaults.NAME, "", "", remark -> {})
+                .topology();
+    }
+
+    private void unavailable(String name, String reason) {
+        out.printf("# not available: %-36s %s%n", name, reason);
+    }
+}

@@ -1,0 +1,227 @@
+package aeterna.chaos.own.plan;
+
+import aeterna.chaos.cluster.Rollout;
+import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.fault.Fault;
+import aeterna.chaos.fault.FaultKind;
+import aeterna.chaos.fault.HeldFault;
+import aeterna.chaos.fault.OneShotFault;
+import aeterna.chaos.fault.Targets;
+import aeterna.chaos.model.Capability;
+import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.Target;
+import aeterna.chaos.model.Topology;
+import aeterna.chaos.own.LeaderSpec;
+import aeterna.chaos.own.OwnManifests;
+import aeterna.chaos.own.OwnStack;
+import aeterna.chaos.own.StackFile;
+import aeterna.chaos.plan.AimedFault;
+import aeterna.chaos.plan.FaultSelection;
+import aeterna.chaos.plan.StackFaults;
+import aeterna.chaos.run.Experiment;
+import aeterna.chaos.stack.ComponentStack;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Aims faults at the workloads and leaders of a custom stack. Each experiment checks the promises of the stack file. */
+public final class OwnFaults implements StackFaults {
+    /** The minimum fault duration. Kubernetes does not notice a node that is unreachable for less. */
+    private static final Duration DURATION = Duration.ofSeconds(30);
+
+    private static final List<FaultKind> DEFAULT_PER_STACK = List.of(
+            FaultKind.DRAIN_NODE,
+            FaultKind.POWER_OFF_NODE,
+            FaultKind.FREEZE_NODE,
+            FaultKind.ISOLATE_NODE,
+            FaultKind.POWER_OFF_ZONE,
+            FaultKind.CONTROL_PLANE_OUTAGE);
+
+    private static final List<FaultKind> DEFAULT_PER_WORKLOAD =
+            List.of(FaultKind.KILL_POD_ABRUPTLY, FaultKind.KILL_POD_GRACEFULLY);
+
+    private final StackFile file;
+    private final OwnManifests manifests;
+    private final boolean existingCluster;
+
+    /** @param manifests empty if the stack is already deployed */
+    public OwnFaults(StackFile file, OwnManifests manifests, boolean existingCluster) {
+        this.file = file;
+        this.manifests = manifests;
+        this.existingCluster = existingCluster;
+    }
+
+    @Override
+    public StackFaults.Procedure procedure() {
+        return new StackFaults.Procedure(file.name(), "", true, false);
+    }
+
+    @Override
+    public Set<FaultKind.Aim> targets(Topology topology) {
+        var targets = EnumSet.of(FaultKind.Aim.POD, FaultKind.Aim.NODE, FaultKind.Aim.ZONE);
+        // In an existing cluster, latency and packet loss are aimed at pods, whatever its zones are.
+        if (topology.zones().size() > 1 || existingCluster) {
+            targets.add(FaultKind.Aim.SECOND_ZONE);
+        }
+        return targets;
+    }
+
+    @Override
+    public Optional<List<AimedFault>> planned(Topology topology) {
+        return file.source().map(source -> onTestbed(manifests.controllers(), manifests.deployments(), topology, true));
+    }
+
+    @Override
+    public List<AimedFault> on(Testbed testbed) {
+        var workloads = manifests.controllers();
+        var deployments = manifests.deployments();
+        if (file.source().isEmpty()) {
+            var rollouts = testbed.cluster().rollouts(file.namespace());
+            workloads = rollouts.stream().map(Rollout::name).toList();
+            deployments = rollouts.stream()
+                    .filter(rollout -> rollout.kind().equals("Deployment"))
+                    .map(Rollout::name)
+                    .toList();
+        }
+        var killsProcesses = testbed.capabilities().contains(Capability.POD_PROCESSES);
+        if (!existingCluster) {
+            return onTestbed(workloads, deployments, testbed.topology(), killsProcesses);
+        }
+        checkExpectations(workloads, deployments);
+        return Stream.concat(standard(workloads, deployments, killsProcesses).stream(), podNetwork(workloads).stream())
+                .toList();
+    }
+
+    private List<AimedFault> onTestbed(
+            List<String> workloads, List<String> deployments, Topology topology, boolean killsProcesses) {
+        checkExpectations(workloads, deployments);
+        return Stream.concat(
+                        standard(workloads, deployments, killsProcesses).stream(),
+                        onRequest(workloads, targets(topology)).stream())
+                .toList();
+    }
+
+    /** The faults on a testbed that do not depend on the stack's workloads. */
+    public List<AimedFault> withoutWorkloads(Topology topology) {
+        return Stream.concat(
+                        standard(List.of(), List.of(), true).stream(), onRequest(List.of(), targets(topology)).stream())
+                .toList();
+    }
+
+    /** Refuses expected verdicts of unknown faults. One file serves testbeds and existing clusters, so a fault of either may be named. */
+    public void checkExpectations(List<String> workloads, List<String> deployments) {
+        var anywhere = new ArrayList<>(standard(workloads, deployments, true));
+        anywhere.addAll(podNetwork(workloads));
+        anywhere.addAll(onRequest(
+                workloads,
+                EnumSet.of(FaultKind.Aim.POD, FaultKind.Aim.NODE, FaultKind.Aim.ZONE, FaultKind.Aim.SECOND_ZONE)));
+        var names = new TreeSet<String>();
+        FaultSelection.namesOf(anywhere).forEach(name -> names.addAll(List.of(name, FaultKind.storedName(name))));
+        file.demandExpectedAmong(names);
+    }
+
+    /**
+     * The faults that run by default everywhere.
+     *
+     * @param workloads the names of the Deployments and StatefulSets
+     * @param killsProcesses whether the testbed can kill a leader's processes; otherwise its pod is deleted
+     */
+    public List<AimedFault> standard(List<String> workloads, List<String> deployments, boolean killsProcesses) {
+        var faults = new ArrayList<AimedFault>();
+        for (var name : workloads) {
+            DEFAULT_PER_WORKLOAD.forEach(kind -> faults.add(atWorkload(kind.toString(), name, true, kind::on)));
+        }
+        deployments.forEach(
+                name -> faults.add(atWorkload("roll-out", name, true, aims -> FaultKind.rollOut(aims.pod()))));
+        var kill = killsProcesses ? FaultKind.KILL_POD_ABRUPTLY : FaultKind.KILL_POD_GRACEFULLY;
+        file.leaders().stream().map(LeaderSpec::name).forEach(group -> {
+            var leader = around(stack -> stack.leader(group));
+            faults.add(new AimedFault("kill-leader[" + group + "]", true, kill::on, leader));
+            faults.add(new AimedFault("freeze-leaders-node[" + group + "]", true, FaultKind.FREEZE_NODE::on, leader));
+        });
+        faults.add(
+                new AimedFault("evict-node", true, aims -> FaultKind.evictNode(aims.node()), around(OwnStack::anyPod)));
+        DEFAULT_PER_STACK.forEach(
+                kind -> faults.add(new AimedFault(kind.toString(), true, kind::on, around(OwnStack::anyPod))));
+        return faults;
+    }
+
+    /** The network faults of an existing cluster, which Chaos Mesh injects into single pods. */
+    public static List<AimedFault> podNetwork(List<String> workloads) {
+        var faults = new ArrayList<AimedFault>();
+        for (var name : workloads) {
+            faults.add(atWorkload("isolate-pod", name, true, aims -> FaultKind.isolatePod(aims.pod())));
+            faults.add(atWorkload(FaultKind.LATENCY.toString(), name, true, aims -> FaultKind.latePod(aims.pod())));
+            faults.add(atWorkload(FaultKind.LOSS.toString(), name, true, aims -> FaultKind.lossyPod(aims.pod())));
+        }
+        return faults;
+    }
+
+    /** The rest of the catalogue, as far as the stack has targets for it. */
+    private static List<AimedFault> onRequest(List<String> workloads, Set<FaultKind.Aim> targets) {
+        var faults = new ArrayList<AimedFault>();
+        for (var kind : FaultKind.values()) {
+            if (DEFAULT_PER_STACK.contains(kind)
+                    || DEFAULT_PER_WORKLOAD.contains(kind)
+                    || !targets.containsAll(kind.aims())) {
+                continue;
+            }
+            if (kind.aims().equals(List.of(FaultKind.Aim.POD))) {
+                workloads.forEach(name -> faults.add(atWorkload(kind.toString(), name, false, kind::on)));
+            } else if (kind.aims().contains(FaultKind.Aim.SECOND_ZONE)) {
+                faults.add(new AimedFault(kind.toString(), false, kind::on, OwnFaults::betweenZones));
+            } else {
+                faults.add(new AimedFault(kind.toString(), false, kind::on, around(OwnStack::anyPod)));
+            }
+        }
+        return faults;
+    }
+
+    private static AimedFault atWorkload(
+            String kind, String workload, boolean byDefault, Function<FaultKind.Aims, Fault> fault) {
+        return new AimedFault(kind + "[" + workload + "]", byDefault, fault, around(stack -> stack.podOf(workload)));
+    }
+
+    /** A pod, with its node and its zone. */
+    private static Function<ComponentStack, FaultKind.Aims> around(Function<OwnStack, Target> podOf) {
+        return stack -> {
+            var pod = podOf.apply((OwnStack) stack);
+            var targets = Targets.on(stack.settings().testbed());
+            return FaultKind.Aims.around(pod, targets.nodeOf(pod), targets.zoneOf(pod));
+        };
+    }
+
+    /** The last and the first zone of the topology. Zones that were chosen at random could be the same. */
+    private static FaultKind.Aims betweenZones(ComponentStack stack) {
+        var testbed = stack.settings().testbed();
+        var zones = testbed.topology().zones();
+        var targets = Targets.on(testbed);
+        return FaultKind.Aims.none()
+                .between(
+                        targets.zone(zones.last().name()),
+                        targets.zone(zones.first().name()));
+    }
+
+    @Override
+    public Experiment experiment(AimedFault aimed, ComponentStack deployed) {
+        var stack = (OwnStack) deployed;
+        var experiment = Experiment.that(file.name() + " keeps its promises: " + aimed.name())
+                .steadyWhen(stack.everythingReady())
+                .under(stack.clients())
+                .abortUnless(stack.demandedOfClients())
+                .promise(file.allPromises().toArray(Promise[]::new))
+                .waive(file.objectives().waived().toArray(String[]::new))
+                .judgedBy(file.objectives().judging())
+                .timeout(file.objectives().timeout());
+        var fault = aimed.on(stack);
+        return fault instanceof HeldFault held
+                ? experiment.inject(held.untilServed(DURATION))
+                : experiment.inject((OneShotFault) fault);
+    }
+}

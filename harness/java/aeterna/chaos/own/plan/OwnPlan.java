@@ -1,0 +1,144 @@
+package aeterna.chaos.own.plan;
+
+import aeterna.chaos.cluster.Cluster;
+import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.expect.Expectations;
+import aeterna.chaos.model.Image;
+import aeterna.chaos.model.Progress;
+import aeterna.chaos.model.Topology;
+import aeterna.chaos.own.OwnManifests;
+import aeterna.chaos.own.OwnStack;
+import aeterna.chaos.own.StackFile;
+import aeterna.chaos.plan.FlawList;
+import aeterna.chaos.plan.PlanContext;
+import aeterna.chaos.plan.StackConditions;
+import aeterna.chaos.plan.StackFaults;
+import aeterna.chaos.plan.StackPlan;
+import aeterna.chaos.probe.Probes;
+import aeterna.chaos.stack.ComponentStack;
+import aeterna.chaos.stack.Profile;
+import aeterna.chaos.stack.StackSettings;
+import aeterna.chaos.time.Timekeeper;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The plan of a custom stack, which a stack file describes. */
+public final class OwnPlan implements StackPlan {
+    private final PlanContext context;
+    private final StackFile file;
+    private final Optional<String> probeImage;
+    private OwnManifests manifests;
+
+    /** @param probeImage the image of the client pods in an existing cluster; empty on a testbed */
+    public OwnPlan(PlanContext context, StackFile file, Optional<String> probeImage) {
+        this.context = context;
+        this.file = file;
+        this.probeImage = probeImage;
+    }
+
+    /** Rendered once, because a chart may generate new passwords each time. */
+    private OwnManifests manifests() {
+        if (manifests == null) {
+            manifests = OwnManifests.of(file, context.programs());
+        }
+        return manifests;
+    }
+
+    @Override
+    public String namespace() {
+        return file.namespace();
+    }
+
+    @Override
+    public void validate() {
+        manifests();
+    }
+
+    @Override
+    public Optional<String> scenarioPackage() {
+        return Optional.empty();
+    }
+
+    @Override
+    public StackFaults faults() {
+        return new OwnFaults(file, manifests(), probeImage.isPresent());
+    }
+
+    @Override
+    public Expectations expectations() {
+        return file.expectations();
+    }
+
+    /** A custom stack is always deployed completely. */
+    @Override
+    public Set<String> unusedComponents(Profile profile, Collection<String> used) {
+        return Set.of();
+    }
+
+    @Override
+    public Profile keepingDeployed(Profile profile, Cluster cluster) {
+        return profile;
+    }
+
+    /** The size of a custom stack's images is unknown. */
+    @Override
+    public Collection<Image> expectedImages(Profile profile) {
+        return List.of();
+    }
+
+    /** Only images that a recipe replaces are built or pulled here; the nodes pull the others. The keys are the manifests' references. */
+    @Override
+    public Map<String, Image> ensureImages(Profile profile, Runnable beforeBuilding, Progress progress) {
+        var references = manifests().images();
+        beforeBuilding.run();
+        var images = context.images();
+        var byReference = new TreeMap<String, Image>();
+        references.forEach(reference -> byReference.put(
+                reference,
+                images.recipes()
+                        .replacing(reference)
+                        .map(recipe ->
+                                images.ensure(List.of(recipe.name()), progress).get(recipe.name()))
+                        .orElseGet(() -> new Image(reference, Image.Flavour.REAL, reference))));
+        return byReference;
+    }
+
+    @Override
+    public OwnStack on(Testbed testbed, Profile profile, Map<String, Image> images, Timekeeper time) {
+        var replaced = new TreeMap<String, String>();
+        images.forEach((written, image) -> replaced.put(written, image.reference()));
+        var clientImages = probeImage
+                .map(reference -> Map.of(Probes.IMAGE, new Image(Probes.IMAGE, Image.Flavour.OFFLINE, reference)))
+                .orElse(Map.of());
+        return new OwnStack(
+                file,
+                manifests(),
+                replaced,
+                new StackSettings(
+                        testbed, context.stackDirectory(), OwnStack.profile(file), clientImages, Map.of(), time));
+    }
+
+    @Override
+    public OwnStack deployedOn(Testbed testbed, Timekeeper time) {
+        return on(testbed, OwnStack.profile(file), Map.of(), time);
+    }
+
+    @Override
+    public Optional<FlawList> manifestFindings(Profile profile, Topology topology) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Optional<FlawList> findings(ComponentStack stack, Progress progress, Timekeeper time) {
+        return Optional.empty();
+    }
+
+    @Override
+    public StackConditions conditions(Set<String> componentsWithImages, Set<String> images, Profile profile) {
+        return new StackConditions(file.clients().get(0).place().file(), List.of(), List.of(), List.of());
+    }
+}

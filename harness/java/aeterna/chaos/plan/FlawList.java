@@ -1,0 +1,132 @@
+package aeterna.chaos.plan;
+
+import aeterna.chaos.model.Flaw;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Progress;
+import aeterna.chaos.model.Topology;
+import aeterna.chaos.stack.ComponentStack;
+import aeterna.chaos.stack.ExpectedFlaws;
+import aeterna.chaos.stack.Profile;
+import aeterna.chaos.stack.StackManifests;
+import aeterna.chaos.stack.Workaround;
+import aeterna.chaos.time.Timekeeper;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The findings in a stack, compared with the known issues that its profile lists.
+ *
+ * @param known the flaws that the profile lists
+ * @param found those that it has, each once
+ * @param workarounds what is deployed in place of what could not be
+ */
+public record FlawList(ExpectedFlaws known, List<Flaw> found, List<Workaround> workarounds) {
+    /** An alert that always fires needs two scrapes of the kubelets and an evaluation, a budget its controller's next look. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+
+    /** The flaws that the manifests alone show, beside the expected ones of these kinds. */
+    public static FlawList written(ManifestAudit audit, StackManifests manifests, Topology topology) {
+        var profile = manifests.profile();
+        var kinds = ManifestAudit.kinds(profile.expected());
+        return new FlawList(
+                profile.expected().on(topology).ofKinds(kinds),
+                ManifestAudit.distinct(audit.of(manifests.objects(), topology, kinds)),
+                profile.workarounds());
+    }
+
+    /** The flaws that the running stack and its manifests show; looked for until they are the expected ones, or for two minutes. */
+    public static FlawList of(ManifestAudit audit, ComponentStack stack, Progress progress, Timekeeper time) {
+        var topology = stack.settings().testbed().topology();
+        var profile = stack.profile();
+        var written = audit.of(stack.manifests().objects(), topology, ManifestAudit.kinds(profile.expected()));
+        try (var step = progress.begin("stack: checking for known issues", Duration.ofSeconds(5))) {
+            return time.eventually(
+                            TIMEOUT,
+                            POLL_INTERVAL,
+                            () -> {
+                                var list = seen(stack, written, profile);
+                                step.at(0, 1, String.join("; ", list.deviations()));
+                                return list;
+                            },
+                            list -> list.deviations().isEmpty())
+                    .orElseGet(() -> seen(stack, written, profile));
+        }
+    }
+
+    private static FlawList seen(ComponentStack stack, List<Flaw> written, Profile profile) {
+        // Of two that are the same, the one seen on the cluster says more, and comes first.
+        var all = Stream.concat(stack.flaws().stream(), written.stream()).toList();
+        // A known flaw that is missing from a partial stack may belong to a component that is left out.
+        var known = profile.leftOut().isEmpty() ? stack.known() : stack.known().among(all);
+        return new FlawList(known, ManifestAudit.distinct(all), profile.workarounds());
+    }
+
+    /**
+     * Refuses a testbed without a node for each pod, unless the profile knows it: waiting for such a stack would be in vain.
+     *
+     * @param topology the testbed's, by name
+     */
+    public void requirePlaces(String topology) {
+        var homeless = found.stream()
+                .filter(flaw -> flaw.kind().equals(Flaw.Kind.PENDING) && !known.has(flaw))
+                .map(Flaw::toString)
+                .toList();
+        if (!homeless.isEmpty()) {
+            throw new Problem(
+                    "the stack does not fit on the topology " + topology + ": " + String.join("; ", homeless),
+                    "Add worker nodes to the topology, or create only the cluster with `./chaos up --bare`.");
+        }
+    }
+
+    /** Flaws that are not expected, and expected ones that are not there. */
+    private List<String> deviations() {
+        return Stream.concat(
+                        found.stream().filter(flaw -> !known.has(flaw)).map(flaw -> "new finding: " + flaw),
+                        known.missingFrom(found).stream()
+                                .map(knownFlaw -> "known issue not found: " + knownFlaw.kind() + " "
+                                        + knownFlaw.object() + " (" + knownFlaw.because() + ")"))
+                .toList();
+    }
+
+    /** All of it as text. */
+    public List<String> lines() {
+        var lines = new ArrayList<String>();
+        if (!workarounds.isEmpty()) {
+            lines.add("workarounds for settings that cannot be deployed as documented:");
+            workarounds.forEach(one -> lines.add("  - " + one));
+        }
+        if (found.isEmpty()) {
+            return lines;
+        }
+        lines.add("findings:");
+        for (var flaw : found) {
+            lines.add("  - " + flaw);
+            Optional<String> because = known.because(flaw.kind(), flaw.object());
+            lines.add("      " + because.orElse("NEW: the profile does not list this finding"));
+        }
+        return lines;
+    }
+
+    /** The deviations from what the profile lists, and what to do about them; empty when there are none. */
+    public Optional<Problem> deviation(String profile) {
+        var deviations = deviations();
+        return deviations.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Problem(
+                        "the findings differ from the known issues of the profile " + profile + ":\n    "
+                                + String.join("\n    ", deviations),
+                        "Fix the stack, or update `expected` in stack/profiles/" + profile + ".yaml."));
+    }
+
+    /** Throws the {@link #deviation}, if there is one. */
+    public void requireAsKnown(String profile) {
+        deviation(profile).ifPresent(problem -> {
+            throw problem;
+        });
+    }
+}

@@ -1,0 +1,55 @@
+package aeterna.chaos.plan;
+
+import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.fault.FaultKind;
+import aeterna.chaos.model.Topology;
+import aeterna.chaos.run.Experiment;
+import aeterna.chaos.stack.ComponentStack;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The faults that one stack can aim, and how it is tested with them. {@link FaultSelection} chooses among them by name. */
+public interface StackFaults {
+    /** The usual duration of one experiment. */
+    Duration USUALLY = Duration.ofSeconds(75);
+
+    /**
+     * How a run proceeds through the faults.
+     *
+     * @param prefix the part of each experiment's name before the dot
+     * @param topology the topology that the experiments need; empty for any
+     * @param repairsBetween whether the stack is repaired before each experiment, instead of only before the first
+     * @param recordsUnsupported whether a fault that the testbed cannot inject is recorded as not applicable. Otherwise it is left out,
+     *     or refused if it was named
+     */
+    record Procedure(String prefix, String topology, boolean repairsBetween, boolean recordsUnsupported) {}
+
+    /** How a run proceeds through the faults. */
+    Procedure procedure();
+
+    /** The types of target that the stack supplies on that topology. */
+    Set<FaultKind.Aim> targets(Topology topology);
+
+    /** The faults on a testbed of that topology; empty if they depend on workloads that only the cluster knows. */
+    Optional<List<AimedFault>> planned(Topology topology);
+
+    /** The faults on a running testbed or an existing cluster, including those that it lacks a capability for. */
+    List<AimedFault> on(Testbed testbed);
+
+    /** The experiment that injects the fault into the deployed stack. */
+    Experiment experiment(AimedFault fault, ComponentStack stack);
+
+    /** The experiment's name in histories, baselines and {@code summary.json}. */
+    default String experimentName(AimedFault fault) {
+        return procedure().prefix() + "." + fault.storedName();
+    }
+
+    /** The usual duration of each fault's experiment, by the experiment's name. */
+    default Map<String, Duration> durations(List<AimedFault> faults) {
+        return faults.stream().collect(Collectors.toMap(this::experimentName, fault -> USUALLY, (one, same) -> one));
+    }
+}

@@ -1,0 +1,72 @@
+package aeterna.chaos.plan;
+
+import aeterna.chaos.cluster.Cluster;
+import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.expect.Expectations;
+import aeterna.chaos.model.Image;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Progress;
+import aeterna.chaos.model.Topology;
+import aeterna.chaos.stack.ComponentStack;
+import aeterna.chaos.stack.Profile;
+import aeterna.chaos.time.Timekeeper;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Everything that the command line, JUnit and a session need to know about one stack. Creating a plan reads and deploys nothing.
+ * Methods take the profile as a parameter because it can change during a run: a testbed keeps the components that it already runs.
+ */
+public interface StackPlan {
+    /** The namespace in which the stack runs. */
+    String namespace();
+
+    /**
+     * Reads the stack's manifests, so that mistakes are reported before anything is created.
+     *
+     * @throws Problem listing the mistakes
+     */
+    void validate();
+
+    /** The Java package of the stack's scenarios; empty if the stack is tested with its {@link #faults} only. */
+    Optional<String> scenarioPackage();
+
+    /** The faults that the stack can aim, and the experiment for each of them. */
+    StackFaults faults();
+
+    /** The expected verdicts that the stack declares, in addition to {@code scenarios/expected.yaml}. */
+    Expectations expectations();
+
+    /** The ids of the components that need not be deployed for scenarios that use only the given ones. */
+    Set<String> unusedComponents(Profile profile, Collection<String> used);
+
+    /** The profile with the components added that the cluster already runs: a run adds components and removes none. */
+    Profile keepingDeployed(Profile profile, Cluster cluster);
+
+    /** The images that would be used with this profile, as far as their size is known. Nothing is pulled or built. */
+    Collection<Image> expectedImages(Profile profile);
+
+    /**
+     * Builds or pulls the stack's images, and returns them by name.
+     *
+     * @param beforeBuilding runs once the images are chosen and before any is built, so that a testbed can start meanwhile
+     */
+    Map<String, Image> ensureImages(Profile profile, Runnable beforeBuilding, Progress progress);
+
+    /** The stack on a testbed, with images from {@link #ensureImages}. This call does not deploy it. */
+    ComponentStack on(Testbed testbed, Profile profile, Map<String, Image> images, Timekeeper time);
+
+    /** The stack as it is deployed on a testbed, for {@code status}. Returns within seconds even if the cluster does not respond. */
+    ComponentStack deployedOn(Testbed testbed, Timekeeper time);
+
+    /** The findings in the manifests, compared with the profile's known issues; empty if the stack keeps no such list. */
+    Optional<FlawList> manifestFindings(Profile profile, Topology topology);
+
+    /** The findings in the running stack and its manifests; empty if the stack keeps no list of known issues. */
+    Optional<FlawList> findings(ComponentStack stack, Progress progress, Timekeeper time);
+
+    /** The properties of the deployed stack that a verdict depends on. */
+    StackConditions conditions(Set<String> componentsWithImages, Set<String> images, Profile profile);
+}

@@ -1,0 +1,91 @@
+package aeterna.chaos.wiring.session;
+
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.run.Runner;
+import aeterna.chaos.time.DurationText;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The end of a run by Ctrl-C or SIGTERM: the scenario under way heals what it broke, no other begins, and the report is
+ * written. Closed when the run is over.
+ */
+public final class GracefulEnd implements AutoCloseable {
+    /** Healing takes seconds, the ledger and the evidence at most half a minute each when all goes wrong. */
+    private static final Duration HEALED = Duration.ofSeconds(90);
+
+    private static final Duration REPORTED = Duration.ofSeconds(20);
+
+    private final PrintStream err;
+    private final Thread hook = new Thread(this::end, "end-run");
+    private final CountDownLatch over = new CountDownLatch(1);
+    private Runner running;
+    private boolean ending;
+
+    private GracefulEnd(PrintStream err) {
+        this.err = err;
+    }
+
+    /** From now on a signal ends the run so. */
+    public static GracefulEnd onSignal(PrintStream err) {
+        var end = new GracefulEnd(err);
+        Runtime.getRuntime().addShutdownHook(end.hook);
+        return end;
+    }
+
+    /** The runner of the scenario that begins now. */
+    public synchronized Runner running(Runner next) {
+        refuseWhenEnding();
+        running = next;
+        return next;
+    }
+
+    /** Throws a {@link Problem} if the process is shutting down. */
+    public synchronized void refuseWhenEnding() {
+        if (ending) {
+            throw new Problem(
+                    "interrupted: the remaining scenarios were not run",
+                    "Run the command again. The testbed was kept.");
+        }
+    }
+
+    /** Whether the process was told to end. */
+    public synchronized boolean ending() {
+        return ending;
+    }
+
+    /** What the signal sets off. */
+    void end() {
+        Runner last;
+        synchronized (this) {
+            ending = true;
+            last = running;
+        }
+        err.println("chaos: interrupted: rolling back the fault and saving the history, which takes at most "
+                + DurationText.of(HEALED));
+        try {
+            if (last != null && !last.end(HEALED)) {
+                err.println("chaos: the rollback timed out. Run `./chaos heal` to finish it.");
+                return;
+            }
+            if (!over.await(REPORTED.toMillis(), TimeUnit.MILLISECONDS)) {
+                err.println(
+                        "chaos: the fault was rolled back, but the report was not written. Run `./chaos report` to write it.");
+            }
+        } catch (InterruptedException impossible) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public void close() {
+        over.countDown();
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException ended) {
+            // The process is ending already, and the hook runs.
+        }
+    }
+}

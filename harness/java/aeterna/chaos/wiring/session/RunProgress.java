@@ -1,0 +1,84 @@
+package aeterna.chaos.wiring.session;
+
+import aeterna.chaos.model.Progress;
+import aeterna.chaos.model.Setting;
+import aeterna.chaos.time.Clock;
+import aeterna.chaos.time.DurationText;
+import java.time.Duration;
+import java.util.List;
+
+/** Which of a run's scenarios is under way, told with every step, and how long the run will still take. */
+public final class RunProgress implements Progress {
+    private final Progress progress;
+    private final Clock clock;
+    private final List<Duration> planned;
+    private final int trials;
+    private long began;
+    private int number;
+    private Duration past = Duration.ZERO;
+    private Duration skipped = Duration.ZERO;
+    private Duration current = Duration.ZERO;
+    private volatile String where = "";
+
+    /**
+     * @param planned how long each of the scenarios that there will be usually takes; empty when that is not known
+     * @param trials how often each is carried out; 0 when that is not known
+     */
+    public RunProgress(Progress progress, Clock clock, List<Duration> planned, int trials) {
+        this.progress = progress;
+        this.clock = clock;
+        this.planned = List.copyOf(planned);
+        this.trials = trials;
+    }
+
+    /** The next scenario begins; what to say of it. */
+    public String next(String scenario, Duration usually) {
+        if (past.isZero() && current.isZero()) {
+            // Images, testbed and stack were made before: they say nothing about the scenarios' pace.
+            began = clock.nanos();
+        }
+        number++;
+        past = past.plus(current);
+        current = usually;
+        where = number() + " ";
+        return "scenario " + number() + ": " + scenario + remaining();
+    }
+
+    /** An earlier part of the run has proven it: that it takes no time says nothing about the pace. */
+    public void skip() {
+        skipped = skipped.plus(current);
+        current = Duration.ZERO;
+    }
+
+    private String number() {
+        return planned.isEmpty() ? String.valueOf(number) : number + "/" + planned.size();
+    }
+
+    /** As long as the others usually take, at the pace of those that are over. */
+    private String remaining() {
+        var left = planned.stream()
+                .reduce(Duration.ZERO, Duration::plus)
+                .minus(past)
+                .minus(skipped);
+        if (left.isNegative() || left.isZero() || (past.isZero() && trials == 0)) {
+            return "";
+        }
+        var pace = past.isZero() ? trials : (double) clock.since(began).toMillis() / past.toMillis();
+        return " (" + DurationText.roughly(Duration.ofMillis(Math.round(left.toMillis() * pace))) + " left)";
+    }
+
+    /** A trial of it begins. */
+    public void at(Setting setting) {
+        where = number() + (setting.trial().toString().isEmpty() ? " " : ", " + setting.trial() + ": ");
+    }
+
+    @Override
+    public Step begin(String what, Duration expected) {
+        return progress.begin(where + what, expected);
+    }
+
+    @Override
+    public void tell(String line) {
+        progress.tell(where + line);
+    }
+}

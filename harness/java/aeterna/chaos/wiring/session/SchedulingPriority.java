@@ -1,0 +1,69 @@
+package aeterna.chaos.wiring.session;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Lets the prober's process go before the testbed below it while scenarios run. Linux shares processors between sessions and
+ * control groups, not between threads: when every processor is busy, as while a database starts again, a session of many
+ * threads waits for seconds, and an outage cannot be told from the prober's own silence. Closed, it is as it was before.
+ *
+ * <p>Where the user or the system does not allow it, nothing changes: the prober notices when it is late, and says so.
+ */
+public final class SchedulingPriority implements AutoCloseable {
+    public static final Path OF_SESSION = Path.of("/proc/self/autogroup");
+
+    private static final Pattern NICE = Pattern.compile("nice (-?\\d+)");
+
+    /** Ten steps are nine times the share, and still leave the most to what the testbed needs. */
+    private static final int RAISED = -10;
+
+    private final Path session;
+    private final Optional<Integer> before;
+
+    private SchedulingPriority(Path session, Optional<Integer> before) {
+        this.session = session;
+        this.before = before;
+    }
+
+    /** Leaves it as it is. */
+    public static SchedulingPriority usual() {
+        return new SchedulingPriority(OF_SESSION, Optional.empty());
+    }
+
+    /**
+     * Raises it, unless it is that high already.
+     *
+     * @param session the kernel's file on the session's niceness
+     */
+    public static SchedulingPriority raise(Path session) {
+        var lower = nice(session).filter(nice -> nice > RAISED);
+        return new SchedulingPriority(session, lower.filter(nice -> set(session, RAISED)));
+    }
+
+    private static Optional<Integer> nice(Path session) {
+        try {
+            var nice = NICE.matcher(Files.readString(session));
+            return nice.find() ? Optional.of(Integer.parseInt(nice.group(1))) : Optional.empty();
+        } catch (IOException notLinux) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean set(Path session, int nice) {
+        try {
+            Files.writeString(session, String.valueOf(nice));
+            return true;
+        } catch (IOException notAllowed) {
+            return false;
+        }
+    }
+
+    @Override
+    public void close() {
+        before.ifPresent(nice -> set(session, nice));
+    }
+}

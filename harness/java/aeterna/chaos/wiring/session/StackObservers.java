@@ -1,0 +1,48 @@
+package aeterna.chaos.wiring.session;
+
+import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.model.Evidence;
+import aeterna.chaos.model.Observer;
+import aeterna.chaos.observe.ClusterEvidence;
+import aeterna.chaos.observe.CpuWaitWatch;
+import aeterna.chaos.observe.EventWatch;
+import aeterna.chaos.observe.LastWords;
+import aeterna.chaos.observe.LeaderWatch;
+import aeterna.chaos.observe.PodWatch;
+import aeterna.chaos.observe.ProcessorWatch;
+import aeterna.chaos.observe.RouteWatch;
+import aeterna.chaos.stack.ComponentStack;
+import aeterna.chaos.time.Timekeeper;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What is recorded of the stack during one trial, beside what its clients see.
+ *
+ * @param observers watch while the clients work
+ * @param evidence is collected when they have stopped
+ */
+public record StackObservers(List<Observer> observers, List<Evidence> evidence) {
+    /** Those for one trial: observers remember what they saw. */
+    public static StackObservers of(Testbed testbed, ComponentStack stack, Timekeeper time) {
+        var cluster = testbed.cluster();
+        var lastWords = new LastWords(cluster, stack.namespace(), time);
+        var evidence = new ArrayList<>(ClusterEvidence.of(testbed, stack.namespace()));
+        evidence.addAll(stack.evidence());
+        evidence.add(lastWords);
+        List<Observer> observers = new ArrayList<>(List.of(
+                new PodWatch(cluster, stack.namespace(), time),
+                new RouteWatch(cluster, stack.namespace(), time),
+                new LeaderWatch(cluster, stack.namespace(), time),
+                new EventWatch(cluster, stack.namespace(), time),
+                lastWords));
+        if (testbed.disposable()) {
+            // Elsewhere this machine runs neither the stack nor its clients: its processors excuse nothing.
+            observers.add(new ProcessorWatch(Path.of("/proc/stat"), time));
+            observers.add(new CpuWaitWatch(testbed, time));
+        }
+        observers.addAll(stack.observers(time));
+        return new StackObservers(observers, evidence);
+    }
+}

@@ -1,0 +1,89 @@
+package aeterna.chaos.wiring.testbed;
+
+import aeterna.chaos.cluster.Provider;
+import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.model.Problem;
+import java.util.Optional;
+
+/**
+ * Tracks whether this command created the testbed or the stack, and removes what it created if the command fails. Anything that existed
+ * before is kept, and nothing is removed from an existing cluster.
+ */
+public final class CreatedResources {
+    private final Provider provider;
+    private final String name;
+    private final boolean keep;
+    private final boolean testbedIsOurs;
+    /** Where the stack is, once it is ours. */
+    private Optional<String> newNamespace = Optional.empty();
+
+    private CreatedResources(Provider provider, String name, boolean keep, boolean testbedIsOurs) {
+        this.provider = provider;
+        this.name = name;
+        this.keep = keep;
+        this.testbedIsOurs = testbedIsOurs;
+    }
+
+    /**
+     * Looks whether there is a testbed, before one is made.
+     *
+     * @param name the testbed's
+     * @param keep leaves everything as it is when the command fails
+     */
+    public static CreatedResources look(Provider provider, String name, boolean keep) {
+        var there = provider.find(name);
+        there.ifPresent(Testbed::close);
+        return new CreatedResources(provider, name, keep, there.isEmpty());
+    }
+
+    /** True when there was no testbed. */
+    public boolean testbedIsOurs() {
+        return testbedIsOurs;
+    }
+
+    /** Looks whether there is a stack in a namespace, before one is deployed there. */
+    public void beforeTheStack(Testbed testbed, String namespace) {
+        newNamespace = Optional.of(namespace)
+                .filter(name -> testbed.cluster().namespaceAnnotations(name).isEmpty());
+    }
+
+    /**
+     * Removes what was started, or leaves it, and says which.
+     *
+     * @param failed why the command fails
+     * @return what to throw instead
+     */
+    public RuntimeException undone(Testbed testbed, RuntimeException failed) {
+        if (!(failed instanceof Problem problem)) {
+            return failed;
+        }
+        try {
+            return new Problem(problem.getMessage(), problem.remedy() + " " + undo(testbed), problem);
+        } catch (RuntimeException stuck) {
+            problem.addSuppressed(stuck);
+            return new Problem(
+                    problem.getMessage(),
+                    problem.remedy() + " The cleanup failed (" + stuck.getMessage() + "). Run `./chaos down`.",
+                    problem);
+        }
+    }
+
+    private String undo(Testbed testbed) {
+        if (!testbed.disposable()) {
+            return "Nothing was removed, because this is an existing cluster.";
+        }
+        if (keep) {
+            return "The testbed was kept. Inspect it with `./chaos status` or `./chaos kubectl`, and remove it with `./chaos down`.";
+        }
+        if (testbedIsOurs) {
+            provider.down(name);
+            return "The new testbed was removed. Use --keep to keep it for inspection.";
+        }
+        if (newNamespace.isPresent()) {
+            testbed.cluster().deleteNamespace(newNamespace.get());
+            return "The new stack was removed, and the testbed was kept. Use --keep to keep both for inspection.";
+        }
+        return "The testbed and the stack already existed and were kept. If an earlier run damaged them,"
+                + " remove them with `./chaos down`. The next run recreates them.";
+    }
+}

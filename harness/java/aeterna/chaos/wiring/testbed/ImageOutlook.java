@@ -1,0 +1,106 @@
+package aeterna.chaos.wiring.testbed;
+
+import aeterna.chaos.doctor.Headroom.UpstreamShare;
+import aeterna.chaos.image.ImageMode;
+import aeterna.chaos.image.Images;
+import aeterna.chaos.image.Images.Whence;
+import aeterna.chaos.image.Recipe;
+import aeterna.chaos.model.Image;
+import aeterna.chaos.model.Progress;
+import aeterna.chaos.stack.RealFlavours;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Where the images of a testbed would come from now; nothing is pulled or built.
+ *
+ * @param node the nodes' image, which is among those of the testbed
+ * @param testbed what the cluster itself needs
+ * @param stack what would be deployed on it
+ */
+public record ImageOutlook(
+        Images images, ImageMode mode, Image node, Collection<Image> testbed, Collection<Image> stack) {
+    private static final String IN_ENGINE = "in Docker";
+    private static final String PULLED = "to be pulled";
+    private static final String BUILT = "to be built";
+
+    private static Map<String, Whence> whence(Images images, Collection<String> references) {
+        return references.isEmpty() ? Map.of() : images.whence(references);
+    }
+
+    /** The images' names by what would be done for them: {@code in Docker}, {@code to be built} or {@code to be pulled}. */
+    public SortedMap<String, List<String>> names() {
+        var names = new TreeMap<String, List<String>>();
+        byAction()
+                .forEach((action, some) -> names.put(
+                        action,
+                        some.stream().map(Image::name).distinct().sorted().toList()));
+        return names;
+    }
+
+    /** The recipes that would be built, with those that they start from. */
+    public List<Recipe> unbuilt() {
+        var tags = byAction().getOrDefault(BUILT, List.of()).stream()
+                .map(Image::reference)
+                .collect(Collectors.toSet());
+        var recipes = images.recipes();
+        return images.unbuilt(recipes.names().stream()
+                .filter(name -> tags.contains(recipes.get(name).tag()))
+                .toList());
+    }
+
+    /** How much would be upstream's. */
+    public UpstreamShare upstreamShare() {
+        var whence = upstreamImages();
+        var replaceable = stack.stream()
+                .filter(image -> image.name().startsWith(RealFlavours.PREFIX)
+                        || upstream(image).isPresent())
+                .map(image -> of(image, whence))
+                .toList();
+        double all = Math.max(1, replaceable.size());
+        return new UpstreamShare(
+                of(node, whence) != Whence.NOWHERE,
+                replaceable.stream().filter(from -> from != Whence.NOWHERE).count() / all,
+                replaceable.stream().filter(from -> from == Whence.REGISTRY).count() / all);
+    }
+
+    private Map<String, List<Image>> byAction() {
+        var whence = upstreamImages();
+        var there = images.obtain(all().map(Image::reference).toList(), false, Progress.none());
+        return all().collect(Collectors.groupingBy(image -> switch (of(image, whence)) {
+            case ENGINE -> IN_ENGINE;
+            case REGISTRY -> PULLED;
+            case NOWHERE -> there.contains(image.reference()) ? IN_ENGINE : BUILT;
+        }));
+    }
+
+    private Stream<Image> all() {
+        return Stream.concat(testbed.stream(), stack.stream());
+    }
+
+    private Map<String, Whence> upstreamImages() {
+        return whence(images, all().flatMap(image -> upstream(image).stream()).toList());
+    }
+
+    private Whence of(Image image, Map<String, Whence> whence) {
+        return upstream(image).map(whence::get).orElse(Whence.NOWHERE);
+    }
+
+    /** The image that is preferred to ours, if there is one. */
+    private Optional<String> upstream(Image image) {
+        return switch (image.flavour()) {
+            case REAL -> Optional.of(image.reference());
+            case OFFLINE ->
+                // What upstream's own image would be was looked for before this one was chosen.
+                mode == ImageMode.OFFLINE || image.name().startsWith(RealFlavours.PREFIX)
+                        ? Optional.empty()
+                        : images.recipes().get(image.name()).real();
+        };
+    }
+}

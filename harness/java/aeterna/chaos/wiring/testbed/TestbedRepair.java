@@ -1,0 +1,180 @@
+package aeterna.chaos.wiring.testbed;
+
+import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.journal.ResidueAudit;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Words;
+import aeterna.chaos.stack.ComponentStack;
+import aeterna.chaos.time.Timekeeper;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
+/**
+ * Repairs the testbed and the stack between two scenarios. It first waits, then rolls back remaining faults and redeploys the stack, and
+ * finally replaces the testbed.
+ */
+public final class TestbedRepair {
+    /** Recovery is over by now: the scenario before waited for it. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    /** Three replicas in one zone need two; where there is no room for a better spread, none would help. */
+    private static final int ROUNDS = 2;
+
+    private static final Duration LOOK = Duration.ofSeconds(20);
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+
+    private final Repairable setup;
+    private final Leftovers leftovers;
+    private final Timekeeper time;
+    private final Consumer<String> tell;
+
+    /** A testbed with a stack on it. */
+    public interface Repairable {
+        /** The current testbed. */
+        Testbed testbed();
+
+        /** Deploys the stack again, and returns it once it is steady. */
+        ComponentStack redeploy(ComponentStack stack);
+
+        /** Replaces the testbed with a new one, and returns the stack on it once it is steady. */
+        ComponentStack replace();
+    }
+
+    /** @param tell receives one line for each repair step */
+    public TestbedRepair(Repairable setup, Leftovers leftovers, Timekeeper time, Consumer<String> tell) {
+        this.setup = setup;
+        this.leftovers = leftovers;
+        this.time = time;
+        this.tell = tell;
+    }
+
+    /**
+     * The stack, steady; on another testbed when this one had to be replaced.
+     *
+     * @throws Problem when nothing helped
+     */
+    public ComponentStack repair(ComponentStack stack) {
+        var gone = gone(setup.testbed());
+        var unsteady = gone.or(() -> unsteadyNow(stack));
+        if (gone.isEmpty() && unsteady.isPresent()) {
+            if (setup.testbed().disposable()) {
+                help(stack);
+            }
+            unsteady = unsteady(stack);
+        }
+        if (unsteady.isEmpty()) {
+            empty(stack);
+            return even(stack);
+        }
+        tell.accept("the stack is not steady after the previous scenario: " + unsteady.get());
+        if (gone.isEmpty()) {
+            try {
+                return healed(stack);
+            } catch (RuntimeException stuck) {
+                tell.accept("the repair failed: " + Words.of(stuck));
+            }
+        }
+        tell.accept("replacing the testbed " + setup.testbed().name());
+        return setup.replace();
+    }
+
+    /**
+     * The same stack, its replicas spread over the zones again: the next scenario would otherwise find a layout that the one
+     * before has left.
+     */
+    public ComponentStack even(ComponentStack stack) {
+        for (var round = 0; round < ROUNDS; round++) {
+            // One lost answer is no reason to give up the testbed.
+            var moving = failure(
+                    () -> Optional.of(String.join(", ", stack.evenOut())).filter(names -> !names.isEmpty()));
+            if (moving.isEmpty()) {
+                return stack;
+            }
+            tell.accept("rebalancing pods across zones: " + moving.get());
+            // A replacement that hangs is found by the scenario itself, which begins only when all is steady.
+            var unused = unsteady(stack);
+        }
+        return stack;
+    }
+
+    /** Before any waiting, which repairs no standby that is ahead of its primary. */
+    private void help(ComponentStack stack) {
+        failure(() -> {
+                    stack.help().forEach(tell);
+                    return Optional.empty();
+                })
+                .ifPresent(why -> tell.accept("the stack's own repair steps failed: " + why));
+    }
+
+    /** What cannot be deleted makes the next scenario slower, and is no reason to give it up. */
+    private void empty(ComponentStack stack) {
+        failure(() -> {
+                    stack.deleteEarlierWrites();
+                    return Optional.empty();
+                })
+                .ifPresent(refused -> tell.accept("the data of earlier clients was not deleted: " + refused));
+    }
+
+    /** Why the testbed is lost; empty while it is there. */
+    private Optional<String> gone(Testbed testbed) {
+        return failure(() -> {
+            testbed.demandOurs();
+            testbed.cluster().uid();
+            return Optional.empty();
+        });
+    }
+
+    private Optional<String> unsteady(ComponentStack stack) {
+        try {
+            return time.until(TIMEOUT, INTERVAL, () -> unsteadyNow(stack), Optional::isEmpty);
+        } catch (InterruptedException stopped) {
+            throw interrupted(stopped);
+        }
+    }
+
+    private Optional<String> unsteadyNow(ComponentStack stack) {
+        return failure(() -> {
+            for (var check : stack.usable()) {
+                var look = check.look();
+                if (!look.steady()) {
+                    return Optional.of(check + ": " + look.seen());
+                }
+            }
+            return Optional.empty();
+        });
+    }
+
+    private ComponentStack healed(ComponentStack stack) {
+        tell.accept("rolling back remaining faults and redeploying the stack");
+        leftovers.undo(setup.testbed(), tell);
+        var residue = new ResidueAudit(setup.testbed()).look();
+        if (!residue.isEmpty()) {
+            residue.forEach(trace -> tell.accept("left behind by a fault: " + trace));
+            throw new Problem(
+                    "faults left " + residue.size() + " changes that have no rollback step", "Recreate the testbed.");
+        }
+        return setup.redeploy(stack);
+    }
+
+    /** What is wrong; an exception counts, and so does no answer. */
+    private Optional<String> failure(Callable<Optional<String>> look) {
+        try {
+            return time.within(LOOK, look);
+        } catch (InterruptedException stopped) {
+            throw interrupted(stopped);
+        } catch (TimeoutException silent) {
+            return Optional.of("no response within " + LOOK.toSeconds() + " s");
+        } catch (Exception failed) {
+            return Optional.of(Words.of(failed));
+        }
+    }
+
+    private static Problem interrupted(InterruptedException stopped) {
+        Thread.currentThread().interrupt();
+        return new Problem(
+                "interrupted before the next scenario", "Run the command again. The testbed was kept.", stopped);
+    }
+}

@@ -1,0 +1,39 @@
+package aeterna.chaos.wiring.session;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import aeterna.chaos.model.Problem;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class GracefulEndTest {
+    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+
+    @Test
+    void afterASignalNoScenarioBeginsAndTheReportIsAwaited() throws Exception {
+        try (var end = GracefulEnd.onSignal(new PrintStream(err, true, StandardCharsets.UTF_8))) {
+            end.refuseWhenEnding();
+            var signal = CompletableFuture.runAsync(end::end);
+            // A scenario that was under way would be ended first; here there is none.
+            assertThatThrownBy(() -> {
+                        while (!signal.isDone()) {
+                            end.refuseWhenEnding();
+                            Thread.onSpinWait();
+                        }
+                    })
+                    .isInstanceOf(Problem.class)
+                    .hasMessage("interrupted: the remaining scenarios were not run");
+            assertThat(signal).isNotDone();
+            end.close();
+            signal.get(10, TimeUnit.SECONDS);
+        }
+        assertThat(err.toString(StandardCharsets.UTF_8))
+                .startsWith("chaos: interrupted: undoing what is broken")
+                .doesNotContain("the report was not written");
+    }
+}
