@@ -1,8 +1,8 @@
 package aeterna.chaos.audit;
 
 /**
- * A flaw that was found and may stay.
+ * A finding that a comment, an annotation or a profile allows.
  *
- * @param because the reason that its author gave
+ * @param because the reason that the author gave
  */
 public record AcceptedFlaw(PlacedFlaw found, String because) {}

@@ -1,12 +1,12 @@
 package aeterna.chaos.audit;
 
-/** A flaw that shall stay, and no file says why. */
+/** An allowance that gives no reason. */
 public record AllowedWithoutReason() implements Rule {
     private static final About ABOUT = new About(
             "allowed-without-reason",
             Severity.WARNING,
-            "Later readers cannot know whether the flaw may still stay, and it counts as one until they do.",
-            "Write the reason behind the rule's name: # chaos:allow RULE reason.",
+            "Reviewers cannot tell why the finding is acceptable, so the allowance has no effect.",
+            "Add the reason after the rule id: # chaos:allow RULE reason.",
             "docs/audit.md");
 
     @Override
@@ -24,6 +24,6 @@ public record AllowedWithoutReason() implements Rule {
                                 .around(allowance.place())
                                 .map(Manifests::id)
                                 .orElse(allowance.place().file()),
-                        "it allows " + allowance.rule() + " without a reason"));
+                        "the allowance for " + allowance.rule() + " gives no reason"));
     }
 }

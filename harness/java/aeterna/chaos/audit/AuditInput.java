@@ -3,18 +3,21 @@ package aeterna.chaos.audit;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What was given to audit, as far as it could be read.
+ * The input of an audit, as far as it could be read.
  *
- * @param texts how many files, pages and streams it stood in
- * @param objects Kubernetes' and operators' objects
- * @param settings documents that are no objects, such as the values of a Helm chart
- * @param skipped what was not looked at although it is sound, each with its place and the reason
+ * @param texts the number of files, streams, charts and overlays that were read
+ * @param objects Kubernetes objects, including custom resources
+ * @param settings documents that are not objects, such as Helm values
+ * @param skipped what is valid but not examined, each with its location and the reason
  * @param problems what could not be read
- * @param allowances what its authors accept
- * @param commands what pages tell their readers to type
+ * @param allowances the findings that the authors allow
+ * @param commands the shell commands in Markdown files
+ * @param rendered for the name of each text that Helm or Kustomize rendered, its source file
+ * @param environments overlays that share a base: they never run together, so each is audited separately from all other objects
  */
 public record AuditInput(
         int texts,
@@ -23,7 +26,9 @@ public record AuditInput(
         List<String> skipped,
         List<Problem> problems,
         List<Allowance> allowances,
-        List<Command> commands) {
+        List<Command> commands,
+        Map<String, String> rendered,
+        List<AuditInput> environments) {
     public AuditInput {
         objects = List.copyOf(objects);
         settings = List.copyOf(settings);
@@ -31,23 +36,26 @@ public record AuditInput(
         problems = List.copyOf(problems);
         allowances = List.copyOf(allowances);
         commands = List.copyOf(commands);
+        rendered = Map.copyOf(rendered);
+        environments = List.copyOf(environments);
     }
 
-    /** The same, where more was not looked at. */
+    /** This input, with further entries that were not examined. */
     public AuditInput skipping(List<String> further) {
-        return new AuditInput(
-                texts,
-                objects,
-                settings,
-                Stream.concat(skipped.stream(), further.stream()).toList(),
-                problems,
-                allowances,
-                commands);
+        var all = Stream.concat(skipped.stream(), further.stream()).toList();
+        return new AuditInput(texts, objects, settings, all, problems, allowances, commands, rendered, environments);
     }
 
-    /** Objects that are sound and complete. */
+    /** This input, with further entries that could not be read. */
+    public AuditInput failing(List<Problem> further) {
+        var all = Stream.concat(problems.stream(), further.stream()).toList();
+        return new AuditInput(texts, objects, settings, skipped, all, allowances, commands, rendered, environments);
+    }
+
+    /** An input of objects that are already parsed and complete. */
     public static AuditInput of(List<Yaml> objects) {
         var texts = (int) objects.stream().map(Yaml::file).distinct().count();
-        return new AuditInput(texts, objects, List.of(), List.of(), List.of(), List.of(), List.of());
+        return new AuditInput(
+                texts, objects, List.of(), List.of(), List.of(), List.of(), List.of(), Map.of(), List.of());
     }
 }

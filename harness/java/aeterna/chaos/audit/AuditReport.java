@@ -1,27 +1,27 @@
 package aeterna.chaos.audit;
 
 import aeterna.chaos.model.Flaw;
-import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Topology;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
- * Everything that an audit has to say.
+ * The result of an audit.
  *
- * @param rules those that looked, in the order of their list
- * @param topology the name of the zones and nodes that they thought of
- * @param texts how many files, pages and streams were read
- * @param objects how many objects stood in them
- * @param found the flaws, the gravest first
- * @param accepted those that may stay, likewise
- * @param skipped what no rule looked at, each with its place and the reason
- * @param problems what could not be read
+ * @param rules the rules that ran
+ * @param topology the name of the topology that the rules assumed
+ * @param texts the number of files, streams, charts and overlays that were read
+ * @param objects the number of objects in them
+ * @param found the findings that count for the exit code, the most severe first
+ * @param accepted the findings that are allowed with a reason
+ * @param baselined the findings that the baseline accepts
+ * @param skipped what was not examined, each with its location and the reason
+ * @param problems why the audit is incomplete; empty if it is complete
+ * @param rendered see {@link AuditInput#rendered()}
+ * @param origins for each finding, the resource that it is in
  */
 public record AuditReport(
         List<About> rules,
@@ -30,97 +30,47 @@ public record AuditReport(
         int objects,
         List<PlacedFlaw> found,
         List<AcceptedFlaw> accepted,
+        List<PlacedFlaw> baselined,
         List<String> skipped,
-        List<Problem> problems) {
+        List<Problem> problems,
+        Map<String, String> rendered,
+        Map<PlacedFlaw, Origin> origins) {
     /**
-     * Looks.
+     * The resource that contains a finding. Both values are empty for a finding outside any resource.
      *
-     * @param known why a flaw may stay that is known from elsewhere than the files, such as a profile
+     * @param resource its kind and name, such as {@code Deployment/api}
+     */
+    public record Origin(String resource, String namespace) {}
+
+    /**
+     * Runs the rules.
+     *
+     * @param known the reason for allowing a finding, from a source other than the files, such as a profile
      */
     public static AuditReport of(
             List<Rule> rules, AuditInput input, Topology topology, Function<Flaw, Optional<String>> known) {
-        var manifests = Manifests.of(input, topology);
-        var problems = new ArrayList<>(input.problems());
-        var all = rules.stream()
-                .flatMap(rule -> found(rule, manifests, problems).stream())
-                .sorted()
-                .toList();
-        var accepted = new ArrayList<AcceptedFlaw>();
-        var found = new ArrayList<PlacedFlaw>();
-        for (var one : all) {
-            input.allowances().stream()
-                    .filter(allowance -> allowance.accepts(one, manifests))
-                    .map(Allowance::reason)
-                    .findFirst()
-                    .or(() -> known.apply(one.flaw()))
-                    .ifPresentOrElse(because -> accepted.add(new AcceptedFlaw(one, because)), () -> found.add(one));
-        }
-        return new AuditReport(
-                rules.stream().map(Rule::about).toList(),
-                topology.name(),
-                input.texts(),
-                input.objects().size(),
-                List.copyOf(found),
-                List.copyOf(accepted),
-                Stream.of(input.skipped(), unknown(manifests), idle(input.allowances(), rules, all, manifests))
-                        .flatMap(List::stream)
-                        .toList(),
-                List.copyOf(problems));
+        return new AuditRun(rules, topology, known).report(input);
     }
 
-    private static List<PlacedFlaw> found(Rule rule, Manifests manifests, List<Problem> problems) {
-        try {
-            return new Audit(List.of(rule)).of(manifests);
-        } catch (Problem unreadable) {
-            problems.add(unreadable);
-        } catch (RuntimeException defect) {
-            // One rule that stumbles over an object must not silence all others.
-            problems.add(new Problem(
-                    "the rule " + rule.about().id() + " stumbled over these manifests: " + defect,
-                    "This is a defect of the rule; what all others say is complete.",
-                    defect));
-        }
-        return List.of();
+    /** The problem of an input in which no rule can have checked a pod. */
+    public static Problem noWorkload() {
+        return new Problem(
+                "no workload was examined: the input has no Deployment, StatefulSet or other resource with known pods",
+                "Include the manifests of the workloads. For pods that an operator creates, audit the live namespace"
+                        + " with --context.");
     }
 
-    /** Objects of kinds that no rule asked for, counted. */
-    private static List<String> unknown(Manifests manifests) {
-        var kinds = new TreeMap<String, Integer>();
-        for (var object : manifests.unknown()) {
-            var version = object.textAt("apiVersion").orElse("");
-            var near = Nearest.to(Manifests.kind(object), manifests.fields().kinds(version));
-            kinds.merge(
-                    Manifests.kind(object) + " (" + version + "): no rule knows this kind"
-                            + (near.isEmpty() ? "" : "; did you mean " + near.get(0) + "?"),
-                    1,
-                    Integer::sum);
-        }
-        return kinds.entrySet().stream()
-                .map(kind -> kind.getValue() + " " + kind.getKey())
-                .toList();
+    /** The file that Helm or Kustomize rendered the finding's object from; empty if the object is written in a file. */
+    public Optional<String> renderedFrom(PlacedFlaw finding) {
+        return Optional.ofNullable(rendered.get(finding.place().file()));
     }
 
-    /** Allowances that accept nothing. */
-    private static List<String> idle(
-            List<Allowance> allowances, List<Rule> rules, List<PlacedFlaw> all, Manifests manifests) {
-        var ids = rules.stream().map(rule -> rule.about().id()).toList();
-        return allowances.stream()
-                .filter(allowance -> !allowance.reason().isEmpty()
-                        && all.stream().noneMatch(found -> allowance.accepts(found, manifests)))
-                .map(allowance -> allowance.place().place() + ": "
-                        + (ids.contains(allowance.rule())
-                                ? "it allows " + allowance.rule() + ", which is not found there"
-                                : "it allows '" + allowance.rule() + "', which is no rule. "
-                                        + Nearest.remedy(allowance.rule(), ids)))
-                .toList();
-    }
-
-    /** How many of a severity were found. */
+    /** The number of findings of a severity. */
     public long count(Severity severity) {
         return found.stream().filter(one -> one.about().severity() == severity).count();
     }
 
-    /** Whether something as grave as that was found, or graver. */
+    /** Whether a finding has this severity or a higher one. */
     public boolean reaches(Severity severity) {
         return found.stream().anyMatch(one -> one.about().severity().compareTo(severity) <= 0);
     }

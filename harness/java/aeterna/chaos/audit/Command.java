@@ -7,10 +7,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A command that a page tells its readers to type.
+ * A shell command in a Markdown file.
  *
- * @param place where it stands
- * @param arguments its words without options, the program's name the first
+ * @param place its location
+ * @param arguments its words without options, starting with the program's name
  * @param said the comment above it
  */
 public record Command(Yaml place, List<String> arguments, String said) {

@@ -1,5 +1,5 @@
 /**
- * What manifests show without a cluster: a {@link aeterna.chaos.audit.Rule} looks at all {@link aeterna.chaos.audit.Manifests} and tells
- * its {@link aeterna.chaos.audit.Findings}. The rules themselves are in the packages below this name.
+ * Static analysis of Kubernetes manifests for availability problems. Each {@link aeterna.chaos.audit.Rule} checks the {@link
+ * aeterna.chaos.audit.Manifests} and reports {@link aeterna.chaos.audit.Findings}. The rules are in the subpackages.
  */
 package aeterna.chaos.audit;

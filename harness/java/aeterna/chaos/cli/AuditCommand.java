@@ -1,16 +1,20 @@
 package aeterna.chaos.cli;
 
 import aeterna.chaos.audit.About;
+import aeterna.chaos.audit.AuditBaseline;
 import aeterna.chaos.audit.AuditInput;
 import aeterna.chaos.audit.AuditReport;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
+import aeterna.chaos.audit.input.InputFiles;
 import aeterna.chaos.audit.input.InputReader;
 import aeterna.chaos.audit.input.LiveNamespace;
 import aeterna.chaos.audit.output.AuditFormat;
+import aeterna.chaos.audit.output.AuditTable;
 import aeterna.chaos.audit.output.AuditText;
 import aeterna.chaos.audit.stores.Checklist;
+import aeterna.chaos.audit.stores.ChecklistItem;
 import aeterna.chaos.cluster.TopologyFile;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.model.Flaw;
@@ -22,54 +26,77 @@ import aeterna.chaos.wiring.FlavourChoice;
 import aeterna.chaos.wiring.Harness;
 import aeterna.chaos.wiring.TestbedDefaults;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
-/** Says what manifests cannot keep, without breaking anything; two older audits are sub-commands. */
+/** Finds availability problems in manifests, without a cluster. */
 @Command(
         name = "audit",
-        description =
-                "Say what will break, from manifests alone: pods without a place, drains that never end, zones that"
-                        + " take the majority. Without a file it looks at the stack itself, as its profile deploys it.",
+        description = {
+            "Find availability problems in manifests, without a cluster.",
+            "Examples are unschedulable pods, blocked node drains, and zone outages that break a quorum. Without PATH or --context, audits the built-in stack as its profile deploys it."
+        },
         footer = {
             "",
-            "Keep a flaw by a comment on its line or above it: # chaos:allow RULE reason",
-            "Exit code: 0 nothing as grave as --fail-on, 1 something is, 2 something could not be read."
+            "To allow a finding, add a comment on its line or above it: # chaos:allow RULE reason",
+            "Exit code: 0 no finding reaches --fail-on, 1 a finding does, 2 invalid usage, unreadable input or no workload to examine."
         },
-        synopsisSubcommandLabel = "[manifests | residue]")
+        synopsisSubcommandLabel = "[manifests | residue]",
+        preprocessor = AuditArguments.class)
 final class AuditCommand implements Callable<Integer> {
     private final CliContext cliContext;
+    private final Path directory;
+
+    @Spec
+    private CommandSpec spec;
 
     @Parameters(
             arity = "0..*",
-            paramLabel = "FILE",
+            paramLabel = "PATH",
             description =
-                    "Manifests, folders of them, Markdown pages with blocks of YAML, or - for what another command"
-                            + " prints, such as helm template.")
+                    "A manifest file, a directory, a Helm chart, a Kustomize overlay, a Markdown file with YAML blocks, or - for standard input.")
     private List<String> files = List.of();
+
+    @Option(
+            names = {"-f", "--values"},
+            paramLabel = "FILE",
+            description = "A values file for the Helm chart. Repeatable.")
+    private List<Path> values = new ArrayList<>();
+
+    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "A value for the Helm chart. Repeatable.")
+    private List<String> set = new ArrayList<>();
 
     @Option(
             names = "--context",
             paramLabel = "NAME",
             description =
-                    "Look at a running namespace: a context of your kubeconfig, read with your kubectl. Nothing is"
-                            + " changed there, and no secret is read.")
+                    "Audit a live namespace in this kubeconfig context, using your kubectl. Changes nothing and reads no Secrets.")
     private String context;
 
-    @Option(names = "--namespace", paramLabel = "NAME", description = "Which one (default: the context's own).")
+    @Option(
+            names = "--namespace",
+            paramLabel = "NAME",
+            description =
+                    "The namespace to audit with --context (default: the context's), or to render Helm charts for (default: default).")
     private String namespace = "";
 
     @Option(
             names = "--topology",
             paramLabel = "NAME|FILE",
-            description = "The nodes and zones where it shall run: a file of kind-config/ or your own in kind's format"
-                    + " (default: the running cluster's, the profile's, or else " + TestbedDefaults.TOPOLOGY + ").")
+            description = "The nodes and zones to assume: a name in kind-config/ or a file in kind's format"
+                    + " (default: the live cluster's, the profile's, or else " + TestbedDefaults.TOPOLOGY + ").")
     private String topology = "";
 
     @Mixin
@@ -79,19 +106,29 @@ final class AuditCommand implements Callable<Integer> {
             names = "--format",
             paramLabel = "FORMAT",
             defaultValue = "TEXT",
-            description = "${COMPLETION-CANDIDATES} (default: text).")
+            description = "The output format: ${COMPLETION-CANDIDATES} (default: text).")
     private AuditFormat format;
 
     @Option(
             names = "--fail-on",
             paramLabel = "SEVERITY",
             defaultValue = "ERROR",
-            description = "From which severity on the exit code is 1: ${COMPLETION-CANDIDATES} (default: error).")
+            description = "The lowest severity that gives exit code 1: ${COMPLETION-CANDIDATES} (default: error).")
     private Severity failOn;
 
     @Option(
+            names = "--baseline",
+            paramLabel = "FILE",
+            description = "Accept the findings listed in FILE, and fail only on new ones.")
+    private String baseline;
+
+    @Option(names = "--update-baseline", description = "Write the current findings to the --baseline file.")
+    private boolean updateBaseline;
+
+    @Option(
             names = "--checklist",
-            description = "Answer the checklist of the HA page instead: met, not met, or which scenario tells.")
+            description =
+                    "Evaluate the checklist of Aeterna's HA requirements. Each item is met, not met, or decided by a scenario.")
     private boolean checklist;
 
     @Mixin
@@ -100,46 +137,131 @@ final class AuditCommand implements Callable<Integer> {
     @Option(names = "--rules", description = "List the rules.")
     private boolean listed;
 
-    @Option(names = "--explain", paramLabel = "RULE", description = "Explain a rule: harm, fix, source, scenario.")
+    @Option(
+            names = "--explain",
+            paramLabel = "RULE",
+            description = "Describe a rule: impact, fix, source and scenario.")
     private String explained;
 
     AuditCommand(CliContext cliContext) {
+        this(cliContext, Path.of(""));
+    }
+
+    /** @param directory where the paths of the input and of the baseline start */
+    AuditCommand(CliContext cliContext, Path directory) {
         this.cliContext = cliContext;
+        this.directory = directory;
+    }
+
+    Path directory() {
+        return directory;
     }
 
     @Override
     public Integer call() {
+        try {
+            return run();
+        } catch (OutOfMemoryError exhausted) {
+            // Uncaught, it ends the JVM with exit code 1, which means "findings". The input is unreachable by now.
+            throw new Problem(
+                    "the audit ran out of memory (Java heap limit: "
+                            + (Runtime.getRuntime().maxMemory() >> 20) + " MiB)",
+                    "Audit fewer files at once, or raise the limit, for example with JDK_JAVA_OPTIONS=-Xmx2g.",
+                    exhausted);
+        }
+    }
+
+    private int run() {
+        var usage = new AuditUsage(spec.commandLine().getParseResult());
+        usage.check();
         var console = cliContext.console();
         var text = new AuditText(console.columns(), console.colours());
         if (listed || explained != null) {
             var abouts = AuditRules.all().stream().map(Rule::about).toList();
-            console.out().print(listed ? text.list(abouts) : text.explain(named(abouts, explained)));
+            format.write(listed ? abouts : List.of(named(abouts, explained)), text, console.out());
             return ExitCode.OK;
         }
-        if (context != null && !files.isEmpty()) {
-            throw new Problem("--context and files are two things to look at", "Audit one after the other.");
+        var paths = InputFiles.of(directory, files);
+        // A mistyped path to a chart is the better message than an option without a chart.
+        if (paths.problems().isEmpty() || !paths.charts().isEmpty()) {
+            usage.check(paths.charts().size());
         }
-        var subject = subject();
-        if (checklist || floors.areAsked()) {
-            var objects = subject.input().objects();
-            if (checklist) {
-                Checklist.of(Manifests.of(objects, subject.topology())).forEach(console.out()::println);
-            }
-            if (floors.areAsked()) {
-                floors.print(cliContext, objects, subject.timers());
-            }
-            subject.input().problems().forEach(console::say);
-            return subject.input().problems().isEmpty() ? ExitCode.OK : ExitCode.PROBLEM;
-        }
+        var subject = subject(paths);
+        return checklist || floors.areAsked() ? printTables(subject, text) : printFindings(subject, text);
+    }
+
+    private int printFindings(Subject subject, AuditText text) {
         var report = AuditReport.of(AuditRules.all(), subject.input(), subject.topology(), subject.known());
-        if (report.objects() > 0 || format != AuditFormat.TEXT) {
-            console.out().print(format.write(report, console.columns(), console.colours()));
+        var problems = new ArrayList<>(report.problems());
+        if (updateBaseline && !problems.isEmpty()) {
+            problems.add(new Problem(
+                    baseline + " was not written, because the audit is incomplete", "Fix the errors above first."));
+        } else if (baseline != null) {
+            var accepted = new AuditBaseline(directory, baseline);
+            if (updateBaseline) {
+                accepted.update(report);
+            }
+            report = accepted.apply(report);
         }
-        report.problems().forEach(console::say);
-        if (!report.problems().isEmpty()) {
-            return ExitCode.PROBLEM;
+        if (report.objects() > 0 || !report.skipped().isEmpty() || format != AuditFormat.TEXT) {
+            format.write(report, text, cliContext.console().out());
         }
-        return report.reaches(failOn) ? ExitCode.FOUND : ExitCode.OK;
+        return exitCode(problems, report.reaches(failOn) ? ExitCode.FOUND : ExitCode.OK);
+    }
+
+    private int printTables(Subject subject, AuditText text) {
+        var input = subject.input();
+        if (!input.environments().isEmpty()) {
+            throw new Problem(
+                    "--checklist, --floors and --suggest describe one environment, but the input has "
+                            + input.environments().size() + " overlays that share a base",
+                    "Specify one overlay.");
+        }
+        var problems = new ArrayList<>(input.problems());
+        var tables = new ArrayList<AuditTable>();
+        var manifests = Manifests.of(input.objects(), subject.topology());
+        if (!manifests.podControllers().isEmpty()) {
+            if (checklist) {
+                tables.add(checklist(Checklist.of(manifests)));
+            }
+            try {
+                if (floors.areAsked()) {
+                    tables.addAll(floors.tables(cliContext.home(), input.objects(), subject.timers()));
+                }
+            } catch (Problem noFloors) {
+                problems.add(noFloors);
+            }
+        } else if (!input.objects().isEmpty() || problems.isEmpty()) {
+            problems.add(AuditReport.noWorkload());
+        }
+        format.write(
+                tables, input.skipped(), problems, text, cliContext.console().out());
+        return exitCode(problems, ExitCode.OK);
+    }
+
+    private static AuditTable checklist(List<ChecklistItem> items) {
+        var rows = new ArrayList<Map<String, Object>>();
+        for (var item : items) {
+            var row = new LinkedHashMap<String, Object>();
+            row.put("item", item.text());
+            row.put("status", item.standing().toString());
+            row.put("because", item.because());
+            item.scenario().ifPresent(scenario -> row.put("scenario", scenario));
+            rows.add(row);
+        }
+        return new AuditTable(
+                "checklist", "HA checklist", items.stream().map(String::valueOf).toList(), rows);
+    }
+
+    /** Prints the problems, which quote the input. Any problem overrides the result. */
+    private int exitCode(List<Problem> problems, int result) {
+        problems.forEach(problem ->
+                cliContext.console().say(new Problem(printable(problem.getMessage()), printable(problem.remedy()))));
+        return problems.isEmpty() ? result : ExitCode.PROBLEM;
+    }
+
+    private static String printable(String message) {
+        return message.lines().map(AuditText::printable).collect(Collectors.joining("\n  "));
     }
 
     private static About named(List<About> abouts, String id) {
@@ -147,16 +269,16 @@ final class AuditCommand implements Callable<Integer> {
                 .filter(about -> about.id().equals(id))
                 .findFirst()
                 .orElseThrow(() -> new Problem(
-                        "there is no rule '" + id + "'",
+                        "unknown rule '" + id + "'",
                         Nearest.remedy(id, abouts.stream().map(About::id).toList())
-                                + " ./chaos audit --rules lists them."));
+                                + " ./chaos audit --rules lists all rules."));
     }
 
     /**
-     * What is looked at.
+     * What is audited.
      *
-     * @param timers how fast lost nodes are noticed there; empty when that is not said
-     * @param known why a flaw may stay that is known from elsewhere than the files
+     * @param timers the name of its node failure timers; empty if they are unknown
+     * @param known the reason for allowing a finding, from a source other than the files
      */
     private record Subject(AuditInput input, Topology topology, String timers, Function<Flaw, Optional<String>> known) {
         Subject(AuditInput input, Topology topology) {
@@ -164,19 +286,23 @@ final class AuditCommand implements Callable<Integer> {
         }
     }
 
-    private Subject subject() {
+    private Subject subject(InputFiles paths) {
         if (context != null) {
             return running(new LiveNamespace(cliContext.programs(), context, namespace));
         }
         if (files.isEmpty()) {
             return theStack();
         }
-        return new Subject(
-                InputReader.read(Path.of(""), files, System.in),
-                topology(topology.isEmpty() ? TestbedDefaults.TOPOLOGY : topology));
+        var nodes = topology(topology.isEmpty() ? TestbedDefaults.TOPOLOGY : topology);
+        var renderer = new AuditRenderer(
+                cliContext.programs(),
+                namespace.isEmpty() ? "default" : namespace,
+                values.stream().map(directory::resolve).toList(),
+                set);
+        return new Subject(InputReader.read(paths, System.in, renderer), nodes);
     }
 
-    /** A namespace on its own nodes, unless others are named or they may not be read. */
+    /** A live namespace on its cluster's nodes, unless --topology is given or the nodes cannot be read. */
     private Subject running(LiveNamespace live) {
         var there = live.read();
         if (!topology.isEmpty()) {
@@ -185,8 +311,8 @@ final class AuditCommand implements Callable<Integer> {
         return live.topology()
                 .map(nodes -> new Subject(there, nodes))
                 .orElseGet(() -> new Subject(
-                        there.skipping(List.of("not read: the nodes; " + TestbedDefaults.TOPOLOGY
-                                + " stands for them, unless you name another --topology")),
+                        there.skipping(List.of("not read: nodes; the audit assumes " + TestbedDefaults.TOPOLOGY
+                                + " unless you specify --topology")),
                         topology(TestbedDefaults.TOPOLOGY)));
     }
 

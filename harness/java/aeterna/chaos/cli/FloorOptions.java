@@ -1,74 +1,115 @@
 package aeterna.chaos.cli;
 
+import aeterna.chaos.audit.output.AuditTable;
 import aeterna.chaos.cluster.NodeTimersFile;
 import aeterna.chaos.floor.Configuration;
 import aeterna.chaos.floor.FloorTable;
+import aeterna.chaos.floor.Suggestion;
+import aeterna.chaos.model.FailureMode;
+import aeterna.chaos.model.Floor;
+import aeterna.chaos.model.Problem;
 import aeterna.chaos.time.DurationText;
 import aeterna.chaos.yaml.Yaml;
-import java.io.PrintStream;
-import java.time.Duration;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The options that print minimum recovery times; used as a picocli mixin. */
+/** The audit's options for minimum recovery times; a picocli mixin. */
 final class FloorOptions {
     private static final String STOCK = "stock";
 
     @Option(
             names = "--floors",
-            description =
-                    "Print the floor (minimum recovery time) of each workload for each kind of failure, and the timer that"
-                            + " contributes most.")
+            description = "Print the minimum recovery time (floor) of each workload for each kind of fault, and the"
+                    + " timer that dominates it.")
     private boolean table;
 
     @Option(
             names = "--suggest",
             paramLabel = "TIME",
-            description =
-                    "Suggest the smallest timer changes that let every workload recover within TIME, such as 30s.")
-    private String promise = "";
+            description = "Print the smallest changes of settings that allow recovery within TIME, such as 30s.")
+    private String promise;
 
     @Option(
             names = "--timers",
             paramLabel = "NAME",
-            description =
-                    "Node failure detection timers for --floors and --suggest: an entry in kind-config/node-timers.yaml"
-                            + " (default: from the profile, otherwise " + STOCK + ", the Kubernetes defaults).")
-    private String timers = "";
+            description = "The node failure timers for --floors and --suggest: a block of kind-config/node-timers.yaml"
+                    + " (default: the profile's, or else " + STOCK + ", the Kubernetes defaults).")
+    private String timers;
 
-    /** Whether floors are wanted, in place of an audit. */
+    /** Whether the command line asks for floors instead of findings. */
     boolean areAsked() {
-        return table || !promise.isEmpty();
+        return table || promise != null;
     }
 
     /**
-     * Prints what was asked for.
+     * The requested tables.
      *
-     * @param usual the node timers where none are named; empty for Kubernetes' own
+     * @param usual the node timers if the command line names none; empty for the Kubernetes defaults
      */
-    void print(CliContext cliContext, List<Yaml> objects, String usual) {
-        var limit = promise.isEmpty() ? Optional.<Duration>empty() : Optional.of(DurationText.parse(promise));
-        var name = timers.isEmpty() ? usual.isEmpty() ? STOCK : usual : timers;
-        var file = new NodeTimersFile(cliContext.home().resolve("kind-config/node-timers.yaml"));
-        var configuration = new Configuration(objects, file.read(name));
-        var console = cliContext.console();
+    List<AuditTable> tables(Path home, List<Yaml> objects, String usual) {
+        var limit = Optional.ofNullable(promise).map(DurationText::parse);
+        var name = timers != null ? timers : usual.isEmpty() ? STOCK : usual;
+        var configuration =
+                new Configuration(objects, new NodeTimersFile(home.resolve("kind-config/node-timers.yaml")).read(name));
         if (configuration.formulas().isEmpty()) {
-            console.out().println("no floor can be computed for these objects");
-        } else {
-            if (table) {
-                FloorTable.of(configuration).forEach(console.out()::println);
-            }
-            limit.ifPresent(within -> suggest(console.out(), configuration, within));
-            console.out().println("node timers: " + name);
+            throw new Problem(
+                    "no workload in the input has a known minimum recovery time",
+                    "Include the Services: floors are computed for the workloads that a Service selects.");
         }
+        var footer = List.of("node timers: " + name);
+        var tables = new ArrayList<AuditTable>();
+        if (table) {
+            var lines = new ArrayList<>(FloorTable.of(configuration));
+            lines.addAll(limit.isPresent() ? List.of() : footer);
+            tables.add(new AuditTable("floors", "Minimum recovery times", lines, floors(configuration, name)));
+        }
+        limit.ifPresent(within -> {
+            var lines = new ArrayList<>(FloorTable.suggestions(configuration, within));
+            if (lines.isEmpty()) {
+                lines.add("no known timer prevents recovery within " + promise);
+            }
+            lines.addAll(footer);
+            var rows = Suggestion.of(configuration, within).stream()
+                    .map(suggestion -> row(suggestion, name))
+                    .toList();
+            tables.add(new AuditTable("suggestions", "Changes for recovery within " + promise, lines, rows));
+        });
+        return tables;
     }
 
-    private void suggest(PrintStream out, Configuration configuration, Duration within) {
-        var suggestions = FloorTable.suggestions(configuration, within);
-        suggestions.forEach(out::println);
-        if (suggestions.isEmpty()) {
-            out.println("the timers allow every workload to recover within " + promise);
+    private static List<Map<String, Object>> floors(Configuration configuration, String timers) {
+        var rows = new ArrayList<Map<String, Object>>();
+        for (var formula : configuration.formulas()) {
+            for (var fault : FailureMode.values()) {
+                var time = formula.after(fault);
+                var row = row(formula.object(), fault, timers);
+                row.put("floor", time.least().said());
+                row.put("worstCase", time.most().said());
+                time.least().guilty().map(Floor.Part::timer).ifPresent(timer -> row.put("dominantTimer", timer));
+                rows.add(row);
+            }
         }
+        return rows;
+    }
+
+    private static Map<String, Object> row(Suggestion suggestion, String timers) {
+        var row = row(suggestion.object(), suggestion.failureMode(), timers);
+        row.put("floor", suggestion.now().said());
+        row.put("changes", suggestion.changes());
+        row.put("newFloor", suggestion.then().said());
+        return row;
+    }
+
+    private static Map<String, Object> row(String object, FailureMode fault, String timers) {
+        var row = new LinkedHashMap<String, Object>();
+        row.put("object", object);
+        row.put("fault", fault.words());
+        row.put("nodeTimers", timers);
+        return row;
     }
 }

@@ -2,100 +2,251 @@ package aeterna.chaos.audit.input;
 
 import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.yaml.Yaml;
 import java.io.IOException;
+import java.nio.file.FileSystemLoopException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/**
- * Finds the files that names stand for.
- *
- * @param folder where relative names begin
- */
-record InputFiles(Path folder) {
-    private static final Set<String> NOT_THE_USERS = Set.of("node_modules", "target", "vendor");
+/** Sorts the paths of a command line, and everything below them, into plain files, Helm charts and Kustomize overlays. */
+public final class InputFiles {
+    static final String CHART = "Chart.yaml";
 
-    /** What messages call a file: as seen from the folder, or its whole path when it is elsewhere. */
-    String name(Path file) {
-        var here = folder.toAbsolutePath().normalize();
-        var there = file.toAbsolutePath().normalize();
-        return (there.startsWith(here) ? here.relativize(there) : there)
-                .toString()
-                .replace('\\', '/');
+    private static final Set<String> DEPENDENCIES = Set.of("node_modules", "target", "vendor");
+
+    /** Not hidden files, which editors and file managers leave beside manifests. */
+    private static final Pattern MANIFEST = Pattern.compile("(?is)[^.].*\\.(ya?ml|json)");
+
+    private final Path directory;
+    private final boolean standardInput;
+
+    /** Each with whether the command line names it. */
+    private final Map<Path, Boolean> files = new LinkedHashMap<>();
+
+    private final Set<Path> charts = new TreeSet<>();
+    private final Map<Path, Kustomization> overlays = new TreeMap<>();
+    private final Set<Path> visited = new HashSet<>();
+    private final List<String> skipped = new ArrayList<>();
+    private final List<Problem> problems = new ArrayList<>();
+
+    private InputFiles(Path directory, boolean standardInput) {
+        this.directory = directory.toAbsolutePath().normalize();
+        this.standardInput = standardInput;
     }
 
-    /** Throws a {@link Problem} with the nearest names unless there is a file of that name. */
-    void require(String name) {
-        var file = folder.resolve(name);
-        if (Files.exists(file)) {
-            return;
+    /**
+     * Searches the paths.
+     *
+     * @param directory where relative paths start
+     * @param given paths, or {@link InputReader#STANDARD_INPUT}
+     */
+    public static InputFiles of(Path directory, List<String> given) {
+        var found = new InputFiles(directory, given.contains(InputReader.STANDARD_INPUT));
+        given.stream()
+                .filter(name -> !name.equals(InputReader.STANDARD_INPUT))
+                .distinct()
+                .forEach(found::add);
+        found.leaveToKustomize();
+        return found;
+    }
+
+    /** The chart directories and archives. */
+    public List<Path> charts() {
+        return List.copyOf(charts);
+    }
+
+    boolean hasStandardInput() {
+        return standardInput;
+    }
+
+    Map<Path, Boolean> files() {
+        return files;
+    }
+
+    /** The kustomizations that no other one includes, by whether they share a base with another. */
+    Map<Boolean, List<Kustomization>> overlays() {
+        var users = overlays.values().stream()
+                .flatMap(overlay -> overlay.parts().stream())
+                .collect(Collectors.groupingBy(part -> part, Collectors.counting()));
+        return overlays.values().stream()
+                .collect(Collectors.partitioningBy(
+                        overlay -> overlay.parts().stream().anyMatch(part -> users.get(part) > 1)));
+    }
+
+    List<String> skipped() {
+        return skipped;
+    }
+
+    /** The paths that could not be searched. */
+    public List<Problem> problems() {
+        return problems;
+    }
+
+    /** The name of a file in messages: relative to the working directory, or absolute if it is outside. */
+    String name(Path file) {
+        var there = file.toAbsolutePath().normalize();
+        var name = (there.startsWith(directory) ? directory.relativize(there) : there).toString();
+        return name.isEmpty() ? "." : name.replace('\\', '/');
+    }
+
+    private void add(String name) {
+        var path = directory.resolve(name).normalize();
+        if (name.isEmpty()) {
+            // An unset shell variable must not stand for the working directory.
+            problems.add(new Problem("a path argument is empty", "Specify a file or directory."));
+        } else if (Files.isDirectory(path)) {
+            search(path);
+        } else if (!Files.exists(path)) {
+            problems.add(missing(name, path));
+        } else if (path.endsWith(CHART)) {
+            addChart(path.getParent());
+        } else if (name.endsWith(".tgz")) {
+            charts.add(path);
+        } else if (Kustomization.FILES.contains(path.getFileName().toString())) {
+            overlays.put(path.getParent(), Kustomization.read(path));
+        } else {
+            files.put(path, true);
         }
-        var parent = file.toAbsolutePath().normalize().getParent();
-        if (parent == null || !Files.isDirectory(parent)) {
-            throw new Problem("there is no folder " + (parent == null ? name : name(parent)), "Check the path.");
+    }
+
+    private Problem missing(String name, Path file) {
+        var parent = file.getParent();
+        if (!Files.isDirectory(parent)) {
+            return new Problem("no such directory: " + name(parent), "Check the path.");
         }
         try (var beside = Files.list(parent)) {
             var names = beside.map(other -> other.getFileName().toString())
                     .filter(other -> !other.startsWith("."))
                     .toList();
-            throw new Problem(
-                    "there is no file or folder " + name,
+            return new Problem(
+                    "no such file or directory: " + name,
                     Nearest.remedy(file.getFileName().toString(), names));
         } catch (IOException unreadable) {
-            throw new Problem("there is no file or folder " + name, "Check the name.", unreadable);
+            return new Problem("no such file or directory: " + name, "Check the path.", unreadable);
         }
     }
 
-    /** The manifests in a folder and below it, by name; what cannot be looked into goes to the problems. */
-    List<Path> below(Path top, List<Problem> problems) {
-        var files = new ArrayList<Path>();
+    private void addChart(Path chart) {
         try {
-            Files.walkFileTree(top, new SimpleFileVisitor<>() {
-                @Override
-                public FileVisitResult preVisitDirectory(Path inner, BasicFileAttributes attributes) {
-                    if (Files.exists(inner.resolve("Chart.yaml"))) {
-                        problems.add(new Problem(
-                                name(inner) + " is a Helm chart, and its templates are no manifests yet",
-                                "Render it: `helm template " + name(inner) + " | ./chaos audit -`."));
-                        return FileVisitResult.SKIP_SUBTREE;
-                    }
-                    var own = inner.getFileName() == null
-                            ? ""
-                            : inner.getFileName().toString();
-                    return !inner.equals(top) && (own.startsWith(".") || NOT_THE_USERS.contains(own))
-                            ? FileVisitResult.SKIP_SUBTREE
-                            : FileVisitResult.CONTINUE;
-                }
+            if (Yaml.read(chart.resolve(CHART)).textAt("type").equals(Optional.of("library"))) {
+                skipped.add(name(chart) + ": a library chart has no manifests of its own");
+            } else {
+                charts.add(chart);
+            }
+        } catch (Problem malformed) {
+            problems.add(malformed);
+        }
+    }
 
-                @Override
-                public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                    // Editors and file managers leave hidden ones beside them.
-                    if (file.getFileName().toString().matches("(?i)[^.].*\\.(ya?ml|json)")) {
-                        files.add(file);
-                    }
-                    return FileVisitResult.CONTINUE;
-                }
-
-                @Override
-                public FileVisitResult visitFileFailed(Path file, IOException unreadable) {
-                    problems.add(new Problem(name(file) + " cannot be read", "Make it readable for you.", unreadable));
-                    return FileVisitResult.CONTINUE;
-                }
-            });
+    private void search(Path top) {
+        var search = new Search(top);
+        try {
+            Files.walkFileTree(top, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, search);
         } catch (IOException unreadable) {
-            throw new Problem(
-                    name(top) + " cannot be read: " + unreadable.getMessage(), "Look at the disk.", unreadable);
+            search.visitFileFailed(top, unreadable);
         }
-        if (files.isEmpty() && problems.isEmpty()) {
-            throw new Problem(
-                    "no file in " + name(top) + " ends in .yaml, .yml or .json",
-                    "Name the folder of the manifests, or a page by itself.");
+        search.found.forEach(file -> files.putIfAbsent(file, false));
+        if (search.found.isEmpty() && !search.foundOther) {
+            problems.add(new Problem(
+                    name(top) + " contains no .yaml, .yml or .json file",
+                    "Specify the directory of the manifests. Markdown files are read only if you name them."));
         }
-        return files.stream().sorted().toList();
+    }
+
+    private final class Search extends SimpleFileVisitor<Path> {
+        private final Path top;
+        private final Set<Path> found = new TreeSet<>();
+        private boolean foundOther;
+
+        Search(Path top) {
+            this.top = top;
+        }
+
+        @Override
+        public FileVisitResult preVisitDirectory(Path inner, BasicFileAttributes attributes) throws IOException {
+            var own = inner.equals(top) ? "" : inner.getFileName().toString();
+            if (own.startsWith(".") || DEPENDENCIES.contains(own)) {
+                if (!own.equals(".git")) {
+                    skipped.add(name(inner) + ": hidden and dependency directories are read only if you name them");
+                }
+                return FileVisitResult.SKIP_SUBTREE;
+            }
+            if (!visited.add(inner.toRealPath())) {
+                foundOther = true;
+                return FileVisitResult.SKIP_SUBTREE;
+            }
+            var kustomization = Kustomization.fileIn(inner);
+            var isChart = Files.exists(inner.resolve(CHART));
+            foundOther |= isChart || kustomization.isPresent();
+            if (isChart) {
+                addChart(inner);
+                return FileVisitResult.SKIP_SUBTREE;
+            }
+            kustomization.ifPresent(file -> overlays.put(inner, Kustomization.read(file)));
+            return FileVisitResult.CONTINUE;
+        }
+
+        @Override
+        public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+            var own = file.getFileName().toString();
+            if (MANIFEST.matcher(own).matches() && !Kustomization.FILES.contains(own)) {
+                found.add(file);
+            }
+            return FileVisitResult.CONTINUE;
+        }
+
+        @Override
+        public FileVisitResult visitFileFailed(Path file, IOException unreadable) {
+            if (!(unreadable instanceof FileSystemLoopException)) {
+                problems.add(new Problem("cannot read " + name(file), "Check its permissions.", unreadable));
+                foundOther = true;
+            }
+            return FileVisitResult.CONTINUE;
+        }
+    }
+
+    /** Bases, resources and patches are audited as part of the overlay that uses them, and not a second time. */
+    private void leaveToKustomize() {
+        var parts = overlays.values().stream()
+                .flatMap(overlay -> overlay.parts().stream())
+                .collect(Collectors.toSet());
+        files.keySet().removeAll(parts);
+        files.entrySet().removeIf(file -> !file.getValue() && isUnusedByKustomize(file.getKey()));
+        var included = new HashSet<>(parts);
+        included.retainAll(overlays.keySet());
+        // In a cycle every kustomization is included by another. Kustomize reports that when it builds one.
+        included.removeIf(base -> overlays.get(base).parts().stream()
+                .map(overlays::get)
+                .anyMatch(other -> other != null && other.parts().contains(base)));
+        overlays.keySet().removeAll(included);
+        overlays.values().stream()
+                .filter(Kustomization::isComponent)
+                .forEach(unused -> skipped.add(name(unused.file()) + ": no overlay includes this component"));
+        overlays.values().removeIf(Kustomization::isComponent);
+    }
+
+    private boolean isUnusedByKustomize(Path file) {
+        for (var above = file.getParent(); above != null; above = above.getParent()) {
+            if (overlays.containsKey(above)) {
+                skipped.add(name(file) + ": " + name(overlays.get(above).file()) + " does not refer to this file");
+                return true;
+            }
+        }
+        return false;
     }
 }

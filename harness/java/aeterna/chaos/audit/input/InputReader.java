@@ -11,59 +11,108 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Reads all that was given, and goes on where one thing cannot be read: the reader of the messages wants them all at once. */
+/** Reads the whole input. It continues after an error, so that one run reports all of them. */
 public final class InputReader {
     /** The name that stands for standard input. */
     public static final String STANDARD_INPUT = "-";
 
-    private static final String RENDER = "Render it first, such as `helm template CHART | ./chaos audit -`.";
-
-    /** What blocks of code on a page are called that are read. */
+    /** The languages of the Markdown code blocks that are read. */
     private static final Set<String> MANIFESTS = Set.of("yaml", "yml", "json");
 
     private static final Set<String> SHELLS = Set.of("bash", "sh", "shell", "console", "zsh");
 
+    /** Helm writes this above each document, followed by the chart's name and the template's path. */
+    private static final String HELM_SOURCE = "# Source: ";
+
+    /** Kinds that several applications often define, and whose content does not decide availability. */
+    private static final Set<String> NO_AVAILABILITY = Set.of(
+            "Namespace",
+            "ServiceAccount",
+            "Role",
+            "RoleBinding",
+            "ClusterRole",
+            "ClusterRoleBinding",
+            "Secret",
+            "CustomResourceDefinition");
+
     private final List<Yaml> objects = new ArrayList<>();
-    private final Map<String, Yaml> byId = new HashMap<>();
+    private final Map<List<String>, Yaml> byId = new HashMap<>();
     private final List<Yaml> settings = new ArrayList<>();
     private final List<String> skipped = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
     private final List<Allowance> allowances = new ArrayList<>();
     private final List<Command> commands = new ArrayList<>();
+    private final Map<String, String> rendered = new HashMap<>();
+    private final List<AuditInput> environments = new ArrayList<>();
+    private final Set<String> pages = new HashSet<>();
+    private final Set<String> templates = new HashSet<>();
+    private final Set<String> conflicting = new HashSet<>();
     private int texts;
+    private int definitions;
 
     private InputReader() {}
 
     /**
-     * Reads files, folders and streams.
+     * Reads files, directories and standard input. A chart or an overlay among them is a problem.
      *
-     * @param folder where relative names begin
-     * @param given names of files and folders, or {@link #STANDARD_INPUT}
+     * @param directory where relative paths start
+     * @param given paths, or {@link #STANDARD_INPUT}
      */
-    public static AuditInput read(Path folder, List<String> given, InputStream standardInput) {
+    public static AuditInput read(Path directory, List<String> given, InputStream standardInput) {
+        return read(InputFiles.of(directory, given), standardInput, Optional.empty());
+    }
+
+    /** Reads files, directories and standard input, and renders charts and overlays. */
+    public static AuditInput read(InputFiles files, InputStream standardInput, ManifestRenderer renderer) {
+        return read(files, standardInput, Optional.of(renderer));
+    }
+
+    private static AuditInput read(InputFiles files, InputStream standardInput, Optional<ManifestRenderer> renderer) {
         var reader = new InputReader();
-        for (var name : new LinkedHashSet<>(given)) {
-            reader.attempt(() -> reader.add(folder, name, standardInput));
+        reader.problems.addAll(files.problems());
+        reader.skipped.addAll(files.skipped());
+        if (files.hasStandardInput()) {
+            reader.attempt(() -> reader.add(InputText.read("stdin", standardInput), true));
         }
+        files.files()
+                .forEach((file, named) ->
+                        reader.attempt(() -> reader.add(InputText.read(files.name(file), file), named)));
+        files.charts()
+                .forEach(chart -> reader.attempt(() -> reader.addChart(files, chart, require(renderer, files, chart))));
+        files.overlays()
+                .forEach((sharesBase, overlays) -> overlays.forEach(overlay -> {
+                    var target = sharesBase ? new InputReader() : reader;
+                    target.attempt(() -> target.addOverlay(files, overlay, require(renderer, files, overlay.file())));
+                    if (sharesBase) {
+                        reader.environments.add(target.input());
+                    }
+                }));
         return reader.input();
     }
 
-    /** Reads texts of which some may have nothing to look at. */
+    /** Reads texts of which some may contain no object. */
     static AuditInput read(List<InputText> given) {
         var reader = new InputReader();
         given.forEach(text -> reader.add(text, false));
         return reader.input();
     }
 
+    private static ManifestRenderer require(Optional<ManifestRenderer> renderer, InputFiles files, Path source) {
+        return renderer.orElseThrow(() -> new Problem(
+                files.name(source) + " must be rendered first", "Pass it to ./chaos audit, which renders it."));
+    }
+
     private AuditInput input() {
-        return new AuditInput(texts, objects, settings, skipped, problems, allowances, commands);
+        return new AuditInput(
+                texts, objects, settings, skipped, problems, allowances, commands, rendered, environments);
     }
 
     private void attempt(Runnable reading) {
@@ -74,101 +123,184 @@ public final class InputReader {
         }
     }
 
-    private void add(Path folder, String name, InputStream standardInput) {
-        if (name.equals(STANDARD_INPUT)) {
-            addAlone(InputText.read("stdin", standardInput));
-            return;
+    private void addChart(InputFiles files, Path chart, ManifestRenderer renderer) {
+        var whole = Files.isDirectory(chart) ? chart.resolve(InputFiles.CHART) : chart;
+        var output = new InputText(files.name(chart), renderer.chart(chart));
+        var before = definitions;
+        var source = whole;
+        for (var document : new TextPart(output.lines(), 0).split().toList()) {
+            // The templates of a packaged subchart are not files.
+            source = document.lines().stream()
+                    .limit(2)
+                    .filter(line -> line.startsWith(HELM_SOURCE))
+                    .findFirst()
+                    .map(line -> chart.resolve(line.substring(line.indexOf('/') + 1)))
+                    .map(template -> Files.isRegularFile(template) ? template : whole)
+                    .orElse(source);
+            addRendered(files.name(source), document, renderer::isInstalled);
         }
-        var path = folder.resolve(name);
-        var files = new InputFiles(folder);
-        if (Files.isDirectory(path)) {
-            files.below(path, problems)
-                    .forEach(file -> attempt(() -> add(InputText.read(files.name(file), file), false)));
-        } else {
-            files.require(name);
-            addAlone(InputText.read(files.name(path), path));
+        countRendered(output, before);
+    }
+
+    private void addOverlay(InputFiles files, Kustomization overlay, ManifestRenderer renderer) {
+        var output = new InputText(files.name(overlay.directory()), renderer.overlay(overlay.directory()));
+        var before = definitions;
+        new TextPart(output.lines(), 0)
+                .split()
+                .forEach(document -> addRendered(files.name(overlay.file()), document, object -> true));
+        countRendered(output, before);
+    }
+
+    private void countRendered(InputText output, int definitionsBefore) {
+        texts++;
+        if (definitions == definitionsBefore) {
+            throw new Problem(
+                    output.name() + " renders no Kubernetes object",
+                    "For a chart, enable its workloads with --values. For an overlay, list them under resources.");
         }
     }
 
-    /** A text that was named by itself must have something to look at. */
-    private void addAlone(InputText text) {
-        var before = objects.size() + problems.size();
-        add(text, true);
-        if (objects.size() + problems.size() == before) {
-            throw new Problem(
-                    text.text().isBlank()
-                            ? text.name() + " is empty"
-                            : text.name() + " has no Kubernetes object, which begins with apiVersion and kind",
-                    "Give manifests, or a Markdown page with blocks of YAML.");
+    private void addRendered(String source, TextPart document, Predicate<Yaml> isInstalled) {
+        var name = source + " (rendered)";
+        rendered.put(name, source);
+        for (var root : parse(name, document)) {
+            if (!isObject(root)) {
+                skipped.add(root.place() + ": not a Kubernetes object");
+            } else if (isInstalled.test(root)) {
+                allowances.addAll(AllowComment.in(name, document));
+                addObject(root);
+            } else {
+                skipped.add(root.place() + ": " + Manifests.id(root) + " is a Helm hook that does not run on install");
+            }
         }
     }
 
     /**
-     * Takes a text.
+     * Adds a text.
      *
-     * @param alone whether it was named by itself, and not found in a folder: then values of a chart are meant as such
+     * @param named whether the command line names it: then it must contain an object, and Helm values are read as workloads
      */
-    private void add(InputText text, boolean alone) {
+    private void add(InputText text, boolean named) {
         texts++;
+        var before = definitions + problems.size();
         var lines = text.lines();
-        var parts = text.isMarkdown() ? TextPart.blocks(lines, MANIFESTS) : List.of(new TextPart(lines, 0));
-        var shell = text.isMarkdown() ? TextPart.blocks(lines, SHELLS) : List.<TextPart>of();
+        var isPage = text.isMarkdown();
+        if (isPage) {
+            pages.add(text.name());
+        }
+        var parts = isPage ? TextPart.blocks(lines, MANIFESTS) : List.of(new TextPart(lines, 0));
+        var shell = isPage ? TextPart.blocks(lines, SHELLS) : List.<TextPart>of();
         Stream.concat(parts.stream(), shell.stream())
                 .forEach(part -> allowances.addAll(AllowComment.in(text.name(), part)));
         shell.forEach(block -> commands.addAll(ShellBlock.commands(text.name(), block)));
         var values = new ArrayList<Yaml>();
-        var templates = false;
-        for (var document : parts.stream().flatMap(TextPart::split).toList()) {
-            try {
-                for (var root : Yaml.parseAll(text.name(), document.above(), document.text())) {
-                    root.requireReadable();
+        parts.stream()
+                .flatMap(TextPart::split)
+                .flatMap(document -> parse(text.name(), document).stream())
+                .forEach(root -> {
                     if (isObject(root)) {
                         addObject(root);
+                    } else if (!isPage && isIncompleteObject(root)) {
+                        problems.add(incomplete(root));
                     } else {
                         values.add(root);
                     }
-                }
-            } catch (Problem broken) {
-                var isTemplate = document.text().contains("{{");
-                // One message for a template: each of its documents would say the same.
-                if (!isTemplate || !templates) {
-                    problems.add(isTemplate ? template(broken) : broken);
-                }
-                templates |= isTemplate;
-            }
-        }
+                });
         settings.addAll(values);
-        if (alone) {
+        if (named) {
             ChartValues.workloads(values).forEach(this::addObject);
         }
         values.stream()
-                .filter(root -> !alone || ChartValues.workloads(List.of(root)).isEmpty())
-                .forEach(root -> skipped.add(root.place() + ": neither a Kubernetes object nor a chart's workload"));
+                .filter(root -> !named || ChartValues.workloads(List.of(root)).isEmpty())
+                .forEach(root ->
+                        skipped.add(root.place() + ": not a Kubernetes object or the Helm values of a workload"));
+        if (named && definitions + problems.size() == before) {
+            throw new Problem(
+                    text.name()
+                            + (text.text().isBlank()
+                                    ? " is empty"
+                                    : " contains no Kubernetes object (a document with apiVersion and kind)"),
+                    "Specify manifests, a chart, an overlay, or a Markdown file with YAML blocks.");
+        }
     }
 
-    private static Problem template(Problem broken) {
-        return new Problem(
-                broken.getMessage() + "; it has {{ … }}, which is to be rendered before it is YAML", RENDER, broken);
+    private List<Yaml> parse(String name, TextPart document) {
+        var text = document.text();
+        try {
+            var roots = Yaml.parseAll(name, document.above(), text);
+            roots.forEach(Yaml::requireReadable);
+            return roots;
+        } catch (Problem broken) {
+            if (!text.contains("{{") || rendered.containsKey(name)) {
+                problems.add(broken);
+            } else if (templates.add(name)) {
+                // One message per template: each of its documents would repeat it.
+                problems.add(new Problem(
+                        broken.getMessage() + "; the file contains {{ … }} and looks like a template",
+                        "Audit the chart's directory, or render the file first.",
+                        broken));
+            }
+            return List.of();
+        }
     }
 
     private static boolean isObject(Yaml root) {
         return root.textAt("apiVersion").isPresent() && root.textAt("kind").isPresent();
     }
 
+    /** A manifest that lost its apiVersion or kind: kubectl rejects it, and no rule can check it. */
+    private static boolean isIncompleteObject(Yaml root) {
+        return root.at("metadata", "name").isPresent()
+                && root.at("spec").isPresent()
+                && (root.textAt("apiVersion").isPresent() || root.textAt("kind").isPresent());
+    }
+
+    private static Problem incomplete(Yaml object) {
+        return object.problem("the object needs both apiVersion and kind", "Add the missing field.");
+    }
+
     private void addObject(Yaml object) {
         if (Manifests.kind(object).endsWith("List") && object.at("items").isPresent()) {
-            object.listAt("items").stream().filter(InputReader::isObject).forEach(this::addObject);
+            for (var item : object.listAt("items")) {
+                if (isObject(item)) {
+                    addObject(item);
+                } else {
+                    problems.add(incomplete(item));
+                }
+            }
             return;
         }
-        var id = Manifests.id(object) + " "
-                + object.textAt("metadata", "namespace").orElse("");
-        var first = Optional.ofNullable(byId.putIfAbsent(id, object));
-        first.ifPresentOrElse(
-                other -> skipped.add(object.place() + ": " + Manifests.id(object) + " stands in " + other.place()
-                        + " already; audit each environment by itself"),
-                () -> {
-                    objects.add(object);
-                    allowances.addAll(Allowance.of(object));
-                });
+        definitions++;
+        var first = object.textAt("metadata", "name")
+                .map(name -> byId.putIfAbsent(
+                        List.of(
+                                object.textAt("apiVersion").orElseThrow().replaceFirst("[^/]*$", ""),
+                                Manifests.kind(object),
+                                object.textAt("metadata", "namespace").orElse(""),
+                                name),
+                        object));
+        if (first.isPresent()) {
+            addDuplicate(object, first.get());
+        } else {
+            objects.add(object);
+            allowances.addAll(Allowance.of(object));
+            skipped.addAll(Placeholders.in(object));
+        }
+    }
+
+    /** Only the first definition is audited. That hides nothing if both are equal, and documentation repeats objects on purpose. */
+    private void addDuplicate(Yaml object, Yaml first) {
+        var what = object.place() + ": " + Manifests.id(object) + " is already defined at " + first.place();
+        var harmless = pages.contains(object.file())
+                || object.isMade()
+                || NO_AVAILABILITY.contains(Manifests.kind(object))
+                || object.document().equals(first.document());
+        if (!harmless && conflicting.add(object.file())) {
+            problems.add(new Problem(
+                    what + " with different content, so this definition was not examined",
+                    "Audit each environment separately, or remove one of the definitions."));
+        } else {
+            skipped.add(what);
+        }
     }
 }

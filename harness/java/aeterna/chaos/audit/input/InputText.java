@@ -12,15 +12,16 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A text that was given to audit.
+ * One text of the input.
  *
  * @param name what messages call it
  */
 record InputText(String name, String text) {
-    /** More than the largest bundles of operators have, and read within seconds. */
-    static final int MOST_LINES = 200_000;
+    /** About 100,000 typical objects. */
+    private static final int MOST_LINES = 2_000_000;
 
-    private static final int MOST_BYTES = 16 << 20;
+    private static final int MOST_BYTES = 64 << 20;
+    private static final String SPLIT = "Split it into several files.";
     private static final char BYTE_ORDER_MARK = '\uFEFF';
 
     static InputText read(String name, Path file) {
@@ -28,7 +29,7 @@ record InputText(String name, String text) {
             return read(name, stream);
         } catch (IOException unreadable) {
             throw new Problem(
-                    name + " cannot be read: " + unreadable.getMessage(), "Make it readable for you.", unreadable);
+                    "cannot read " + name + ": " + unreadable.getMessage(), "Check its permissions.", unreadable);
         }
     }
 
@@ -37,14 +38,17 @@ record InputText(String name, String text) {
         try {
             bytes = stream.readNBytes(MOST_BYTES + 1);
         } catch (IOException unreadable) {
-            throw new Problem(name + " cannot be read: " + unreadable.getMessage(), "Give it again.", unreadable);
+            throw new Problem(
+                    "cannot read " + name + ": " + unreadable.getMessage(),
+                    "Check the source and try again.",
+                    unreadable);
         }
         if (bytes.length > MOST_BYTES) {
-            throw new Problem(name + " is larger than " + (MOST_BYTES >> 20) + " MiB", "Give it in parts.");
+            throw new Problem(name + " is larger than " + (MOST_BYTES >> 20) + " MiB", SPLIT);
         }
         var text = decoded(name, bytes);
         if (text.chars().filter(character -> character == '\n').count() > MOST_LINES) {
-            throw new Problem(name + " has more than " + MOST_LINES + " lines", "Give it in parts.");
+            throw new Problem(name + " has more than " + MOST_LINES + " lines", SPLIT);
         }
         // JSON may be indented with tabs, which are nowhere else in it; YAML may not.
         return new InputText(name, text.stripLeading().startsWith("{") ? text.replace('\t', ' ') : text);
@@ -58,7 +62,7 @@ record InputText(String name, String text) {
             return text.startsWith(String.valueOf(BYTE_ORDER_MARK)) ? text.substring(1) : text;
         } catch (CharacterCodingException malformed) {
             throw new Problem(
-                    name + ":" + lineOfDamage(bytes) + ": this is no " + charset + " text",
+                    name + ":" + lineOfDamage(bytes) + ": invalid " + charset + " text",
                     "Save the file as UTF-8.",
                     malformed);
         }

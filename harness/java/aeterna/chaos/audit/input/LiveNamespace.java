@@ -23,14 +23,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A namespace of a running cluster, read by the user's own {@code kubectl}, which knows how to log in there. It is only ever asked to
- * {@code get}, and never for secrets.
+ * A namespace of a running cluster, read with the user's {@code kubectl} and credentials. The audit only lists resources, and never
+ * reads Secrets.
  *
  * @param context a context of the user's kubeconfig
  * @param namespace empty for the context's own
  */
 public record LiveNamespace(Programs programs, String context, String namespace) {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     /** What has no say in how a failure goes, changes all the time, or is not our business. */
     private static final Set<String> NOT_READ = Set.of(
@@ -51,6 +51,10 @@ public record LiveNamespace(Programs programs, String context, String namespace)
 
     /** How kubectl begins to tell an error. */
     private static final Pattern SERVER = Pattern.compile("^(Error from server \\(\\w+\\)|error): ");
+
+    /** Without these resources, the audit of a namespace is incomplete and its findings can be wrong. */
+    private static final Pattern ESSENTIAL = Pattern.compile(
+            "^not read: ((deployments|statefulsets|daemonsets)\\.apps|poddisruptionbudgets\\.policy|services) ");
 
     private static final String CONTROL_PLANE = "node-role.kubernetes.io/control-plane";
 
@@ -78,14 +82,20 @@ public record LiveNamespace(Programs programs, String context, String namespace)
                 .toList();
         if (texts.isEmpty()) {
             throw new Problem(
-                    "there is nothing to audit in " + (namespace.isEmpty() ? "the context's namespace" : namespace),
-                    "Name another one with --namespace.");
+                    "no resources found in "
+                            + (namespace.isEmpty() ? "the context's namespace" : "namespace " + namespace),
+                    "Select another namespace with --namespace.");
         }
+        var errors = Stream.of(resources, answer)
+                .flatMap(output -> output.err().lines())
+                .filter(line -> !line.isBlank())
+                .map(line -> "not read: " + SERVER.matcher(line).replaceFirst(""))
+                .collect(Collectors.partitioningBy(ESSENTIAL.asPredicate()));
         return InputReader.read(texts)
-                .skipping(Stream.of(resources, answer)
-                        .flatMap(output -> output.err().lines())
-                        .filter(line -> !line.isBlank())
-                        .map(line -> "not read: " + SERVER.matcher(line).replaceFirst(""))
+                .skipping(errors.get(false))
+                .failing(errors.get(true).stream()
+                        .map(line ->
+                                new Problem(line, "Use credentials that have the ClusterRole view in the namespace."))
                         .toList());
     }
 
@@ -125,7 +135,7 @@ public record LiveNamespace(Programs programs, String context, String namespace)
             return StreamSupport.stream(
                     JsonMapper.shared().readTree(answer).path("items").spliterator(), false);
         } catch (JacksonException malformed) {
-            throw new Problem("kubectl answers what is no JSON", "Is it kubectl that is on the PATH?", malformed);
+            throw new Problem("kubectl printed invalid JSON", "Check which kubectl is on the PATH.", malformed);
         }
     }
 
@@ -133,7 +143,7 @@ public record LiveNamespace(Programs programs, String context, String namespace)
         var command = Stream.concat(
                         Stream.of("kubectl", "--context=" + context, "--request-timeout=20s"), arguments.stream())
                 .toList();
-        return programs.capture(Invocation.of(command).atMost(PATIENCE));
+        return programs.capture(Invocation.of(command).atMost(TIMEOUT));
     }
 
     /** What kubectl prints; a part of it is an answer too, where not all may be read. */
@@ -141,9 +151,9 @@ public record LiveNamespace(Programs programs, String context, String namespace)
         var output = ask(arguments);
         if (output.out().isBlank()) {
             throw new Problem(
-                    "kubectl cannot " + arguments.get(0) + " in the context " + context + ": "
-                            + (output.err().isBlank() ? "it says nothing" : output.err()),
-                    "`kubectl config get-contexts` lists the contexts; reading a namespace needs the role `view`.");
+                    "kubectl " + arguments.get(0) + " failed in context " + context + ": "
+                            + (output.err().isBlank() ? "no output" : output.err()),
+                    "`kubectl config get-contexts` lists the contexts. The audit needs the ClusterRole view.");
         }
         return output;
     }

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What a page's blocks of shell commands tell readers to do to a cluster. */
+/** Reads the kubectl commands in a shell block of a Markdown file. */
 final class ShellBlock {
     private static final Pattern PROMPT = Pattern.compile("^\\s*(?:[$>%]\\s+)?(?:sudo\\s+)?");
     private static final Pattern COMMENT = Pattern.compile("(?:^|\\s)#.*");
-    private static final Pattern NEXT = Pattern.compile("\\s*(?:&&|\\|\\|?|;)\\s*");
+    private static final Pattern NEXT = Pattern.compile("(?:&&|\\|\\|?|;)\\s*");
     private static final Pattern BLANKS = Pattern.compile("\\s+");
 
     private ShellBlock() {}
@@ -18,7 +18,7 @@ final class ShellBlock {
     /** The commands of one block, each with the comment right above it. */
     static List<Command> commands(String name, TextPart block) {
         var commands = new ArrayList<Command>();
-        var said = "";
+        var said = new StringBuilder();
         for (var line = 0; line < block.lines().size(); line++) {
             var first = line;
             var text = block.lines().get(line).strip();
@@ -28,7 +28,7 @@ final class ShellBlock {
                         + block.lines().get(line).strip();
             }
             if (text.startsWith("#")) {
-                said += text.substring(1);
+                said.append(text, 1, text.length());
                 continue;
             }
             var typed = PROMPT.matcher(COMMENT.matcher(text).replaceFirst("")).replaceFirst("");
@@ -37,10 +37,10 @@ final class ShellBlock {
                     commands.add(Command.of(
                             block.place(name, first),
                             Stream.of(BLANKS.split(command.strip(), -1)).toList(),
-                            said.strip()));
+                            said.toString().strip()));
                 }
             }
-            said = "";
+            said.setLength(0);
         }
         return commands;
     }

@@ -1,2 +1,2 @@
-/** Finds and reads what people give to audit: files, folders, streams, the YAML in Markdown pages, a live namespace. */
+/** Reads the audit's input: files, directories, Helm charts, Kustomize overlays, Markdown, standard input and live namespaces. */
 package aeterna.chaos.audit.input;

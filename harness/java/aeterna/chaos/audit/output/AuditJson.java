@@ -1,59 +1,83 @@
 package aeterna.chaos.audit.output;
 
+import static aeterna.chaos.audit.output.JsonOutput.each;
+import static aeterna.chaos.audit.output.JsonOutput.object;
+
+import aeterna.chaos.audit.About;
 import aeterna.chaos.audit.AuditReport;
 import aeterna.chaos.audit.PlacedFlaw;
 import aeterna.chaos.audit.Severity;
+import aeterna.chaos.model.Problem;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import tools.jackson.databind.json.JsonMapper;
 
-/** An audit for programs. {@code docs/audit.md} describes the fields; new ones may be added, and none changes or goes. */
+/** The JSON format. {@code docs/audit.md} describes the fields; fields may be added, but are never changed or removed. */
 final class AuditJson {
+    private static final int FORMAT = 1;
+
     private AuditJson() {}
 
-    static String of(AuditReport report) {
-        var whole = new LinkedHashMap<String, Object>();
-        whole.put("format", 1);
-        whole.put("topology", report.topology());
-        whole.put("files", report.texts());
-        whole.put("objects", report.objects());
-        var counts = new LinkedHashMap<String, Object>();
+    static Map<String, Object> of(AuditReport report) {
+        var counts = object();
         Arrays.stream(Severity.values()).forEach(severity -> counts.put(severity.toString(), report.count(severity)));
         counts.put("allowed", report.accepted().size());
+        counts.put("baselined", report.baselined().size());
+        var whole = object("format", FORMAT, "topology", report.topology());
+        whole.put("files", report.texts());
+        whole.put("objects", report.objects());
         whole.put("counts", counts);
-        whole.put("findings", report.found().stream().map(AuditJson::finding).toList());
-        whole.put(
-                "allowed",
-                report.accepted().stream()
-                        .map(accepted -> {
-                            var finding = finding(accepted.found());
-                            finding.put("because", accepted.because());
-                            return finding;
-                        })
-                        .toList());
-        whole.put("skipped", report.skipped());
-        whole.put(
-                "problems",
-                report.problems().stream()
-                        .map(problem -> Map.of("what", problem.getMessage(), "remedy", problem.remedy()))
-                        .toList());
-        return JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(whole) + "\n";
+        whole.put("findings", each(report.found(), found -> finding(report, found)));
+        whole.put("allowed", each(report.accepted(), accepted -> {
+            var finding = finding(report, accepted.found());
+            finding.put("because", accepted.because());
+            return finding;
+        }));
+        whole.put("baselined", each(report.baselined(), found -> finding(report, found)));
+        return withGaps(whole, report.skipped(), report.problems());
     }
 
-    private static Map<String, Object> finding(PlacedFlaw found) {
-        var finding = new LinkedHashMap<String, Object>();
-        finding.put("rule", found.about().id());
-        finding.put("severity", found.about().severity().toString());
-        finding.put("file", found.place().file());
-        finding.put("line", found.place().line() + 1);
+    static Map<String, Object> of(List<AuditTable> tables, List<String> skipped, List<Problem> problems) {
+        var whole = object("format", FORMAT);
+        tables.forEach(table -> whole.put(table.key(), table.rows()));
+        return withGaps(whole, skipped, problems);
+    }
+
+    static Map<String, Object> of(List<About> rules) {
+        return object("format", FORMAT, "rules", each(rules, about -> {
+            var rule = object("rule", about.id(), "severity", about.severity().toString());
+            return described(rule, about);
+        }));
+    }
+
+    private static Map<String, Object> withGaps(
+            Map<String, Object> whole, List<String> skipped, List<Problem> problems) {
+        whole.put("skipped", skipped);
+        whole.put(
+                "problems",
+                each(problems, problem -> object("what", problem.getMessage(), "remedy", problem.remedy())));
+        return whole;
+    }
+
+    private static Map<String, Object> finding(AuditReport report, PlacedFlaw found) {
+        var finding = object(
+                "rule", found.about().id(), "severity", found.about().severity().toString());
+        var source = report.renderedFrom(found);
+        var line = found.place().line() + 1;
+        finding.put("file", source.orElse(found.place().file()));
+        finding.put("line", source.isPresent() ? 1 : line);
+        source.ifPresent(any -> finding.put("renderedLine", line));
         finding.put("object", found.flaw().object());
         finding.put("what", found.flaw().what());
-        finding.put("harm", found.about().harm());
-        finding.put("fix", found.about().fix());
         found.patch().ifPresent(patch -> finding.put("patch", patch));
-        finding.put("source", found.about().source());
-        found.about().scenario().ifPresent(scenario -> finding.put("scenario", scenario));
-        return finding;
+        return described(finding, found.about());
+    }
+
+    private static Map<String, Object> described(Map<String, Object> fields, About about) {
+        fields.put("harm", about.harm());
+        fields.put("fix", about.fix());
+        fields.put("source", about.source());
+        about.scenario().ifPresent(scenario -> fields.put("scenario", scenario));
+        return fields;
     }
 }

@@ -10,13 +10,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * An audit for people: a rule's findings together, the gravest first, and beside them what they do and how they are mended.
+ * The text format: findings grouped by rule, the most severe first, each group with its impact and its fix.
  *
- * @param columns how wide lines may be
- * @param colours whether a terminal shows it
+ * @param columns the maximum line width
+ * @param colours whether to use terminal colours
  */
 public record AuditText(int columns, boolean colours) {
     private static final String BOLD = "1";
@@ -26,13 +27,9 @@ public record AuditText(int columns, boolean colours) {
 
     String of(AuditReport report) {
         var text = new StringBuilder();
-        var byRule = new LinkedHashMap<About, List<PlacedFlaw>>();
-        report.found()
-                .forEach(found -> byRule.computeIfAbsent(found.about(), any -> new ArrayList<>())
-                        .add(found));
-        byRule.forEach((about, found) -> rule(text, about, found));
+        byRule(report.found()).forEach((about, found) -> rule(text, about, found));
         if (!report.accepted().isEmpty()) {
-            line(text, 0, BOLD, "allowed, with a reason");
+            line(text, 0, BOLD, "Allowed");
             report.accepted()
                     .forEach(one -> line(
                             text,
@@ -43,12 +40,37 @@ public record AuditText(int columns, boolean colours) {
                                     + one.found().flaw().object() + ": " + one.because()));
             text.append('\n');
         }
-        if (!report.skipped().isEmpty()) {
-            line(text, 0, BOLD, "not looked at");
-            report.skipped().forEach(skipped -> line(text, 2, FAINT, skipped));
+        skipped(text, report.skipped());
+        return text.append(printable(summary(report))).append('\n').toString();
+    }
+
+    String of(List<AuditTable> tables, List<String> skipped) {
+        var text = new StringBuilder();
+        skipped(text, skipped);
+        tables.forEach(table ->
+                table.lines().forEach(line -> text.append(printable(line)).append('\n')));
+        return text.toString();
+    }
+
+    private void skipped(StringBuilder text, List<String> skipped) {
+        if (!skipped.isEmpty()) {
+            line(text, 0, BOLD, "Not examined");
+            skipped.forEach(entry -> line(text, 2, FAINT, entry));
             text.append('\n');
         }
-        return text + summary(report) + "\n";
+    }
+
+    /** A rule whose findings differ in severity has one group for each. */
+    static Map<About, List<PlacedFlaw>> byRule(List<PlacedFlaw> findings) {
+        var byRule = new LinkedHashMap<About, List<PlacedFlaw>>();
+        findings.forEach(found ->
+                byRule.computeIfAbsent(found.about(), any -> new ArrayList<>()).add(found));
+        return byRule;
+    }
+
+    /** The command that shows a rule's impact on a running cluster. */
+    static Optional<String> demonstration(About about) {
+        return about.scenario().map(name -> "./chaos run " + name.replace("Scenario", ""));
     }
 
     private void rule(StringBuilder text, About about, List<PlacedFlaw> found) {
@@ -59,7 +81,7 @@ public record AuditText(int columns, boolean colours) {
         for (var one : found) {
             line(text, 2, "", "- " + one.place().place() + "  " + one.flaw());
         }
-        line(text, 2, FAINT, "Mend it: " + about.fix());
+        line(text, 2, FAINT, "Fix: " + about.fix());
         found.stream()
                 .flatMap(one -> one.patch().stream())
                 .distinct()
@@ -70,10 +92,11 @@ public record AuditText(int columns, boolean colours) {
         text.append('\n');
     }
 
-    /** Such as {@code 2 errors, 1 warning and 0 notes in 12 objects of 3 files, on three-zones}. */
+    /** Such as {@code 2 errors, 1 warning and 0 notes in 12 objects from 3 files, topology three-zones}. */
     static String summary(AuditReport report) {
-        return "%s, %s and %s in %s of %s, on %s%s%s"
+        return "%s%s, %s and %s in %s from %s, topology %s%s%s"
                 .formatted(
+                        report.problems().isEmpty() ? "" : "Incomplete audit: ",
                         count(report.count(Severity.ERROR), "error"),
                         count(report.count(Severity.WARNING), "warning"),
                         count(report.count(Severity.INFO), "note"),
@@ -83,17 +106,17 @@ public record AuditText(int columns, boolean colours) {
                         report.accepted().isEmpty()
                                 ? ""
                                 : "; " + report.accepted().size() + " allowed",
-                        report.problems().isEmpty()
+                        report.baselined().isEmpty()
                                 ? ""
-                                : "; " + count(report.problems().size(), "thing") + " could not be read");
+                                : "; " + report.baselined().size() + " in the baseline");
     }
 
     static String count(long number, String what) {
         return number + " " + what + (number == 1 ? "" : "s");
     }
 
-    /** A rule, told at length. */
-    public String explain(About about) {
+    /** The full description of a rule. */
+    String explain(About about) {
         var text = new StringBuilder();
         text.append(coloured(
                         COLOURS.get(about.severity()),
@@ -102,16 +125,15 @@ public record AuditText(int columns, boolean colours) {
                 .append(coloured(BOLD, about.id()))
                 .append('\n');
         line(text, 2, "", about.harm());
-        line(text, 2, "", "Mend it: " + about.fix());
+        line(text, 2, "", "Fix: " + about.fix());
         line(text, 2, "", "Source: " + about.source());
-        about.scenario()
-                .ifPresent(name -> line(text, 2, "", "See it happen: ./chaos run " + name.replace("Scenario", "")));
-        line(text, 2, "", "Keep it: # chaos:allow " + about.id() + " your reason");
+        demonstration(about).ifPresent(command -> line(text, 2, "", "Reproduce: " + command));
+        line(text, 2, "", "To allow it: # chaos:allow " + about.id() + " your reason");
         return text.toString();
     }
 
-    /** Every rule in one line, the gravest first. */
-    public String list(List<About> rules) {
+    /** One line per rule, the most severe first. */
+    String list(List<About> rules) {
         var width = rules.stream().mapToInt(about -> about.id().length()).max().orElse(0);
         return rules.stream()
                 .sorted(Comparator.comparing(About::severity).thenComparing(About::id))
@@ -140,11 +162,16 @@ public record AuditText(int columns, boolean colours) {
         return colours && !colour.isEmpty() ? "\u001b[" + colour + "m" + text + "\u001b[0m" : text;
     }
 
-    /** What was written in a file cannot command a terminal. */
-    private static String printable(String text) {
-        return text.codePoints()
-                .map(character -> Character.isISOControl(character) ? 0xFFFD : character)
-                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
-                .toString();
+    /** Replaces the characters with which a name could control a terminal, start a line or reverse the text around it. */
+    public static String printable(String text) {
+        var printable = new StringBuilder(text.length());
+        text.codePoints().forEach(character -> printable.appendCodePoint(isText(character) ? character : 0xFFFD));
+        return printable.toString();
+    }
+
+    private static boolean isText(int character) {
+        var breaksOrReverses =
+                (character >= 0x2028 && character <= 0x202E) || (character >= 0x2066 && character <= 0x2069);
+        return !Character.isISOControl(character) && !breaksOrReverses;
     }
 }

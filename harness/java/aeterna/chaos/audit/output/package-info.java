@@ -1,2 +1,2 @@
-/** What an audit found, as text for a terminal, and as JSON, SARIF and a page. */
+/** Writes the audit's results as text, JSON, SARIF and HTML. */
 package aeterna.chaos.audit.output;

@@ -25,6 +25,10 @@ class AuditCommandTest {
     private static final String BAD = "src/test/resources/audit/budget-blocks/bad.yaml";
     private static final String GOOD = "src/test/resources/audit/budget-blocks/good.yaml";
 
+    private static final String LIVE_WORKLOAD = """
+        {"items": [{"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "a"}}]}
+        """;
+
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
     private final FakePrograms programs = new FakePrograms();
@@ -55,8 +59,8 @@ class AuditCommandTest {
         assertThat(audit(BAD)).isEqualTo(1);
 
         assertThat(out())
-                .contains("ERROR budget-blocks", BAD + ":18  app blocks every eviction: 3 pods", "Mend it: ")
-                .contains("in 2 objects of 1 file, on three-zones");
+                .contains("ERROR budget-blocks", BAD + ":18  app blocks every eviction: 3 pods", "Fix: ")
+                .contains("in 2 objects from 1 file, topology three-zones");
         assertThat(err()).isEmpty();
     }
 
@@ -69,7 +73,7 @@ class AuditCommandTest {
     @Test
     void theStackItselfIsLookedAtWithoutAFile() {
         assertThat(audit()).isZero();
-        assertThat(out()).contains("0 errors").contains("on three-zones");
+        assertThat(out()).contains("0 errors").contains("topology three-zones");
         out.reset();
 
         assertThat(audit("--profile", "as-documented", "--format", "json")).isIn(0, 1);
@@ -84,7 +88,7 @@ class AuditCommandTest {
         assertThat(audit(folder.resolve("a.yaml").toString(), "no-such.yaml")).isEqualTo(2);
 
         assertThat(out()).contains("budget-blocks");
-        assertThat(err()).contains("a.yaml:23").contains("there is no file or folder no-such.yaml");
+        assertThat(err()).contains("a.yaml:23").contains("no such file or directory: no-such.yaml");
     }
 
     @Test
@@ -117,16 +121,16 @@ class AuditCommandTest {
         out.reset();
 
         assertThat(audit("--explain", "budget-blocks")).isZero();
-        assertThat(out()).contains("Mend it: ", "Source: https://", "./chaos run NodeDrain");
+        assertThat(out()).contains("Fix: ", "Source: https://", "./chaos run NodeDrain");
     }
 
     @ParameterizedTest
     @CsvSource({
-        "--explain budget-block, there is no rule 'budget-block', Did you mean budget-blocks",
+        "--explain budget-block, unknown rule 'budget-block', Did you mean budget-blocks",
         "--format pdf, '--format', SARIF",
         "--fail-on never, '--fail-on', WARNING",
-        "--topology tow-zones, there is no topology 'tow-zones', Did you mean two-zones?",
-        "--context prod x.yaml, two things, one after the other"
+        "--topology tow-zones, unknown topology 'tow-zones', Did you mean two-zones?",
+        "--context prod x.yaml, cannot be combined, separately"
     })
     void whoMistypesIsToldSo(String options, String what, String remedy) {
         assertThat(audit(options.split(" ", -1))).isEqualTo(2);
@@ -156,7 +160,7 @@ class AuditCommandTest {
 
         assertThat(audit("--context", "prod", "--namespace", "shop")).isEqualTo(1);
 
-        assertThat(out()).contains("PodDisruptionBudget/app:", "budget-blocks", "on prod");
+        assertThat(out()).contains("PodDisruptionBudget/app:", "budget-blocks", "topology prod");
         assertThat(programs.commands())
                 .allMatch(command -> command.matches("kubectl .* (get|api-resources) .*"))
                 .noneMatch(command -> command.contains("secrets"));
@@ -171,8 +175,7 @@ class AuditCommandTest {
                         get + "get cronjobs.batch,services",
                         invocation -> new Output(
                                 1,
-                                "{\"items\": [{\"apiVersion\": \"v1\", \"kind\": \"Service\", \"metadata\": {\"name\":"
-                                        + " \"a\"}}]}",
+                                LIVE_WORKLOAD,
                                 "Error from server (Forbidden): cronjobs.batch is forbidden: User \"me\" cannot list"
                                         + " them"))
                 .fails(get + "get nodes", "Error from server (Forbidden): nodes is forbidden");
@@ -180,7 +183,22 @@ class AuditCommandTest {
         assertThat(audit("--context", "prod")).isZero();
 
         assertThat(out())
-                .contains("not read: cronjobs.batch is forbidden", "not read: the nodes; three-zones stands for them");
+                .contains("not read: cronjobs.batch is forbidden", "not read: nodes; the audit assumes three-zones");
+    }
+
+    @Test
+    void aForbiddenWorkloadKindMakesTheAuditIncomplete() {
+        var get = "kubectl --context=prod --request-timeout=20s ";
+        programs.installed("kubectl")
+                .prints(get + "api-resources", "deployments.apps\nstatefulsets.apps\n")
+                .when(
+                        get + "get deployments",
+                        invocation -> new Output(
+                                1, LIVE_WORKLOAD, "Error from server (Forbidden): statefulsets.apps is forbidden"))
+                .fails(get + "get nodes", "forbidden");
+
+        assertThat(audit("--context", "prod")).isEqualTo(2);
+        assertThat(err()).contains("statefulsets.apps is forbidden");
     }
 
     @Test

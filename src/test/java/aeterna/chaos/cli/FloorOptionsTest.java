@@ -4,17 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.aeterna.AeternaStack;
-import aeterna.chaos.console.Console;
-import aeterna.chaos.fakes.FakePrograms;
-import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.fakes.StackImages;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.stack.Profile;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -22,19 +16,15 @@ class FloorOptionsTest {
     private static final Path STACK = Path.of("stack");
 
     private static String printed(String profile, String... options) {
-        var out = new ByteArrayOutputStream();
-        var console = new Console(new PrintStream(out, true, StandardCharsets.UTF_8), System.err, false, 100);
-        var cliContext =
-                new CliContext(Path.of("").toAbsolutePath(), Map.of(), console, new FakeTime(), new FakePrograms());
         var floors = CommandLine.populateCommand(new FloorOptions(), options);
         assertThat(floors.areAsked()).isEqualTo(options.length > 0);
-        floors.print(
-                cliContext,
-                AeternaStack.DEFINITION
-                        .manifests(STACK, Profile.read(STACK, profile), StackImages.of())
-                        .objects(),
-                "tuned");
-        return out.toString(StandardCharsets.UTF_8).replaceAll(" +", " ");
+        var objects = AeternaStack.DEFINITION
+                .manifests(STACK, Profile.read(STACK, profile), StackImages.of())
+                .objects();
+        return floors.tables(Path.of(""), objects, "tuned").stream()
+                .flatMap(table -> table.lines().stream())
+                .collect(Collectors.joining("\n"))
+                .replaceAll(" +", " ");
     }
 
     @Test
@@ -42,7 +32,7 @@ class FloorOptionsTest {
         assertThat(printed("recommended", "--floors"))
                 .contains("OBJECT FAULT FLOOR WORST CASE DOMINANT TIMER")
                 .containsPattern("Cluster/aeterna-postgres pod killed 7\\.4 s .*leaseDurationSeconds: 3")
-                .contains("StatefulSet/aeterna-qdrant machine off or cut off", "node timers: tuned");
+                .contains("StatefulSet/aeterna-qdrant node powered off or isolated", "node timers: tuned");
     }
 
     @Test

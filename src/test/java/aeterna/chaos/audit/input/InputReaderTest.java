@@ -85,21 +85,21 @@ class InputReaderTest {
     void anotherCodePageIsNamedWithItsLine() throws IOException {
         Files.write(folder.resolve("a.yaml"), (SERVICE + "# é\n").getBytes(StandardCharsets.ISO_8859_1));
 
-        assertThat(told(read("a.yaml"))).containsExactly("a.yaml:5: this is no UTF-8 text | Save the file as UTF-8.");
+        assertThat(told(read("a.yaml"))).containsExactly("a.yaml:5: invalid UTF-8 text | Save the file as UTF-8.");
     }
 
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "'apiVersion: v1\nkind: Pod\nmetadata:\n\tname: x\n' | a.yaml:4: | Write blanks in its place",
+                "'apiVersion: v1\nkind: Pod\nmetadata:\n\tname: x\n' | a.yaml:4: | Indent with spaces",
                 "'apiVersion: v1\nkind: Pod\nkind: Pod\n' | a.yaml: | ",
-                "'apiVersion: v1\nkind: Pod\nspec:\n  x: {{ .Values.x }}\n' | to be rendered | helm template",
-                "'{{- if .Values.x }}\napiVersion: v1\nkind: Pod\n{{- end }}\n' | to be rendered | helm template",
+                "'apiVersion: v1\nkind: Pod\nspec:\n  x: {{ .Values.x }}\n' | looks like a template | render",
+                "'{{- if .Values.x }}\napiVersion: v1\nkind: Pod\n{{- end }}\n' | looks like a template | render",
                 "'' | a.yaml is empty | manifests",
                 "'\n\n' | a.yaml is empty | manifests",
-                "'replicas: 3\n' | a.yaml has no Kubernetes object | manifests",
-                "'just a sentence\n' | a.yaml has no Kubernetes object | manifests",
+                "'replicas: 3\n' | a.yaml contains no Kubernetes object | manifests",
+                "'just a sentence\n' | a.yaml contains no Kubernetes object | manifests",
                 "'a: &a [b, b]\nb: &b [*a, *a, *b]\n' | aliases | ",
             })
     void whatCannotBeReadIsSaidClearly(String text, String what, String remedy) throws IOException {
@@ -118,13 +118,13 @@ class InputReaderTest {
         assertThat(told(readText("a.yaml", text.toString())))
                 .singleElement()
                 .asString()
-                .contains("its aliases make more than 1000000 values");
+                .contains("its aliases expand to more than 1000000 values");
     }
 
     @Test
-    void aMillionLinesAreRefusedAndSoAreThousandsOfBrackets() throws IOException {
-        assertThat(told(readText("a.yaml", "a: 1\n".repeat(1_000_000))))
-                .containsExactly("a.yaml has more than 200000 lines | Give it in parts.");
+    void millionsOfLinesAreRefusedAndSoAreThousandsOfBrackets() throws IOException {
+        assertThat(told(readText("a.yaml", "a: 1\n".repeat(2_000_001))))
+                .containsExactly("a.yaml has more than 2000000 lines | Split it into several files.");
         assertThat(told(readText("b.yaml", "[".repeat(100_000))))
                 .singleElement()
                 .asString()
@@ -178,7 +178,7 @@ class InputReaderTest {
 
         assertThat(places(input)).containsExactly("Service/a page.md:7", "Service/b page.md:11");
         assertThat(input.allowances()).isEmpty();
-        assertThat(input.skipped()).singleElement().asString().startsWith("page.md:3: neither a Kubernetes object");
+        assertThat(input.skipped()).singleElement().asString().startsWith("page.md:3: not a Kubernetes object");
     }
 
     @Test
@@ -214,9 +214,9 @@ class InputReaderTest {
 
         assertThat(told(read("deplyo.yaml", "nowhere/a.yaml")))
                 .containsExactly(
-                        "there is no file or folder deplyo.yaml | Did you mean deploy.yaml or deploy.yml or"
+                        "no such file or directory: deplyo.yaml | Did you mean deploy.yaml or deploy.yml or"
                                 + " deploy2.yaml?",
-                        "there is no folder nowhere | Check the path.");
+                        "no such directory: nowhere | Check the path.");
     }
 
     @Test
@@ -234,18 +234,14 @@ class InputReaderTest {
         var input = read("k8s");
 
         assertThat(places(input)).containsExactly("Service/api k8s/a.yml:1");
-        assertThat(told(input))
-                .singleElement()
-                .asString()
-                .startsWith("k8s/chart is a Helm chart")
-                .contains("helm template k8s/chart");
+        assertThat(told(input)).singleElement().asString().startsWith("k8s/chart must be rendered");
     }
 
     @Test
     void aFolderWithoutManifestsIsAProblem() throws IOException {
         Files.createDirectories(folder.resolve("docs"));
 
-        assertThat(told(read("docs"))).singleElement().asString().startsWith("no file in docs ends in .yaml");
+        assertThat(told(read("docs"))).singleElement().asString().startsWith("docs contains no .yaml");
     }
 
     @Test
@@ -259,7 +255,91 @@ class InputReaderTest {
         assertThat(input.skipped())
                 .singleElement()
                 .asString()
-                .startsWith("b.yaml:1: Service/api stands in a.yaml:1 already");
+                .startsWith("b.yaml:1: Service/api is already defined at a.yaml:1");
+    }
+
+    @Test
+    void aSecondDefinitionThatDiffersIsAProblem() throws IOException {
+        Files.writeString(folder.resolve("dev.yaml"), SERVICE);
+        Files.writeString(folder.resolve("prod.yaml"), SERVICE + "spec: {type: NodePort}\n");
+
+        assertThat(told(read(".")))
+                .singleElement()
+                .asString()
+                .startsWith("prod.yaml:1: Service/api")
+                .contains("dev.yaml:1");
+    }
+
+    @Test
+    void otherApiGroupsAndGeneratedNamesAreNoDuplicates() throws IOException {
+        var job = "---\n{apiVersion: batch/v1, kind: Job, metadata: {generateName: a-}}\n";
+
+        var input = readText("a.yaml", SERVICE + "---\n" + SERVICE.replace("v1", "serving.knative.dev/v1") + job + job);
+
+        assertThat(input.objects()).hasSize(4);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "'{kind: Deployment, metadata: {name: a}, spec: {}}'",
+                "'{apiVersion: apps/v1, Kind: Deployment, metadata: {name: a}, spec: {}}'",
+                "'{apiVersion: v1, kind: List, items: [{metadata: {name: a}}]}'"
+            })
+    void anObjectWithoutKindOrVersionIsAProblem(String object) throws IOException {
+        var input = readText("a.yaml", SERVICE + "---\n" + object);
+
+        assertThat(told(input))
+                .singleElement()
+                .asString()
+                .startsWith("a.yaml:6")
+                .contains("apiVersion and kind");
+    }
+
+    @Test
+    void linkedDirectoriesAreReadOnceAndOmittedOnesAreListed() throws IOException {
+        Files.writeString(Files.createDirectories(folder.resolve("shared")).resolve("a.yaml"), SERVICE);
+        Files.createDirectories(folder.resolve("k8s/vendor"));
+        Files.createSymbolicLink(folder.resolve("k8s/shared"), folder.resolve("shared"));
+        Files.createSymbolicLink(folder.resolve("k8s/loop"), folder.resolve("k8s"));
+
+        var input = read("k8s");
+
+        assertThat(told(input)).isEmpty();
+        assertThat(places(input)).containsExactly("Service/api k8s/shared/a.yaml:1");
+        assertThat(input.skipped()).singleElement().asString().startsWith("k8s/vendor:");
+    }
+
+    @Test
+    void placeholdersInNumericFieldsAreListed() throws IOException {
+        var input = readText("a.yaml", """
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: {name: web}
+            spec:
+              replicas: ${REPLICAS}
+              minReadySeconds: "{{ wait }}"
+              strategy: {rollingUpdate: {maxSurge: 25%, maxUnavailable: 0}}
+              template:
+                metadata: {labels: {replicas: many}}
+                spec:
+                  containers:
+                    - readinessProbe: {httpGet: {port: http}}
+                      livenessProbe: {httpGet: {port: $PORT}}
+            """);
+
+        assertThat(input.skipped())
+                .extracting(line -> line.substring(0, line.indexOf(" of ")))
+                .containsExactly("a.yaml:5: replicas", "a.yaml:6: minReadySeconds", "a.yaml:13: port");
+    }
+
+    @Test
+    void aVeryLongLineIsRead() throws IOException {
+        var input = readText("a.yaml", SERVICE + "data: {k: " + "x".repeat(15_000_000) + "}\n");
+
+        assertThat(input.objects().get(0).textAt("data", "k").map(String::length))
+                .contains(15_000_000);
     }
 
     @Test

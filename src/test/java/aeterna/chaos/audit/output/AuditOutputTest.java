@@ -6,9 +6,12 @@ import aeterna.chaos.audit.AuditReport;
 import aeterna.chaos.audit.input.InputReader;
 import aeterna.chaos.cluster.TopologyFile;
 import aeterna.chaos.wiring.AuditRules;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintStream;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,7 +26,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Every format says all of it, and what users wrote stays text in each. */
 class AuditOutputTest {
-    private static final String EVIL = "<script>alert(1)</script>\\u001b[31m`|";
+    private static final String EVIL = "<script>alert(1)</script>\\u001b[31m`|\\u202e[x](y){0}";
 
     @TempDir
     private Path folder;
@@ -32,7 +35,7 @@ class AuditOutputTest {
 
     @BeforeEach
     void audit() throws IOException {
-        var file = Files.createDirectories(folder.resolve("my manifests")).resolve("50% done#1.yaml");
+        var file = Files.createDirectories(folder.resolve("my manifests")).resolve("50%20 done#1+a:b.yaml");
         Files.writeString(file, """
             apiVersion: apps/v1
             kind: Deployment
@@ -71,7 +74,13 @@ class AuditOutputTest {
     }
 
     private String written(AuditFormat format) {
-        return format.write(report, 80, false);
+        return written(format, false);
+    }
+
+    private String written(AuditFormat format, boolean colours) {
+        var out = new ByteArrayOutputStream();
+        format.write(report, new AuditText(80, colours), new PrintStream(out, true, StandardCharsets.UTF_8));
+        return out.toString(StandardCharsets.UTF_8);
     }
 
     private static List<JsonNode> list(JsonNode array) {
@@ -84,8 +93,8 @@ class AuditOutputTest {
         assertThat(report.accepted()).hasSize(1);
         assertThat(report.skipped())
                 .contains(
-                        "1 Certificate (cert-manager.io/v1): no rule knows this kind",
-                        "1 DEPLOYMENT (apps/v1): no rule knows this kind; did you mean Deployment?");
+                        "1 Certificate (cert-manager.io/v1): no rule checks this kind",
+                        "1 DEPLOYMENT (apps/v1): no rule checks this kind; did you mean Deployment?");
         assertThat(report.problems()).hasSize(1);
     }
 
@@ -93,11 +102,27 @@ class AuditOutputTest {
     void textHasNoControlCharactersAndTheGravestFirst() {
         var text = written(AuditFormat.TEXT);
 
-        assertThat(text).doesNotContain("\u001b").contains("<script>").contains("1 allowed; 1 thing could not be read");
+        assertThat(text).doesNotContain("\u001b").contains("<script>").contains("Incomplete audit", "1 allowed");
         assertThat(text.indexOf("ERROR no-room")).isBetween(0, text.indexOf("WARNING no-budget"));
-        assertThat(AuditFormat.TEXT.write(report, 80, true))
+        assertThat(written(AuditFormat.TEXT, true))
                 .contains("\u001b[1;31mERROR\u001b[0m")
                 .doesNotContain("\u001b[31m");
+    }
+
+    @Test
+    void aNameIsNeitherALinkNorAPlaceholderInSarif() {
+        var message = JsonMapper.shared()
+                .readTree(written(AuditFormat.SARIF))
+                .at("/runs/0/results/0/message/text")
+                .asString();
+
+        assertThat(message).contains("\\[x\\](y){{0}}").doesNotContain("\u001b");
+    }
+
+    @Test
+    void aNameCannotReverseTheTextAroundIt() {
+        assertThat(List.of(written(AuditFormat.TEXT), written(AuditFormat.HTML)))
+                .noneMatch(text -> text.contains(Character.toString(0x202E)));
     }
 
     @Test
@@ -108,9 +133,9 @@ class AuditOutputTest {
                         "&lt;script&gt;",
                         "default-src 'none'",
                         "no-room",
-                        "Allowed, with a reason",
-                        "Not looked at",
-                        "What could not be read");
+                        "Allowed",
+                        "Not examined",
+                        "Why the audit is incomplete");
     }
 
     @Test
@@ -169,7 +194,7 @@ class AuditOutputTest {
                     var location = result.path("locations").path(0).path("physicalLocation");
                     var uri = location.path("artifactLocation").path("uri").asString();
                     assertThat(URI.create(uri).isAbsolute()).isFalse();
-                    assertThat(URI.create(uri).getPath()).isEqualTo("my manifests/50% done#1.yaml");
+                    assertThat(URI.create(uri).getPath()).isEqualTo("my manifests/50%20 done#1+a:b.yaml");
                     region(location.path("region"));
                     list(result.path("fixes")).forEach(AuditOutputTest::fix);
                 });
@@ -182,7 +207,11 @@ class AuditOutputTest {
                 });
         var invocation = run.path("invocations").path(0);
         assertThat(invocation.path("executionSuccessful").asBoolean()).isFalse();
-        assertThat(list(invocation.path("toolExecutionNotifications"))).hasSize(1);
+        assertThat(list(invocation.path("toolExecutionNotifications")))
+                .hasSize(1 + report.skipped().size())
+                .filteredOn(
+                        notification -> notification.path("level").asString().equals("error"))
+                .hasSize(1);
     }
 
     private static void region(JsonNode region) {
