@@ -1,27 +1,48 @@
 package aeterna.chaos.bench;
 
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.process.Invocation;
+import aeterna.chaos.process.Output;
+import aeterna.chaos.process.Programs;
 import aeterna.chaos.time.Timekeeper;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
- * How long an audit of 200 manifests takes as a user waits for it, start of the program included. A machine that is slow or busy is so
- * for a loop of known length too: what counts is the ratio of the two, measured one after the other.
+ * Measures the audit as a user waits for it, including JVM startup. Every target is a ratio of two times from the same round, so that a
+ * slow or busy machine affects both. The reference loop takes one second on the machine of {@code docs/measured.md}.
  */
 public final class AuditBench {
-    /** Of the audit to the loop, which took a second on the machine of {@code docs/measured.md}. */
-    public static final double TARGET = 2;
+    private static final String LOOP_NAME = "reference loop";
+    private static final String SMALL = "200 objects";
+    private static final String MEDIUM = "2,000 objects";
+    private static final String LARGE = "20,000 objects";
+    private static final String LONG_LINE = "one 15 MB line";
 
-    private static final int APPLICATIONS = 50;
+    private record Target(String measured, String reference, double atMost) {}
+
+    private static final List<Target> TARGETS = List.of(
+            new Target(SMALL, LOOP_NAME, 2), new Target(LARGE, MEDIUM, 12), new Target(LONG_LINE, LOOP_NAME, 5));
+
+    /** Leaves the rest of 512 MB to the JVM itself. */
+    private static final String HEAP = "-Xmx400m";
+
+    private static final String TOO_LITTLE_HEAP = "-Xmx32m";
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final long LOOP = 320_000_000L;
+    private static final int FOUND = 1;
+    private static final int INCOMPLETE = 2;
 
-    /** Four manifests with what such manifests usually say, and a flaw. */
+    /** Four typical objects, with one error: the PodDisruptionBudget blocks every eviction. */
     private static final String APPLICATION = """
         apiVersion: apps/v1
         kind: Deployment
@@ -68,19 +89,18 @@ public final class AuditBench {
           ingress: [{ports: [{port: 8080}]}]
         """;
 
-    private final Runnable audit;
-    private final Path manifests;
+    private final Programs programs;
+    private final Path launcher;
     private final Timekeeper clock;
     private final PrintStream out;
 
     /**
-     * @param audit audits the folder of manifests, in a process of its own
-     * @param manifests the folder, which gets them
-     * @param out where the table goes
+     * @param launcher the {@code chaos} script
+     * @param out where the results are printed
      */
-    public AuditBench(Runnable audit, Path manifests, Timekeeper clock, PrintStream out) {
-        this.audit = audit;
-        this.manifests = manifests;
+    public AuditBench(Programs programs, Path launcher, Timekeeper clock, PrintStream out) {
+        this.programs = programs;
+        this.launcher = launcher;
         this.clock = clock;
         this.out = out;
     }
@@ -89,40 +109,75 @@ public final class AuditBench {
      * Measures.
      *
      * @param rounds 1 or more
-     * @param results where the raw results go
-     * @return whether the median ratio is at most {@link #TARGET}
+     * @param results the directory for the generated manifests and the raw results
+     * @return whether every target is met
      */
     public boolean run(int rounds, Path results) {
-        write();
+        var inputs = write(results.resolve("audit-manifests"));
         var raw = RawResults.create(results, "audit", clock.wallTime());
-        var ratios = new ArrayList<Double>();
+        var measured = new ArrayList<Map<String, Double>>();
         for (var round = 1; round <= rounds; round++) {
-            var measured = round();
-            ratios.add(measured.get("ratio"));
-            raw.add(measured);
-            out.println("round " + round + " of " + rounds + ": " + measured);
+            var seconds = round(inputs);
+            measured.add(seconds);
+            raw.add(seconds);
+            out.println("round " + round + " of " + rounds + ": "
+                    + seconds.entrySet().stream()
+                            .map(one -> "%s %.2f s".formatted(one.getKey(), one.getValue()))
+                            .collect(Collectors.joining("; ")));
         }
-        var median = UpFigures.median(ratios);
-        out.printf(
-                "an audit of %d manifests takes %.2f times the loop (target: %.0f)%n",
-                4 * APPLICATIONS, median, TARGET);
+        var met = true;
+        for (var target : TARGETS) {
+            var ratio = UpFigures.median(measured.stream()
+                    .map(seconds -> seconds.get(target.measured()) / seconds.get(target.reference()))
+                    .toList());
+            met &= print(
+                    ratio <= target.atMost(),
+                    "%s / %s: median ratio %.2f (target: at most %.0f)"
+                            .formatted(target.measured(), target.reference(), ratio, target.atMost()));
+        }
+        out.println("met     every audit above completed with " + HEAP);
+        var starved = audit(inputs.get(LARGE), TOO_LITTLE_HEAP);
+        met &= print(
+                starved.exitCode() == INCOMPLETE && starved.err().contains("ran out of memory"),
+                "%s with %s: exit code %d (target: 2, with an out-of-memory message)"
+                        .formatted(LARGE, TOO_LITTLE_HEAP, starved.exitCode()));
         out.println("raw results: " + raw.file());
-        return median <= TARGET;
+        return met;
     }
 
-    private Map<String, Double> round() {
+    private boolean print(boolean met, String what) {
+        out.println((met ? "met     " : "MISSED  ") + what);
+        return met;
+    }
+
+    private Map<String, Double> round(Map<String, Path> inputs) {
+        var seconds = new LinkedHashMap<String, Double>();
         var began = clock.nanos();
-        var last = loop();
-        var loop = clock.since(began).toNanos() / 1e9;
-        began = clock.nanos();
-        audit.run();
-        var audited = clock.since(began).toNanos() / 1e9;
-        var measured = new LinkedHashMap<String, Double>();
-        measured.put("loop (s)", loop);
-        measured.put("audit (s)", audited);
-        // What the loop computed is used, or a compiler would leave the loop out.
-        measured.put("ratio", last == 0 ? Double.NaN : audited / loop);
-        return measured;
+        // The result is used, or the compiler would remove the loop.
+        seconds.put(LOOP_NAME, loop() == 0 ? Double.NaN : secondsSince(began));
+        inputs.forEach((name, input) -> {
+            var started = clock.nanos();
+            var output = audit(input, HEAP);
+            seconds.put(name, secondsSince(started));
+            // The JVM also exits with 1 when it crashes.
+            if (output.exitCode() != FOUND || !output.out().contains("budget-blocks")) {
+                throw new Problem(
+                        "the audit of " + name + " with " + HEAP + " did not report the planted errors (exit code "
+                                + output.exitCode() + "): " + output.err(),
+                        "Run `./chaos audit " + input + "` to investigate.");
+            }
+        });
+        return seconds;
+    }
+
+    private double secondsSince(long began) {
+        return clock.since(began).toNanos() / 1e9;
+    }
+
+    private Output audit(Path input, String heap) {
+        return programs.capture(Invocation.of(launcher.toString(), "audit", input.toString())
+                .with("JDK_JAVA_OPTIONS", heap)
+                .atMost(TIMEOUT));
     }
 
     /** Xorshift, which no compiler can shorten. */
@@ -136,14 +191,33 @@ public final class AuditBench {
         return value;
     }
 
-    private void write() {
+    private static Map<String, Path> write(Path directory) {
         try {
-            Files.createDirectories(manifests);
-            for (var i = 0; i < APPLICATIONS; i++) {
-                Files.writeString(manifests.resolve("app-" + i + ".yaml"), APPLICATION.replace("NAME", "app-" + i));
+            var small = Files.createDirectories(directory.resolve("200"));
+            for (var i = 0; i < 50; i++) {
+                Files.writeString(small.resolve("app-" + i + ".yaml"), application(i));
             }
+            var line = "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: big}, data: {k: %s}}\n"
+                    .formatted("x".repeat(15_000_000));
+            var inputs = new LinkedHashMap<String, Path>();
+            inputs.put(SMALL, small);
+            inputs.put(MEDIUM, Files.writeString(directory.resolve("2000.yaml"), applications(500)));
+            inputs.put(LARGE, Files.writeString(directory.resolve("20000.yaml"), applications(5_000)));
+            inputs.put(LONG_LINE, Files.writeString(directory.resolve("long-line.yaml"), application(0) + line));
+            return inputs;
         } catch (IOException unwritable) {
-            throw new UncheckedIOException(unwritable);
+            throw new Problem(
+                    "cannot write to " + directory + ": " + unwritable.getMessage(),
+                    "Check its permissions and the free disk space.",
+                    unwritable);
         }
+    }
+
+    private static String applications(int count) {
+        return IntStream.range(0, count).mapToObj(AuditBench::application).collect(Collectors.joining("---\n"));
+    }
+
+    private static String application(int number) {
+        return APPLICATION.replace("NAME", "app-" + number);
     }
 }
