@@ -96,8 +96,8 @@ class ContextOptionTest {
 
         assertThat(run(0, "list", stack).lines().toList())
                 .startsWith("kill-pod-gracefully[web]", "evict-node")
-                .contains("# not there: roll-out[web]                        would change the Deployment, which is its"
-                        + " owner's");
+                .contains(
+                        "# not available: roll-out[web]                        would change a Deployment of an existing cluster");
         assertThat(server.acts).isEmpty();
     }
 
@@ -117,12 +117,12 @@ class ContextOptionTest {
 
         server.grant(grant);
         assertThat(run(0, "list", stack).lines().toList())
-                .contains("isolate-pod[web]", "latency[web]", "loss[web]")
-                .contains("# not there: bandwidth                            needs power over the packets of its"
-                        + " network");
+                .contains("isolate-pod[web]", "latency[web]", "packet-loss[web]")
+                .contains(
+                        "# not available: bandwidth                            needs control over the network traffic of nodes");
         server.chaosMesh.installed = false;
         assertThat(run(0, "list", stack))
-                .contains("# not there: latency[web]                         needs Chaos Mesh");
+                .contains("# not available: latency[web]                         needs Chaos Mesh");
     }
 
     @Test
@@ -143,7 +143,7 @@ class ContextOptionTest {
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("can run in an existing cluster: freeze-node");
         run(2, "run", stack, "--stop-when", "CheckoutDown");
         assertThat(err.toString(StandardCharsets.UTF_8))
-                .contains("'CheckoutDown' does not say when to stop", "'http://alertmanager:9093 alert CheckoutDown'");
+                .contains("invalid stop condition 'CheckoutDown'", "'http://alertmanager:9093 alert CheckoutDown'");
     }
 
     @Test
@@ -151,7 +151,6 @@ class ContextOptionTest {
         var command = List.of("run", "--stop-when", "http://alertmanager:9093 alert CheckoutDown");
         assertThat(new Main(cliContext.console(), Main.commands(cliContext)).run(command.toArray(String[]::new)))
                 .isEqualTo(2);
-        assertThat(err.toString(StandardCharsets.UTF_8))
-                .contains("--stop-when is about a cluster that is not the harness's own");
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("--stop-when applies only to an existing cluster");
     }
 }

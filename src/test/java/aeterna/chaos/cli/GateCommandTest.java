@@ -74,7 +74,7 @@ class GateCommandTest {
         assertThat(chaos("gate run-2 --require shop")).isEqualTo(3);
         assertThat(chaos("gate run-2 --require kill-pod --require smoke")).isEqualTo(3);
         assertThat(chaos("gate run-2 --require smok")).isEqualTo(2);
-        assertThat(said()).contains("there is no scenario 'smok'");
+        assertThat(said()).contains("unknown scenario 'smok'");
     }
 
     @Test

@@ -102,7 +102,7 @@ class ShardOptionTest {
         Files.writeString(result.folder().merge(), "{}");
         assertThatThrownBy(() -> ShardProgress.finishIdle(
                         run("--shard=2/2", reports(), "--into=latest").request(one), time, stream::println))
-                .hasMessageEndingWith("was merged from shards and cannot be continued");
+                .hasMessageEndingWith("was merged from shards and cannot be resumed");
     }
 
     @Test

@@ -80,7 +80,7 @@ class SuggestionTest {
         assertThat(suggestion(API, Manifest.TUNED, FailureMode.HUNG).changes()).isEmpty();
         assertThat(FloorTable.suggestions(configuration(API, Manifest.TUNED), PROMISE))
                 .contains("Deployment/api: no timer change can meet the limit: pod hangs, never (there is no"
-                        + " livenessProbe); process hangs, its supervisor alive, never (there is no livenessProbe)");
+                        + " livenessProbe); process hangs, supervisor running, never (there is no livenessProbe)");
     }
 
     @Test

@@ -55,7 +55,7 @@ class GateTest {
         assertThat(gate().exitCode()).isOne();
         assertThat(gate().worse())
                 .containsExactly("A.a: recoveryTime: 3 s became 3.9 s (+30 %), medians of 10 and 5 trials;"
-                        + " meanwhile nobody was seen to fail, nor to take over");
+                        + " no pod failure or failover was observed during the outage");
     }
 
     @ParameterizedTest

@@ -27,7 +27,7 @@ class FaultSectionTest {
         assertThat(written(new Entry.FloorComputed(
                         1, new Floor(List.of(LEASE, promotion)), List.of("served again within 5 s"))))
                 .contains("<dd>16 s: primary lease 15 s + promotion 1 s"
-                        + " (most of it by leaseDurationSeconds: 15)"
+                        + " (mostly due to leaseDurationSeconds: 15)"
                         + ". These promises cannot be met with the configured timers: recovery time at most 5 s");
         assertThat(written(new Entry.FloorComputed(1, new Floor(List.of())))).contains("no configured timer delays");
     }

@@ -65,7 +65,7 @@ class ReportTest {
         assertThat(page)
                 .contains("2 of 3 not as expected: 1 BROKEN, 1 VOID")
                 .contains("writes resume after the primary dies")
-                .contains("Api read reused was served again after 47.3 s (±")
+                .contains("Api read reused recovered after 47.3 s (±")
                 .contains("14 lost: acknowledged, but missing from the store")
                 .contains("<code>w0-10000</code>")
                 .contains("uid of aeterna/aeterna-postgres-1 changed")
@@ -294,8 +294,8 @@ class ReportTest {
             report.write();
             var last = report.histories().get(report.histories().size() - 1).judged();
             assertThat(last.verdict()).hasToString("VOID");
-            assertThat(last.because()).startsWith("the history ends before it was judged, in the step: ");
-            assertThat(Files.readString(run.page())).contains("The history ends before it was judged, in the step: ");
+            assertThat(last.because()).startsWith("the history ends before the verdict, in the phase: ");
+            assertThat(Files.readString(run.page())).contains("The history ends before the verdict, in the phase: ");
         }
     }
 

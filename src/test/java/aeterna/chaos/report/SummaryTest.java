@@ -78,7 +78,7 @@ class SummaryTest {
                 "flavours": {"postgres": "offline"}, "substitutes": [], "deployed": [], "left_out": [],
                 "stack_file": null, "context": null, "notes": []}},
               {"name": "Other.died", "verdict": "VOID", "expected": "HELD",
-               "because": "the history ends before it was judged, in the step: none",
+               "because": "the history ends before the verdict, in the phase: none",
                "fault": "break the fake", "hit": {"pods": [], "nodes": [], "zones": []}, "floor_ms": null,
                "promises": [
                 {"promise": "served again within 30 s", "limit_ms": null, "measured_ms": null, "error_ms": null,
@@ -86,7 +86,7 @@ class SummaryTest {
                "ledger": {"acknowledged": 0, "unknown": 0, "lost": 0, "stale": 0},
                "trials": [
                 {"trial": 1, "attempt": 1, "seed": 7, "verdict": "VOID", "repeated": false,
-                 "because": "the history ends before it was judged, in the step: none", \
+                 "because": "the history ends before the verdict, in the phase: none", \
                   "measured_ms": {}, "reason": "none", "service": null}],
                "spread": {}, "stages": [],
               "evidence": {"kept": 0, "counted": 1, "failure_rate_at_most": 1.0, "text": "kept in 0 of 1: nothing is proven"},

@@ -64,13 +64,13 @@ class TimeSpentTest {
         assertThat(TimeSpent.of(RUN).text()).isEqualTo("""
             Time spent: 3 min 20 s
               testbed                                       20 s   10 %
-              deploy, until steady                    1 min 40 s   50 %
+              deployment until steady state           1 min 40 s   50 %
               waits and repairs between experiments        6.0 s    3 %
               checks before the fault                      2.0 s    1 %
               baseline                                      20 s   10 %
               inject, confirm and remove the fault         2.0 s    1 %
-              hold the fault, or wait until served          17 s    9 %
-              recovery, until redundant                     15 s    8 %
+              fault duration and client recovery            17 s    9 %
+              recovery to full redundancy                   15 s    8 %
               observation                                   15 s    8 %
               read-back                                    3.0 s    2 %
             """);

@@ -29,7 +29,7 @@ class VerdictLineTest {
     @Test
     void aBrokenPromiseSaysWhatWasPromisedMeasuredAndWhatTookMostOfIt() {
         assertThat(VerdictLine.because(SampleRun.broken()))
-                .contains("was served again after 47.3 s (±")
+                .contains("recovered after 47.3 s (±")
                 .contains("promised 30 s; ")
                 .containsPattern("; [\\d.]+ s of it to detect.* \\(patroni ttl 20 s less one loop_wait of 5 s\\)\\.")
                 .contains("14 ");
