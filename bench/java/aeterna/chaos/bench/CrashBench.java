@@ -110,7 +110,7 @@ public final class CrashBench {
             out.println("trial " + trial.number() + " of " + trials + ": " + row);
         }
         out.printf(
-                "%d of %d left nothing after %s; the slowest took %.1f s%n",
+                "%d of %d left no residue after %s; the slowest took %.1f s%n",
                 trials - missed, trials, Words.of(LIMIT), slowest / 1e3);
         out.println("raw results: " + raw.file());
         return missed == 0;
@@ -125,10 +125,10 @@ public final class CrashBench {
                         && setup.residue().look().isEmpty());
         if (!ready) {
             throw new Problem(
-                    "the testbed is not whole before the next trial: "
+                    "the testbed is not healthy before the next trial: "
                             + setup.steady().look().seen() + " "
                             + setup.residue().look(),
-                    "Run `./chaos heal` and `./chaos up`, then go on with --resume.");
+                    "Run `./chaos heal` and `./chaos up`, then continue with --resume.");
         }
     }
 
@@ -143,9 +143,9 @@ public final class CrashBench {
         if (!subject.says(INJECTING, START)) {
             subject.kill(true);
             throw new Problem(
-                    "the process that was to break something (" + trial.fault() + ", " + trial.way()
-                            + ") did not come that far; it said:" + subject.end(),
-                    "Put that right, then go on with --resume.");
+                    "the process that injects the fault (" + trial.fault() + ", " + trial.way()
+                            + ") ended too early. Its output:" + subject.end(),
+                    "Fix the cause, then continue with --resume.");
         }
         time.pause(trial.delay());
         row.put("ended_before", !subject.alive());
@@ -196,7 +196,7 @@ public final class CrashBench {
                     ? setup.residue().look().stream().map(Residue::toString).toList()
                     : announced;
         } catch (RuntimeException unseen) {
-            return List.of("could not be looked at: " + unseen.getMessage());
+            return List.of("could not be checked: " + unseen.getMessage());
         }
     }
 

@@ -42,7 +42,7 @@ final class CrashedProcess {
         } catch (IOException notStarted) {
             throw new Problem(
                     command.get(0) + " could not be started: " + notStarted.getMessage(),
-                    "This measurement needs setsid, which is part of every Linux.",
+                    "This measurement needs setsid (package util-linux).",
                     notStarted);
         }
     }

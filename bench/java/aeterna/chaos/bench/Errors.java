@@ -16,7 +16,7 @@ final class Errors {
      */
     static Errors of(List<Double> errors) {
         if (errors.isEmpty()) {
-            throw new IllegalArgumentException("no errors, no percentiles");
+            throw new IllegalArgumentException("cannot compute percentiles without samples");
         }
         double[] sorted = errors.stream().mapToDouble(Math::abs).toArray();
         Arrays.sort(sorted);

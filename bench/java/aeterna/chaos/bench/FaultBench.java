@@ -102,7 +102,7 @@ public final class FaultBench {
             }
         }
         out.printf("%-22s %22s %22s%n", "", "inject, ms", "heal, ms");
-        out.printf("%-22s %22s %22s%n", "", "median, most", "median, most");
+        out.printf("%-22s %22s %22s%n", "", "median, max", "median, max");
         var met = true;
         for (var kind : acts.keySet()) {
             var act = acts.get(kind);
@@ -113,17 +113,17 @@ public final class FaultBench {
                     "%-22s %12d, %8d %12d, %8d%s%n",
                     kind, median(act), most(act), median(heal), most(heal), kept ? "" : "  too slow");
         }
-        out.println("promised of faults on pods, of freezing and of faults on the network: " + LIMIT.toMillis()
-                + " ms each; raw results: " + raw.file());
+        out.println("limit for pod, freeze and network faults: " + LIMIT.toMillis() + " ms each; raw results: "
+                + raw.file());
         return met;
     }
 
     private Map<String, Object> row(int round, FaultKind kind) throws InterruptedException {
         if (!time.eventually(WHOLE, () -> steady.look().steady())) {
             throw new Problem(
-                    "the stack is not steady, so nothing was broken: "
+                    "the stack is not steady, so no fault was injected: "
                             + steady.look().seen(),
-                    "See what keeps it with `./chaos status`.");
+                    "Check it with `./chaos status`.");
         }
         var fault = kind.on(aims);
         var preparedFault = fault.prepare(testbed, new Random(round));
@@ -144,7 +144,8 @@ public final class FaultBench {
         } catch (InterruptedException stopped) {
             throw stopped;
         } catch (Exception failed) {
-            throw new Problem(fault + " failed: " + failed.getMessage(), "Heal with `./chaos heal`.", failed);
+            throw new Problem(
+                    fault + " failed: " + failed.getMessage(), "Remove the fault with `./chaos heal`.", failed);
         } finally {
             var healing = time.nanos();
             journal.heal(testbed.name(), Healer.through(testbed));

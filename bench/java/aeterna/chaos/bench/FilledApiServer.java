@@ -185,7 +185,10 @@ public final class FilledApiServer implements ManyNodes {
         try {
             Files.writeString(file, text);
         } catch (IOException unwritable) {
-            throw new Problem(file + " cannot be written", "Make its folder writable and not full.", unwritable);
+            throw new Problem(
+                    file + " cannot be written",
+                    "Check that its directory is writable and has free space.",
+                    unwritable);
         }
     }
 

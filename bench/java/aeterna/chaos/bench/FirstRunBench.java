@@ -42,7 +42,7 @@ public final class FirstRunBench {
         var began = clock.nanos();
         var took = new LinkedHashMap<String, Double>();
         var last = new ArrayDeque<String>();
-        out.printf("%8s %8s  %s%n", "from (s)", "took (s)", "steps, of which several may go on at a time");
+        out.printf("%8s %8s  %s%n", "from (s)", "took (s)", "steps (some run in parallel)");
         var exitCode = programs.run(run, line -> {
             last.add(line);
             if (last.size() > LAST_LINES) {
@@ -60,7 +60,7 @@ public final class FirstRunBench {
         });
         var total = clock.since(began).toNanos() / 1e9;
         raw.add(Map.of("total (s)", total, "exit code", exitCode, "steps (s)", took));
-        out.printf("%8.0f %8.1f  until the verdict was told; exit code %d%n", 0.0, total, exitCode);
+        out.printf("%8.0f %8.1f  until the verdict; exit code %d%n", 0.0, total, exitCode);
         if (exitCode != 0) {
             out.println("The run's last lines:");
             last.forEach(line -> out.println("  " + line));

@@ -69,8 +69,8 @@ public final class ForeignBench {
                 var measured = measure(cluster, nodes);
                 raw.add(measured);
                 out.printf(
-                        "%5d nodes, %6d pods: all known after %.2f s, then victims %.2f s (processor %.2f s), a change %.3f s,"
-                                + " %.0f requests at once, %.0f MiB%n",
+                        "%5d nodes, %6d pods: all listed after %.2f s, targets resolved in %.2f s (CPU %.2f s), a change %.3f s,"
+                                + " %.0f concurrent requests, %.0f MiB%n",
                         nodes,
                         nodes * ManyNodes.PODS_A_NODE,
                         measured.get("known_s"),
@@ -83,7 +83,7 @@ public final class ForeignBench {
             }
         }
         out.printf(
-                "limits: victims %.0f s, a change %.0f s, %.0f requests, %.0f MiB%n",
+                "limits: targets %.0f s, a change %.0f s, %.0f requests, %.0f MiB%n",
                 SECONDS, SECONDS, REQUESTS, MEBIBYTES);
         out.println("raw results: " + raw.file());
         return met;
@@ -151,7 +151,7 @@ public final class ForeignBench {
                 var seen = next(unready);
                 delays.add(clock.since(began).toNanos() / 1e9);
                 if (!seen.endsWith("-" + number)) {
-                    throw new Problem("pod " + number + " changed, and heard was: " + seen, "Run it again.");
+                    throw new Problem("pod " + number + " changed, but the watch reported: " + seen, "Run it again.");
                 }
             }
             System.gc();
@@ -164,12 +164,13 @@ public final class ForeignBench {
         try {
             var next = heard.poll(PATIENCE.toSeconds(), TimeUnit.SECONDS);
             if (next == null) {
-                throw new Problem("no change was heard within " + PATIENCE.toSeconds() + " s", "Run it again.");
+                throw new Problem(
+                        "the watch reported no change within " + PATIENCE.toSeconds() + " s", "Run it again.");
             }
             return next;
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
-            throw new Problem("interrupted while it listened", "Run it again.", stopped);
+            throw new Problem("interrupted while watching pods", "Run it again.", stopped);
         }
     }
 }

@@ -67,7 +67,7 @@ record Measured(
         return history.all(Op.class)
                 .filter(op -> op.key().equals(key))
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException("the server answered " + key + ", which nobody sent"));
+                .orElseThrow(() -> new IllegalStateException("the server answered " + key + ", which no client sent"));
     }
 
     private static Measured seen(Outage outage, Truth truth, Truth.Gap gap) {

@@ -90,22 +90,23 @@ final class OtherProcess implements AutoCloseable {
             var line = lines.poll(within.toNanos(), TimeUnit.NANOSECONDS);
             if (line == null) {
                 throw new Problem(
-                        name + " says nothing for " + within.toSeconds() + " s", "Is the machine overloaded?");
+                        name + " printed nothing for " + within.toSeconds() + " s",
+                        "Check whether the machine is overloaded.");
             }
             return line;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw (CancellationException)
-                    new CancellationException(name + " is no longer waited for").initCause(interrupted);
+                    new CancellationException(name + ": interrupted while waiting for it").initCause(interrupted);
         }
     }
 
     /** That it said something it should not have, and all it said after that. */
     Problem complaint(String line) {
         return new Problem(
-                name + " says: " + line
+                name + " printed: " + line
                         + lines.stream().map(more -> "\n  " + more).collect(Collectors.joining()),
-                "Run it again; it is a defect of the harness if it says so again.");
+                "Run it again. If the error repeats, it is a bug in the harness.");
     }
 
     @Override

@@ -218,7 +218,7 @@ final class OutageServer implements Closeable {
         }
         var body = in.readNBytes(length);
         if (body.length < length) {
-            throw new EOFException("the request breaks off");
+            throw new EOFException("the request is truncated");
         }
         return JsonMapper.shared().readTree(body).path("slug").asString("");
     }
@@ -227,7 +227,7 @@ final class OutageServer implements Closeable {
         var line = new StringBuilder();
         for (var next = in.read(); next != '\n'; next = in.read()) {
             if (next < 0) {
-                throw new EOFException("the client is gone");
+                throw new EOFException("the client disconnected");
             }
             if (next != '\r') {
                 line.append((char) next);

@@ -76,7 +76,7 @@ final class OutageServers {
                                 .getBytes(StandardCharsets.UTF_8));
             }
         } catch (IOException left) {
-            throw new Problem("the prober hung up: " + left.getMessage(), "Look for what it said.", left);
+            throw new Problem("the prober disconnected: " + left.getMessage(), "Check its output.", left);
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
         }

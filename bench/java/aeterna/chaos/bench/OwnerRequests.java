@@ -114,6 +114,6 @@ record OwnerRequests(HttpClient client, URI server, String token) {
 
     private static Problem interrupted(InterruptedException stopped) {
         Thread.currentThread().interrupt();
-        return new Problem("interrupted while a cluster was made", "Run it again.", stopped);
+        return new Problem("interrupted while creating a cluster", "Run it again.", stopped);
     }
 }

@@ -27,7 +27,7 @@ final class Ports {
         if (opened.size() < count) {
             throw new Problem(
                     "there are no " + count + " free ports from " + FIRST + " to " + LAST + " on 127.0.0.1",
-                    "End what listens on them.");
+                    "Stop the processes that listen on them.");
         }
         return opened;
     }

@@ -129,7 +129,7 @@ public final class ProbeBench {
             }
         } catch (IOException unwritable) {
             throw new Problem(
-                    "no temporary file can be made: " + unwritable.getMessage(), "Free some disk space.", unwritable);
+                    "cannot create a temporary file: " + unwritable.getMessage(), "Free some disk space.", unwritable);
         }
     }
 
@@ -164,7 +164,7 @@ public final class ProbeBench {
                 });
             }
             for (int server = 0; server < SERVERS; server++) {
-                OtherThreads.result(() -> lanes.take().get(), "the measurement was ended before it was done");
+                OtherThreads.result(() -> lanes.take().get(), "the measurement was interrupted");
             }
         } finally {
             threads.shutdownNow();

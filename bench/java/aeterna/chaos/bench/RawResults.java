@@ -33,8 +33,8 @@ final class RawResults {
             return new RawResults(folder.resolve(measurement + "-" + STAMP.format(now) + ".jsonl"));
         } catch (IOException unwritable) {
             throw new Problem(
-                    folder + " cannot be made: " + unwritable.getMessage(),
-                    "Make it writable and not full.",
+                    folder + " cannot be created: " + unwritable.getMessage(),
+                    "Check that it is writable and has free space.",
                     unwritable);
         }
     }
@@ -72,7 +72,7 @@ final class RawResults {
         } catch (IOException | JacksonException unreadable) {
             throw new Problem(
                     file + " cannot be continued: line " + (rounds.size() + 1) + ": " + unreadable.getMessage(),
-                    "Measure anew, without --resume.",
+                    "Start a new measurement, without --resume.",
                     unreadable);
         }
         return rounds;

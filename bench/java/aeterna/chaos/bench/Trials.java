@@ -99,7 +99,7 @@ final class Trials implements AutoCloseable {
             Truth truth;
             try (running) {
                 var calm = settled(recording.history()).toNanos();
-                demand(() -> time.nanos() - unsettled.get() > calm, "its clients were never calm");
+                demand(() -> time.nanos() - unsettled.get() > calm, "its clients never stabilized");
                 time.pause(byChance());
                 recorder.record(new Entry.Injecting(time.nanos(), new Injected(BlastRadius.none(), List.of())));
                 truth = goDown(benchPart.darkness(), downtime);
@@ -112,15 +112,15 @@ final class Trials implements AutoCloseable {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw (CancellationException)
-                    new CancellationException("the measurement was ended before it was done").initCause(interrupted);
+                    new CancellationException("the measurement was interrupted").initCause(interrupted);
         }
     }
 
     private void demand(Callable<Boolean> condition, String otherwise) {
         if (!time.eventually(PATIENCE, condition)) {
             throw new Problem(
-                    "the measurement at " + address + " proves nothing: " + otherwise,
-                    "Measure when the machine has something to spare; --resume keeps what there is.");
+                    "the measurement at " + address + " is inconclusive: " + otherwise,
+                    "Repeat it when the machine is idle. --resume keeps the finished rounds.");
         }
     }
 
@@ -150,9 +150,7 @@ final class Trials implements AutoCloseable {
 
     private static Problem gone(IOException failed) {
         return new Problem(
-                "the servers of known downtime cannot be told what to do: " + failed.getMessage(),
-                "Continue with --resume.",
-                failed);
+                "cannot control the test servers: " + failed.getMessage(), "Continue with --resume.", failed);
     }
 
     private Duration byChance() {

@@ -93,7 +93,7 @@ public final class ZoneBench {
                 }
             }
             out.printf(
-                    "%d of %d failed within %d ms and came back as they were; the widest skew was %d ms%n",
+                    "%d of %d failed within %d ms and recovered unchanged; the widest skew was %d ms%n",
                     rounds * ZoneAct.values().length - missed,
                     rounds * ZoneAct.values().length,
                     LIMIT.toMillis(),
@@ -213,11 +213,11 @@ public final class ZoneBench {
                 RETURNS,
                 () -> keeperByNode().values().stream().filter(PodStatus::ready).count() == all)) {
             throw new Problem(
-                    "the pods that keep a mark on every node are not Ready: "
+                    "the marker pods are not Ready: "
                             + keeperByNode().values().stream()
                                     .map(pod -> pod.name() + " " + pod.trouble())
                                     .toList(),
-                    "See what keeps them with `./chaos kubectl -n " + NAMESPACE + " get pods`.");
+                    "Check them with `./chaos kubectl -n " + NAMESPACE + " get pods`.");
         }
     }
 

@@ -1,2 +1,4 @@
-/** Measurements of the harness itself: medians over rounds, raw results kept with their date. */
+/**
+ * Benchmarks of the harness itself. Each reports medians over several rounds and saves its raw results. Internal.
+ */
 package aeterna.chaos.bench;

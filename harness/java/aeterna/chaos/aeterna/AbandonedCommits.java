@@ -19,6 +19,7 @@ record AbandonedCommits(Cluster cluster, String namespace) {
     Optional<String> end(String primary) {
         return Optional.of(cluster.exec(namespace, primary, "sh", "-c", END).strip())
                 .filter(number -> number.matches("[1-9]\\d*"))
-                .map(number -> number + " sessions of " + primary + " still waited for a standby, and were ended");
+                .map(number ->
+                        number + " sessions of " + primary + " were still waiting for a standby and were terminated");
     }
 }

@@ -31,12 +31,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The Aeterna API. Its entrance is the gateway, where users come in. */
+/** The Aeterna API. As an endpoint, it sends tenant requests through the gateway. */
 public class Api extends ReplicatedComponent implements HasSteadyChecks, KeepsWrites, HasMetrics, ReachedFromZones {
-    /** Its id everywhere. */
+    /** The component id, as used in {@code @Uses} and in profiles. */
     public static final String ID = "api";
 
-    /** The Deployment, and its autoscaler. */
+    /** The name of the Deployment and of its HorizontalPodAutoscaler. */
     public static final String CONTROLLER = "aeterna";
 
     /** The gateway's. */
@@ -67,7 +67,7 @@ public class Api extends ReplicatedComponent implements HasSteadyChecks, KeepsWr
     private final boolean hasStores;
     private final String address;
 
-    /** The API of a stack. */
+    /** Created by the stack. */
     public Api(StackContext context) {
         this(
                 context.cluster(),
@@ -115,13 +115,15 @@ public class Api extends ReplicatedComponent implements HasSteadyChecks, KeepsWr
     }
 
     /**
-     * The same gateway, for memories: each is in the database and in the vector store, and a search asks both.
+     * The endpoint for memories. A memory is stored in PostgreSQL and in Qdrant, and a search reads both.
      *
-     * @throws Problem when the server that runs keeps none, or the scenario does not declare Qdrant and the cache
+     * @throws Problem if the deployed API does not store memories, or the scenario does not declare Qdrant and the cache
      */
     public Endpoint memories() {
         if (!remembers) {
-            throw new Problem("upstream's API keeps no memories at this release", "Run it with --flavour api=offline.");
+            throw new Problem(
+                    "this release of the upstream API does not store memories",
+                    "Use the substitute API: --flavor api=offline.");
         }
         if (!hasStores) {
             throw ComponentAccess.refusal(String.join(" and ", MEMORY_STORES));
@@ -148,8 +150,8 @@ public class Api extends ReplicatedComponent implements HasSteadyChecks, KeepsWr
             memories.deleteAll();
         } catch (IOException refused) {
             throw new Problem(
-                    "the API does not forget the memories of earlier runs: " + refused.getMessage(),
-                    "Look at its replicas with `./chaos status`.",
+                    "cannot delete the memories of earlier runs through the API: " + refused.getMessage(),
+                    "Check the API pods with `./chaos status`.",
                     refused);
         }
     }
@@ -195,15 +197,15 @@ public class Api extends ReplicatedComponent implements HasSteadyChecks, KeepsWr
         return List.of(scaled(profile.number("api.minReplicas"), profile.number("api.maxReplicas")), policyEnforced());
     }
 
-    /** There are as few replicas as the autoscaler may leave: it has taken back what a load needed. */
+    /** Passes when the autoscaler has scaled the Deployment down to its minimum. */
     public SteadyCheck atItsFewest(Profile profile) {
         var fewest = profile.number("api.minReplicas");
-        return SteadyCheck.named("api: as few replicas as the autoscaler may leave", scaled(fewest, fewest)::look);
+        return SteadyCheck.named("api: replicas are at the autoscaler's minimum", scaled(fewest, fewest)::look);
     }
 
     /** The autoscaler has metrics, and there are as many replicas as it wants. */
     SteadyCheck scaled(int least, int most) {
-        return SteadyCheck.named("api: as many replicas as the autoscaler wants", () -> {
+        return SteadyCheck.named("api: replicas match the autoscaler's desired count", () -> {
             var autoscaler = cluster.autoscalers(namespace).stream()
                     .filter(one -> one.name().equals(CONTROLLER))
                     .findFirst();
@@ -212,7 +214,7 @@ public class Api extends ReplicatedComponent implements HasSteadyChecks, KeepsWr
                     .mapToInt(Rollout::wanted)
                     .findFirst();
             if (autoscaler.isEmpty() || wanted.isEmpty()) {
-                return new SteadyCheck.Look(false, "there is no autoscaler, or nothing for it to scale");
+                return new SteadyCheck.Look(false, "the HorizontalPodAutoscaler or its Deployment does not exist");
             }
             var said = autoscaler.get();
             var replicas = wanted.getAsInt();
@@ -220,21 +222,21 @@ public class Api extends ReplicatedComponent implements HasSteadyChecks, KeepsWr
             var within = replicas >= least && replicas <= most;
             return new SteadyCheck.Look(
                     said.scaling() && said.current() == said.desired() && said.desired() == replicas && within,
-                    replicas + " replicas, the autoscaler found " + said.current() + " and wants " + said.desired()
+                    replicas + " replicas, the autoscaler reports " + said.current() + " and wants " + said.desired()
                             + " (" + least + " to " + most + ")"
                             + (said.scaling()
                                     ? ""
                                     : ", and has no metrics: "
-                                            + (said.reason().isEmpty() ? "not looked yet" : said.reason())));
+                                            + (said.reason().isEmpty() ? "no status yet" : said.reason())));
         });
     }
 
     /** Pods other than the gateway are refused: a policy that the network does not enforce is as good as none. */
     SteadyCheck policyEnforced() {
-        return SteadyCheck.named("api: only the gateway is let in", () -> {
+        return SteadyCheck.named("api: the NetworkPolicy admits only the gateway", () -> {
             var probed = probe();
             if (probed.isEmpty()) {
-                return new SteadyCheck.Look(false, "there is no pod to probe from, or no replica to probe");
+                return new SteadyCheck.Look(false, "no source pod or no API pod is Ready for the connection test");
             }
             return new SteadyCheck.Look(
                     probed.get().admittedBy().isEmpty(),
@@ -245,7 +247,7 @@ public class Api extends ReplicatedComponent implements HasSteadyChecks, KeepsWr
         });
     }
 
-    /** A pod that is not the gateway tries to connect to every replica, every two seconds, throughout a run. */
+    /** Tries to connect to every API pod every two seconds, from a pod that the NetworkPolicy should block. */
     public Observer networkPolicyProbe(Timekeeper time) {
         return new NetworkPolicyProbe(this::probe, time);
     }

@@ -32,9 +32,9 @@ import java.util.function.BiFunction;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The database's WAL and base backups in an object store, from which any time since the oldest backup can be restored. */
+/** PostgreSQL's WAL archive and base backups in an object store, for point-in-time recovery. */
 public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEvidence {
-    /** Its id everywhere. */
+    /** The component id, as used in {@code @Uses} and in profiles. */
     public static final String ID = "backup";
 
     static final ComponentSpec SPEC = ComponentSpec.of(ID, Backup::new, "s3")
@@ -44,7 +44,7 @@ public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEviden
 
     private static final String RESTORED = "aeterna-postgres-restored";
 
-    private static final String FULL_BACKUP = "backup: a full backup is there";
+    private static final String FULL_BACKUP = "backup: a base backup exists";
     private static final JsonMapper JSON = JsonMapper.shared();
 
     /** Whether the archiver's last attempt failed, how many files wait for it, and what it did last, on one line each. */
@@ -68,7 +68,7 @@ public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEviden
     private final Timekeeper clock;
     private final Selection restored;
 
-    /** The backups of a stack's database. */
+    /** Created by the stack. */
     public Backup(StackContext context) {
         this(
                 context.cluster(),
@@ -120,7 +120,7 @@ public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEviden
         return List.of("aeterna-s3");
     }
 
-    /** None: clients have no business here. */
+    /** Empty: clients do not use the backups. */
     @Override
     public List<Endpoint> endpoints() {
         return List.of();
@@ -137,23 +137,23 @@ public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEviden
         return List.of(archiving());
     }
 
-    /** The primary hands over its WAL: the last attempt did not fail, and files do not pile up. */
+    /** Passes when the last attempt to archive WAL succeeded and at most eight files are waiting. */
     public SteadyCheck archiving() {
         return SteadyCheck.named("backup: WAL is archived", () -> {
             var said = postgres.askPrimary(ARCHIVER).split("\\|");
             if (said.length != 4) {
-                return new Look(false, "the archiver says " + String.join("|", said));
+                return new Look(false, "unexpected result from pg_stat_archiver: " + String.join("|", said));
             }
             var failing = said[0].equals("t");
             var waiting = Integer.parseInt(said[1]);
             return new Look(
                     !failing && waiting <= WAITING_FILES,
                     (failing ? "the archiver failed with " + said[3] + ", " : "") + waiting
-                            + " files wait, the last one archived is " + said[2]);
+                            + " WAL files are waiting, last archived: " + said[2]);
         });
     }
 
-    /** The object store has a whole base backup of the database. If it has none and the last attempt failed, a look starts another one. */
+    /** Passes when the object store has a base backup. If the last backup failed and none exists, the check starts a new one. */
     public SteadyCheck fullBackup() {
         return SteadyCheck.named(FULL_BACKUP, () -> {
             var look = lookForFullBackup();
@@ -169,9 +169,9 @@ public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEviden
         return last.isEmpty()
                 ? new Look(
                         false,
-                        "the object store has no full backup: "
-                                + lastBackup().path("message").asString("none was begun"))
-                : new Look(true, "full backup of " + last);
+                        "the object store has no base backup: "
+                                + lastBackup().path("message").asString("no backup has started"))
+                : new Look(true, "base backup from " + last);
     }
 
     /** What the plugin says of the database: since when it can be restored, and when a backup last succeeded and failed. */
@@ -208,7 +208,7 @@ public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEviden
     public void settle(Profile profile) {
         var look = archiving().look();
         if (!look.steady()) {
-            throw new Problem("backups are being prepared: " + look.seen(), "Wait until they are.");
+            throw new Problem("WAL archiving is not working yet: " + look.seen(), "Wait until WAL is archived.");
         }
         if (!lookForFullBackup().steady()) {
             answerFailure();
@@ -225,9 +225,9 @@ public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEviden
     }
 
     /**
-     * Sees to it that everything committed so far is in the archive, and that a time up to now can be restored.
+     * Archives everything that is committed, so that any time up to now can be restored.
      *
-     * @throws Problem when the archive does not have it within a minute
+     * @throws Problem if archiving takes more than a minute
      */
     public void archiveNow() {
         // A recovery ends at a time only if it meets something that was committed later.
@@ -240,17 +240,17 @@ public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEviden
                         .equals("t"));
         if (!archived) {
             throw new Problem(
-                    "the archive did not have " + finished + " within " + ARCHIVED_WITHIN.toSeconds() + " s: "
-                            + archiving().look().seen(),
-                    "See whether the object store runs with `./chaos status`.");
+                    "the archive did not receive WAL file " + finished + " within " + ARCHIVED_WITHIN.toSeconds()
+                            + " s: " + archiving().look().seen(),
+                    "Check the object store with `./chaos status`.");
         }
     }
 
     /**
-     * The database as it was at a time, in a cluster of its own; the one that was backed up is left alone and need not exist any more.
+     * Restores the database as of a point in time into a separate Cluster. The original database is not changed.
      *
-     * @param time not before the first backup's end; something committed later must be in the archive, see {@link #archiveNow}
-     * @throws Problem when it cannot be restored, with the last lines of what was tried
+     * @param time after the end of the first base backup; the archive must contain a later commit, see {@link #archiveNow}
+     * @throws Problem if the restore fails; the message includes the last log lines
      */
     public RestoredDatabase restoreTo(Instant time) {
         var manifest = onDemand.apply(
@@ -268,15 +268,16 @@ public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEviden
         if (ended.isEmpty() || failed.isPresent()) {
             throw new Problem(
                     "the database as of " + time + " could not be restored: "
-                            + failed.map(pod -> "it gave up\n" + cluster.log(namespace, pod.name(), false, LOG_LINES))
-                                    .orElseGet(() -> "not done within " + RESTORED_WITHIN.toMinutes() + " min, "
+                            + failed.map(pod -> "the recovery Job failed\n"
+                                            + cluster.log(namespace, pod.name(), false, LOG_LINES))
+                                    .orElseGet(() -> "timed out after " + RESTORED_WITHIN.toMinutes() + " min, "
                                             + CloudNativePg.look(scratch(), 1).seen()),
                     "Restore to a time between the first backup and the last archived commit.");
         }
         return new RestoredDatabase(cluster, namespace, RESTORED + "-1", () -> remove(manifest));
     }
 
-    /** The database as of a time that is past, even if it was destroyed since: archives what is there, then restores. */
+    /** Calls {@link #archiveNow}, then {@link #restoreTo}. */
     public RestoredDatabase asOf(Instant time) {
         archiveNow();
         return restoreTo(time);
@@ -301,13 +302,13 @@ public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEviden
         cluster.delete(manifest);
         if (!clock.eventually(GONE_WITHIN, () -> restored.pods().isEmpty())) {
             throw new Problem(
-                    "the pods of the restored cluster " + RESTORED + " do not go away",
+                    "the pods of the restored cluster " + RESTORED + " were not deleted in time",
                     "Delete them with `./chaos kubectl -n " + namespace + " delete pod -l cnpg.io/cluster=" + RESTORED
                             + " --force`.");
         }
     }
 
-    /** What can be restored, as the plugin tells it. */
+    /** The recovery window and the status of the last backup. */
     @Override
     public List<Evidence> evidence() {
         return List.of(Evidence.named("the backups", folder -> {

@@ -36,10 +36,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/**
- * The cache: a primary and replicas that copy it asynchronously, and an operator that labels them, so that the Service finds
- * the primary, and promotes.
- */
+/** The cache: a primary with asynchronous replicas. An operator promotes a replica and sets the label that the Service selects. */
 public class Cache
         implements Component,
                 HasRoles,
@@ -49,11 +46,11 @@ public class Cache
                 KeepsWrites,
                 HasEvidence,
                 ReachedFromZones {
-    /** Its id everywhere. */
+    /** The component id, as used in {@code @Uses} and in profiles. */
     public static final String ID = "cache";
 
     private static final String NAME = "aeterna-dragonfly";
-    /** The Deployment of our operator. */
+    /** The name of the substitute operator's Deployment. */
     public static final String OPERATOR = "aeterna-dragonfly-operator";
 
     private static final int PORT = 30379;
@@ -93,7 +90,7 @@ public class Cache
         }
     }
 
-    /** The cache of a stack. */
+    /** Created by the stack. */
     public Cache(StackContext context) {
         this(
                 context.cluster(),
@@ -144,7 +141,7 @@ public class Cache
         return List.of(entrance);
     }
 
-    /** The way in that applications take: to the primary. */
+    /** The endpoint that applications use. It routes to the primary. */
     public Endpoint direct() {
         return entrance;
     }
@@ -170,16 +167,16 @@ public class Cache
     public void tellWaits(Consumer<Wait> told) {
         // Without an operator no pod ever has a role, and each serves by itself.
         if (operator != By.NONE && !roles().containsValue("primary")) {
-            told.accept(Wait.cause("no pod of the cache is its primary"));
+            told.accept(Wait.cause("the cache has no primary"));
         }
     }
 
-    /** The pod that the Service leads to. */
+    /** The pod that the Service routes to. */
     public Target primary() {
         return led.leader("the cache's primary", this::floor);
     }
 
-    /** One of the pods that could take over. */
+    /** A random Ready replica. */
     public Target anyReplica() {
         return led.anyFollower("a cache replica", failureMode -> Optional.of(new Floor(List.of())));
     }
@@ -201,8 +198,8 @@ public class Cache
         if (operator == By.NONE) {
             return pods.alive().stream()
                     .findFirst()
-                    .orElseThrow(() -> new Problem(
-                            "no instance of the cache is Ready", "Look at the pods with `./chaos status`."));
+                    .orElseThrow(() ->
+                            new Problem("no instance of the cache is Ready", "Check the pods with `./chaos status`."));
         }
         var labelled = pods.pods().stream()
                 .filter(pod -> PRIMARY.equals(pod.labels().get(ROLE)))
@@ -210,39 +207,40 @@ public class Cache
         if (labelled.size() != 1) {
             throw new Problem(
                     labelled.isEmpty()
-                            ? "the cache has no primary: no pod carries the label " + ROLE + "=" + PRIMARY
-                            : "the cache has more than one primary: the label is carried by "
+                            ? "the cache has no primary: no pod has the label " + ROLE + "=" + PRIMARY
+                            : "the cache has more than one primary: the label is set on "
                                     + String.join(
                                             " and ",
                                             labelled.stream()
                                                     .map(PodStatus::name)
                                                     .toList()),
-                    "Wait until the operator promoted one, or look at its logs.");
+                    "Wait for the operator to promote a replica, or check its logs.");
         }
         var leader = labelled.get(0);
         if (!leader.ready() || leader.terminating()) {
             throw new Problem(
-                    "the cache's primary is already damaged: " + leader.name() + " is labelled and not Ready",
-                    "Wait until the operator promoted another one.");
+                    "the cache's primary is already unhealthy: " + leader.name()
+                            + " has the primary label but is not Ready",
+                    "Wait for the operator to promote a replica.");
         }
         return leader;
     }
 
-    /** The Service leads to the labelled primary, and that many replicas are connected to it and have caught up, by its own account. */
+    /** Passes when the Service routes to the labelled primary, and the primary reports this many replicas that have caught up. */
     public SteadyCheck replicasCaughtUp(int number) {
         return SteadyCheck.named(
                 "cache: " + number + (number == 1 ? " replica has" : " replicas have") + " caught up", () -> {
                     var leader = leader().name();
                     var reached = entrance.ping();
                     if (!reached.error().isEmpty()) {
-                        return new Look(false, "the way in through the cache is shut: " + reached.error());
+                        return new Look(false, "endpoint cache is unreachable: " + reached.error());
                     }
                     if (operator == By.OURS && !reached.instance().equals(leader)) {
                         return new Look(
                                 false,
-                                leader + " is labelled as the primary, and the Service leads to "
+                                leader + " has the primary label, but the Service routes to "
                                         + (reached.instance().isEmpty()
-                                                ? "one that was not promoted"
+                                                ? "a pod that was not promoted"
                                                 : reached.instance()));
                     }
                     var cacheReplicas = replicas(replication(leader), operator);
@@ -264,8 +262,8 @@ public class Cache
                     : cluster.exec(namespace, leader, "redis-cli", "info", "replication");
         } catch (IOException silent) {
             throw new Problem(
-                    "the cache's primary does not say who follows it: " + silent.getMessage(),
-                    "Look at its pods with `./chaos status`.",
+                    "cannot read the replication status of the cache's primary: " + silent.getMessage(),
+                    "Check its pods with `./chaos status`.",
                     silent);
         }
     }
@@ -317,15 +315,15 @@ public class Cache
             entrance.deleteAll();
         } catch (IOException refused) {
             throw new Problem(
-                    "the cache does not let its clients delete their own keys: " + refused.getMessage(),
-                    "Look at its pods with `./chaos status`.",
+                    "cannot delete the keys of earlier runs from the cache: " + refused.getMessage(),
+                    "Check its pods with `./chaos status`.",
                     refused);
         }
     }
 
     @Override
     public List<Evidence> evidence() {
-        return List.of(Evidence.named("the cache's own view of itself", folder -> {
+        return List.of(Evidence.named("the cache's INFO output", folder -> {
             var text = new StringBuilder();
             for (var pod : pods.pods()) {
                 text.append("# ")

@@ -58,7 +58,8 @@ record CloudNativePg(Cluster cluster, String namespace) {
             try {
                 return JSON.readTree(text);
             } catch (JacksonException malformed) {
-                throw new Problem("the " + kind + " " + name + " is no JSON", "Look at the API server.", malformed);
+                throw new Problem(
+                        "the " + kind + " " + name + " is not valid JSON", "Check the API server.", malformed);
             }
         });
     }
@@ -99,14 +100,14 @@ record CloudNativePg(Cluster cluster, String namespace) {
     List<SteadyCheck> steady(Profile profile) {
         var wanted = profile.number("postgres.instances");
         return List.of(SteadyCheck.named(
-                "postgres: the operator has all instances",
+                "postgres: the operator reports all instances ready",
                 () -> status().map(status -> look(status, wanted))
                         .orElseGet(() -> new SteadyCheck.Look(false, "there is no Cluster " + NAME))));
     }
 
     static SteadyCheck.Look look(JsonNode status, int wanted) {
         var ready = status.path("readyInstances").asInt(0);
-        var phase = status.path("phase").asString("not looked at yet");
+        var phase = status.path("phase").asString("not checked yet");
         return new SteadyCheck.Look(
                 ready == wanted && primary(status).isPresent() && phase.equals(HEALTHY),
                 ready + " of " + wanted + " instances are ready, primary "

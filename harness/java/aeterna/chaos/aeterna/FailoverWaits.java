@@ -42,10 +42,10 @@ record FailoverWaits(JsonNode status, JsonNode lease, Set<String> ready, boolean
             return Optional.of(leased(target, holder));
         }
         if (holder.equals(target) && !target.equals(current)) {
-            return Optional.of(target + " holds the primary's lease, and its promotion is not over yet");
+            return Optional.of(target + " holds the primary's lease, but its promotion has not finished");
         }
         return target.equals(current) && !ready.contains(current)
-                ? Optional.of("the primary " + current + " is not Ready, and the operator has not begun a failover"
+                ? Optional.of("the primary " + current + " is not Ready, and the operator has not started a failover"
                         + hindrance())
                 : Optional.empty();
     }
@@ -61,9 +61,9 @@ record FailoverWaits(JsonNode status, JsonNode lease, Set<String> ready, boolean
     /** A lease that is renewed never runs out; any other does, once the successor has seen it unchanged for its whole length. */
     private String leased(String target, String holder) {
         return renewedSinceChoice()
-                .map(since -> target + " may not take over: the instance manager of " + holder
+                .map(since -> target + " cannot be promoted: the instance manager of " + holder
                         + " still renewed the primary's lease " + Words.of(since) + " after its successor was chosen")
-                .orElseGet(() -> target + " may not take over before it has seen the lease of " + holder
+                .orElseGet(() -> target + " cannot be promoted until it has seen the lease of " + holder
                         + " unchanged for " + lease.path("leaseDurationSeconds").asInt(0) + " s");
     }
 
@@ -84,7 +84,7 @@ record FailoverWaits(JsonNode status, JsonNode lease, Set<String> ready, boolean
         return Optional.of(status.path("phase").asString(""))
                 .filter(phase -> !phase.isEmpty() && !phase.equals(CloudNativePg.HEALTHY))
                 .map(phase -> {
-                    var said = "the operator says: " + phase + (reason.isEmpty() ? "" : " (" + reason + ")");
+                    var said = "the operator reports: " + phase + (reason.isEmpty() ? "" : " (" + reason + ")");
                     return ROUTINE.contains(phase) ? Wait.circumstance(said) : Wait.symptom(said);
                 });
     }

@@ -38,7 +38,7 @@ record LostInstances(Cluster cluster, Selection pods, Supplier<Set<String>> well
         if (ahead.isPresent()) {
             cluster.apply(Postgres.annotated(ahead.get(), "{alpha.cnpg.io/unrecoverable: \"true\"}"));
             return Optional.of(
-                    ahead.get().name() + " is ahead of the primary since an earlier failover, and is cloned anew");
+                    ahead.get().name() + " diverged from the primary in an earlier failover and is being recreated");
         }
         write.run();
         return Optional.empty();

@@ -31,12 +31,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/**
- * Prometheus, its alerts, and Alertmanager. An instrument on the control plane: no fault on zones or workers reaches it. Clients
- * do not write through it, so it has no endpoints.
- */
+/** Prometheus, its alerting rules and Alertmanager. They run on the control plane, so faults on zones and workers do not affect them. */
 public class Monitoring implements Component, HasSteadyChecks, HasFlaws, HasEvidence {
-    /** Its id everywhere. */
+    /** The component id, as used in {@code @Uses} and in profiles. */
     public static final String ID = "monitoring";
 
     private static final int PROMETHEUS = 30909;
@@ -62,7 +59,7 @@ public class Monitoring implements Component, HasSteadyChecks, HasFlaws, HasEvid
     private final ExpectedFlaws known;
     private final Map<String, Map<String, String>> perPod;
 
-    /** What watches over a stack. */
+    /** Created by the stack. */
     public Monitoring(StackContext context) {
         this(
                 context.cluster(),
@@ -136,15 +133,15 @@ public class Monitoring implements Component, HasSteadyChecks, HasFlaws, HasEvid
         return List.of(
                 scraping,
                 SteadyCheck.named(ID + ": every rule can fire", this::rules),
-                SteadyCheck.named(ID + ": alerts are taken", this::alertsTaken),
-                SteadyCheck.named(ID + ": nothing is alarming", this::alarms));
+                SteadyCheck.named(ID + ": Prometheus is connected to Alertmanager", this::alertsTaken),
+                SteadyCheck.named(ID + ": no alert is firing", this::alarms));
     }
 
     /** Every target that should be scraped is scraped, and answers. */
     private Look targets() {
         var found = prometheus.targets();
         var missing = unwatched(found);
-        return unknown(missing, found.size() + " targets are asked");
+        return unknown(missing, found.size() + " targets are scraped");
     }
 
     /** One pod that answers shows that the job for its kind of pods works. */
@@ -178,7 +175,7 @@ public class Monitoring implements Component, HasSteadyChecks, HasFlaws, HasEvid
         var news =
                 found.stream().filter(flaw -> !known.has(flaw)).map(Flaw::what).toList();
         return news.isEmpty()
-                ? new Look(true, otherwise + (found.isEmpty() ? "" : ", " + found.size() + " known flaws"))
+                ? new Look(true, otherwise + (found.isEmpty() ? "" : ", " + found.size() + " known issues"))
                 : new Look(false, String.join("; ", news));
     }
 
@@ -206,7 +203,7 @@ public class Monitoring implements Component, HasSteadyChecks, HasFlaws, HasEvid
                     .filter(target -> target.label(label).equals(name))
                     .toList();
             if (targets.isEmpty()) {
-                missing.add(unwatched(job, job + " " + name + " is not asked"));
+                missing.add(unwatched(job, job + " " + name + " is not scraped"));
             }
         }
         // Those that should not be there any more are as wrong as those that are not there yet.
@@ -226,7 +223,7 @@ public class Monitoring implements Component, HasSteadyChecks, HasFlaws, HasEvid
     private Look rules() {
         var rules = prometheus.rules();
         if (rules.isEmpty()) {
-            return new Look(false, "there is not one rule");
+            return new Look(false, "Prometheus has no alerting rules");
         }
         var unsound = rules.stream()
                 .filter(rule -> !rule.health().equals("ok"))
@@ -247,7 +244,7 @@ public class Monitoring implements Component, HasSteadyChecks, HasFlaws, HasEvid
                 .map(rule -> new Flaw(
                         Flaw.Kind.ALERT_NEVER_FIRES,
                         rule.name(),
-                        rule.name() + " speaks of "
+                        rule.name() + " uses "
                                 + rule.metrics().stream()
                                         .filter(missing::contains)
                                         .collect(Collectors.joining(", "))
@@ -258,11 +255,12 @@ public class Monitoring implements Component, HasSteadyChecks, HasFlaws, HasEvid
     private Look alertsTaken() {
         var known = prometheus.alertmanagers();
         return new Look(
-                !known.isEmpty(), known.isEmpty() ? "Prometheus knows no Alertmanager" : String.join(", ", known));
+                !known.isEmpty(),
+                known.isEmpty() ? "Prometheus has discovered no Alertmanager" : String.join(", ", known));
     }
 
     private Look alarms() {
-        return unknown(firing(), "no alert fires");
+        return unknown(firing(), "no alert is firing");
     }
 
     private List<Flaw> firing() {

@@ -17,12 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-/** The OPAL servers: each serves its own clients, and they tell one another of updates through the database. */
+/** The OPAL servers. Each serves its own clients, and they broadcast updates to each other through PostgreSQL. */
 public class Opal extends ReplicatedComponent implements HasSteadyChecks, KeepsWrites {
-    /** Its id everywhere. */
+    /** The component id, as used in {@code @Uses} and in profiles. */
     public static final String ID = "opal";
 
-    /** The StatefulSet. */
+    /** The name of the StatefulSet. */
     public static final String CONTROLLER = "aeterna-opal-server";
 
     private static final int ANY_SERVER = 30702;
@@ -36,7 +36,7 @@ public class Opal extends ReplicatedComponent implements HasSteadyChecks, KeepsW
     private final OpalEndpoint entrance;
     private final ExpectedFlaws known;
 
-    /** The OPAL servers of a stack. */
+    /** Created by the stack. */
     public Opal(StackContext context) {
         this(
                 context.cluster(),
@@ -77,19 +77,19 @@ public class Opal extends ReplicatedComponent implements HasSteadyChecks, KeepsW
     }
 
     /**
-     * The way in that only tells whether OPAL serves, without what it is known to lack: updates must reach every client, or
-     * one where the servers are known to tell each other nothing.
+     * An endpoint that allows for the profile's known limits. An update must reach every client, or one client if the profile declares
+     * that the servers do not broadcast.
      */
     public Endpoint toCapacity() {
         return known.has(Flaw.Kind.UNSTEADY, reaches(0, 1).toString()) ? entrance.withoutBackbone() : this;
     }
 
-    /** What one server publishes reaches a client of another one; servers that are deaf to each other are Ready as well. */
+    /** Passes when an update published on one server reaches a client of another. Readiness probes do not check this. */
     public SteadyCheck reaches(int from, int to) {
-        return SteadyCheck.named("opal: what server " + from + " publishes reaches the clients of server " + to, () -> {
+        return SteadyCheck.named("opal: updates from server " + from + " reach the clients of server " + to, () -> {
             var reply = entrance.across(from, to);
             return new SteadyCheck.Look(
-                    reply.error().isEmpty(), reply.error().isEmpty() ? "an update came through" : reply.error());
+                    reply.error().isEmpty(), reply.error().isEmpty() ? "an update was delivered" : reply.error());
         });
     }
 

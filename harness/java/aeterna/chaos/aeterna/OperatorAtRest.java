@@ -45,7 +45,7 @@ final class OperatorAtRest implements SteadyCheck {
     public synchronized Look look() {
         var operators = new PostgresOperator(cluster).ready();
         if (operators.isEmpty()) {
-            return new Look(false, "it is not Ready");
+            return new Look(false, "the operator is not Ready");
         }
         var now = Optional.of(operators.stream().mapToDouble(this::looks).sum());
         if (!now.equals(looks)) {
@@ -54,9 +54,10 @@ final class OperatorAtRest implements SteadyCheck {
         }
         var rested = time.since(since);
         if (rested.compareTo(KEPT) < 0 && disconnected()) {
-            return new Look(true, "it has no connection to the primary");
+            return new Look(true, "the operator has no connection to the primary");
         }
-        return new Look(rested.compareTo(KEPT) >= 0, "it looked at them " + Words.of(rested) + " ago");
+        return new Look(
+                rested.compareTo(KEPT) >= 0, "the operator last queried the instances " + Words.of(rested) + " ago");
     }
 
     /**
@@ -90,6 +91,6 @@ final class OperatorAtRest implements SteadyCheck {
 
     @Override
     public String toString() {
-        return "postgres: its operator is at rest";
+        return "postgres: the operator is idle";
     }
 }

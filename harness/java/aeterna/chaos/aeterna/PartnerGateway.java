@@ -9,18 +9,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A second way in to the API, for partners: the example of how a component is added. All of it is in these files:
+ * A second gateway to the API, for partners: the example of how a component is added. All of it is in these files:
  *
  * <ol>
- *   <li>{@code stack/partner-gateway/partner-gateway.yaml}: its manifests, in the folder that has its id
- *   <li>this class: its images, ports and needs, its controllers, its pods' labels and its way in; what else a component can do, it
+ *   <li>{@code stack/partner-gateway/partner-gateway.yaml}: its manifests, in the directory that has its id
+ *   <li>this class: its images, ports and needs, its controllers, its pods' labels and its endpoint; what else a component can do, it
  *       says by implementing an ability, such as {@link aeterna.chaos.stack.HasSteadyChecks}
  *   <li>{@link AeternaStack#DEFINITION}: one line, after the components that it needs
  *   <li>{@code src/test/java/aeterna/chaos/aeterna/PartnerGatewayTest.java}: its test
  *   <li>{@code stack/profiles/partners.yaml}: the profile that asks for it; a component that every profile has needs none
  * </ol>
  *
- * A component with an image of its own also has a folder {@code images/<name>/}.
+ * A component with an image of its own also has a directory {@code images/<name>/}.
  */
 public final class PartnerGateway extends ReplicatedComponent {
     /** Its id everywhere. */
@@ -40,7 +40,7 @@ public final class PartnerGateway extends ReplicatedComponent {
     public PartnerGateway(StackContext context) {
         super(
                 ID,
-                "a partners' gateway",
+                "a partner gateway pod",
                 new Selection(context.cluster(), context.namespace(), Map.of("app.kubernetes.io/name", NAME)),
                 new HttpEndpoint(ID, context.http(NODE_PORT)));
     }

@@ -12,7 +12,7 @@ import java.util.Map;
 
 /** PgBouncer in front of the PostgreSQL primary. */
 public class Pooler extends ReplicatedComponent implements ReachedFromZones {
-    /** Its id everywhere. */
+    /** The component id, as used in {@code @Uses} and in profiles. */
     public static final String ID = "pooler";
 
     private static final int PORT = 30432;
@@ -25,7 +25,7 @@ public class Pooler extends ReplicatedComponent implements ReachedFromZones {
 
     private final boolean there;
 
-    /** The pooler of a stack. */
+    /** Created by the stack. */
     public Pooler(StackContext context) {
         this(context, context.profile().number("pooler.replicas") > 0);
     }

@@ -39,7 +39,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** PostgreSQL: one primary, which CloudNativePG's operator chooses, and standbys that stream from it. */
+/** PostgreSQL, managed by CloudNativePG: one primary and streaming standbys. */
 public class Postgres
         implements Component,
                 HasRoles,
@@ -52,13 +52,13 @@ public class Postgres
                 HasEvidence,
                 HasMetrics,
                 ReachedFromZones {
-    /** Its id everywhere. */
+    /** The component id, as used in {@code @Uses} and in profiles. */
     public static final String ID = "postgres";
 
-    /** The operator's Cluster, which owns the pods. */
+    /** The name of the Cluster resource, which owns the pods. */
     public static final String CONTROLLER = "aeterna-postgres";
 
-    /** The applications' database. */
+    /** The name of the application's database. */
     public static final String DATABASE = "aeterna";
 
     /** The Service that leads to the primary, on every node. */
@@ -93,7 +93,7 @@ public class Postgres
     private final LostInstances lostInstances;
     private final PostgresDiagnosis diagnosis;
 
-    /** The database of a stack. */
+    /** Created by the stack. */
     public Postgres(StackContext context) {
         this(
                 context.cluster(),
@@ -103,10 +103,7 @@ public class Postgres
                 context.settings().clock());
     }
 
-    /**
-     * @param primary the way in to the primary
-     * @param replicas the way in to the standbys
-     */
+    /** The read-only endpoint of the standbys, which may lag. */
     Postgres(Cluster cluster, String namespace, SqlEndpoint primary, SqlEndpoint replicas, Timekeeper time) {
         this.cluster = cluster;
         this.namespace = namespace;
@@ -126,7 +123,7 @@ public class Postgres
         return ID;
     }
 
-    /** The operator makes its pods itself, without a Deployment or StatefulSet. */
+    /** Empty: the operator creates the pods without a Deployment or StatefulSet. */
     @Override
     public List<String> controllers() {
         return List.of();
@@ -171,7 +168,7 @@ public class Postgres
                         Flaw.Kind.WRITES_STOP,
                         ID,
                         "commits wait for " + waitedFor + " of " + standbys
-                                + " standbys, so the loss of any of them stops every write"))
+                                + " standbys, so writes stop if any standby fails"))
                 : List.of();
     }
 
@@ -188,7 +185,7 @@ public class Postgres
                 .toList();
     }
 
-    /** By the operator's word, not by the labels: a dead primary keeps its label. */
+    /** Taken from the Cluster's status, because a failed primary keeps its label. */
     @Override
     public Map<String, String> roles() {
         var holder = cloudNativePg.holder();
@@ -197,7 +194,7 @@ public class Postgres
                         PodStatus::name, pod -> holder.equals(Optional.of(pod.name())) ? "primary" : "replica"));
     }
 
-    /** The way in past the pooler, to the primary. */
+    /** The endpoint of the primary, without the pooler. */
     public Endpoint direct() {
         return primary;
     }
@@ -208,8 +205,8 @@ public class Postgres
     }
 
     /**
-     * Has the operator ask every instance how it is, as it does whenever one of them changes: here by an annotation that comes and goes.
-     * It keeps the connections for twenty seconds. On one whose other end fell silent it waits for thirty, on a new one for two.
+     * Makes the operator query every instance, by adding and removing an annotation. The operator then keeps its connections for 20 s.
+     * It waits 30 s for an unresponsive instance on an open connection, and 2 s on a new one.
      *
      * @see #operatorAtRest
      */
@@ -220,7 +217,7 @@ public class Postgres
         });
     }
 
-    /** The operator has not asked them lately, as in a cluster in which nothing happens. */
+    /** Passes when the operator has no open connection to the instances, as in an idle cluster. */
     public SteadyCheck operatorAtRest() {
         return operatorAtRest;
     }
@@ -236,12 +233,12 @@ public class Postgres
         return led.leader("the PostgreSQL primary", cloudNativePg::floor);
     }
 
-    /** Every pod that could take over. */
+    /** All Ready standbys. */
     public Target standbys() {
         return led.followers("the PostgreSQL standbys", cloudNativePg::standbyFloor);
     }
 
-    /** One of the pods that could take over. */
+    /** A random Ready standby. */
     public Target anyStandby() {
         return led.anyFollower("a PostgreSQL standby", cloudNativePg::standbyFloor);
     }
@@ -252,31 +249,31 @@ public class Postgres
                 .holder()
                 .orElseThrow(() -> new Problem(
                         "PostgreSQL has no primary: the operator is choosing one",
-                        "Wait until it has, or look at the Cluster's status."));
+                        "Wait for the failover to finish, or check the status of the Cluster resource."));
         var all = pods.pods();
         var leader = all.stream()
                 .filter(pod -> pod.name().equals(holder) && pod.ready() && !pod.terminating())
                 .findFirst()
                 .orElseThrow(() -> new Problem(
-                        "the PostgreSQL primary is already damaged: " + holder + " is not Ready",
-                        "Wait until another instance was promoted."));
+                        "the PostgreSQL primary is already unhealthy: " + holder + " is not Ready",
+                        "Wait for the operator to promote a standby."));
         var claimants = all.stream()
                 .filter(pod -> "primary".equals(pod.labels().get(ROLE)) && !pod.terminating())
                 .map(PodStatus::name)
                 .toList();
         if (!claimants.equals(List.of(holder))) {
             throw new Problem(
-                    "it is not clear which instance is the PostgreSQL primary: " + holder
-                            + " is the operator's choice, the role's label is on "
+                    "the PostgreSQL primary is ambiguous: " + holder
+                            + " is the operator's choice, but the primary label is on "
                             + (claimants.isEmpty() ? "none" : String.join(" and ", claimants)),
-                    "Wait until the failover is over.");
+                    "Wait for the failover to finish.");
         }
         return leader;
     }
 
-    /** That many standbys stream from the primary, by the primary's own account of what it sends them. */
+    /** Passes when {@code pg_stat_replication} on the primary shows this many streaming standbys. */
     public SteadyCheck standbysStreaming(int number) {
-        return SteadyCheck.named("postgres: " + number + " standbys stream", () -> {
+        return SteadyCheck.named("postgres: " + number + " standbys are streaming", () -> {
             var leader = leader().name();
             var connected = asSuperuser(leader, STANDBYS)
                     .lines()
@@ -355,7 +352,7 @@ public class Postgres
             primary.execute("delete from tenants where slug <> 'default'");
         } catch (SQLException refused) {
             throw new Problem(
-                    "PostgreSQL does not let the application delete its own rows: " + refused.getMessage(),
+                    "cannot delete the rows of earlier runs from PostgreSQL: " + refused.getMessage(),
                     "Remove the testbed with `./chaos down` and run again.",
                     refused);
         }
@@ -373,7 +370,7 @@ public class Postgres
     @Override
     public List<Evidence> evidence() {
         return List.of(
-                Evidence.named("what decides which instance is the PostgreSQL primary", cloudNativePg::record),
+                Evidence.named("the CloudNativePG Cluster resource", cloudNativePg::record),
                 Evidence.named("the logs of PostgreSQL's operator", operator::keepLogs));
     }
 

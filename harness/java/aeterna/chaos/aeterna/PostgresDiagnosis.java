@@ -46,8 +46,10 @@ record PostgresDiagnosis(
                 .forEach(pod -> waits(pod.name()).forEach(ofInstance));
         lostInstances
                 .ahead()
-                .map(pod -> Wait.cause(pod.name()
-                        + " has replayed more of the old timeline than the new primary had, and can never follow it"))
+                .map(
+                        pod -> Wait.cause(
+                                pod.name()
+                                        + " has replayed more of the old timeline than the new primary, so it cannot replicate from it"))
                 .ifPresent(ofInstance);
     }
 

@@ -71,7 +71,7 @@ final class PostgresWaits {
     static Wait unanswered(String pod, String error) {
         return error.contains("too many clients")
                 ? Wait.symptom(FULL + " at " + pod + ", not even for its superuser")
-                : Wait.circumstance(pod + " does not say what it waits for: " + error.replace(QUESTION, "…"));
+                : Wait.circumstance(pod + " did not report its wait events: " + error.replace(QUESTION, "…"));
     }
 
     /** Whether it tells of an instance that lets nobody else log in. */

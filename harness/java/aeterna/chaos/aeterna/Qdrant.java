@@ -47,7 +47,7 @@ import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Qdrant: peers that agree by Raft on their members and on which replicas may be read, and shards of points replicated beside it. */
+/** Qdrant, the vector store. Its peers agree on membership through Raft, and replicate shards of points. */
 public class Qdrant
         implements Component,
                 HasRoles,
@@ -61,13 +61,13 @@ public class Qdrant
                 HasEvidence,
                 HasMetrics,
                 ReachedFromZones {
-    /** Its id everywhere. */
+    /** The component id, as used in {@code @Uses} and in profiles. */
     public static final String ID = "qdrant";
 
     /** Where memories are; the harness writes there too. */
     static final String COLLECTION = "aeterna_memories";
 
-    /** The StatefulSet. */
+    /** The name of the StatefulSet. */
     public static final String CONTROLLER = "aeterna-qdrant";
 
     private static final int ANY_PEER = 30633;
@@ -88,7 +88,7 @@ public class Qdrant
     private final LiveFloors floors;
     private final ExpectedFlaws known;
 
-    /** The vector store of a stack. */
+    /** Created by the stack. */
     public Qdrant(StackContext context) {
         this(
                 context.cluster(),
@@ -156,7 +156,7 @@ public class Qdrant
         return List.of(anyPeer);
     }
 
-    /** The way in to whichever peer is ready. */
+    /** The endpoint of the Service, which routes to any Ready peer. */
     public Endpoint anyPeer() {
         return anyPeer;
     }
@@ -168,7 +168,7 @@ public class Qdrant
                 replicasActive(profile.number("qdrant.replicationFactor")));
     }
 
-    /** As each peer says of itself. */
+    /** The role that each peer reports. */
     @Override
     public Map<String, String> roles() {
         return views().roles();
@@ -178,11 +178,11 @@ public class Qdrant
     public void tellWaits(Consumer<Wait> told) {
         var views = views();
         if (views.leader(peers.size()).isEmpty()) {
-            told.accept(Wait.cause("Qdrant has no leader that most peers follow: " + views));
+            told.accept(Wait.cause("Qdrant has no leader with a majority: " + views));
         }
     }
 
-    /** One part for each peer: a frozen one answers only after all patience. */
+    /** One query for each peer, because a frozen peer blocks its query until the timeout. */
     @Override
     public List<Callable<Map<String, String>>> rolesApart() {
         return IntStream.range(0, peers.size())
@@ -191,22 +191,22 @@ public class Qdrant
                 .toList();
     }
 
-    /** The peer that leads the consensus. */
+    /** The Raft leader. */
     public Target leader() {
         return led.leader("the Qdrant leader", this::leaderFloor);
     }
 
-    /** One of the peers that follow the leader. */
+    /** A random Ready follower. */
     public Target anyFollower() {
         return led.anyFollower("a Qdrant follower", this::followerFloor);
     }
 
-    /** Every peer but the leader: without them there is no majority. */
+    /** All followers. Without them, Qdrant has no quorum. */
     public Target followers() {
         return led.followers("the Qdrant followers", failureMode -> Optional.empty());
     }
 
-    /** Any of its peers. */
+    /** A random Ready peer. */
     public Target anyPod() {
         return pods.any("a Qdrant peer", this::followerFloor);
     }
@@ -226,8 +226,8 @@ public class Qdrant
                         .filter(pod -> pod.name().equals(leader))
                         .findFirst())
                 .orElseThrow(() -> new Problem(
-                        "Qdrant has no leader that most peers follow and that is Ready: " + views,
-                        "Wait until one was elected, or look at the peers' logs."));
+                        "Qdrant has no Ready leader with a majority: " + views,
+                        "Wait for the leader election, or check the logs of the Qdrant pods."));
     }
 
     private QdrantViews views() {
@@ -263,7 +263,7 @@ public class Qdrant
                                 Flaw.Kind.ONE_COPY,
                                 ID,
                                 single + " of " + replicas.size() + " shards of " + COLLECTION
-                                        + " have one replica: a lost peer takes its points along"));
+                                        + " have one replica, so their points are lost with its peer"));
             } catch (IOException silent) {
                 // The next one may answer; a component without any is not steady.
             }
@@ -285,7 +285,7 @@ public class Qdrant
                     var peer = peers.get(ordinal);
                     var collections = peer.collections();
                     if (!collections.contains(COLLECTION)) {
-                        return new Look(false, "the collection " + COLLECTION + " is not there yet");
+                        return new Look(false, "the collection " + COLLECTION + " does not exist yet");
                     }
                     shards = 0;
                     for (var collection : collections) {
@@ -319,7 +319,7 @@ public class Qdrant
             return Optional.of(String.join(", ", inactive));
         }
         if (shardReplicas.transfers() > 0) {
-            return Optional.of(shardReplicas.transfers() + " replicas are being refilled");
+            return Optional.of(shardReplicas.transfers() + " shard transfers are in progress");
         }
         return shardReplicas.all().stream()
                 .collect(Collectors.groupingBy(ShardReplica::shard, TreeMap::new, Collectors.counting()))
@@ -338,7 +338,7 @@ public class Qdrant
         } catch (IOException refused) {
             throw new Problem(
                     "Qdrant could not be set up: " + refused.getMessage(),
-                    "Look at the peers with `./chaos status`.",
+                    "Check the Qdrant pods with `./chaos status`.",
                     refused);
         }
     }
@@ -354,7 +354,7 @@ public class Qdrant
             anyPeer.deleteAll();
         } catch (IOException refused) {
             throw new Problem(
-                    "Qdrant does not let go of earlier points: " + refused.getMessage(),
+                    "cannot delete the points of earlier runs from Qdrant: " + refused.getMessage(),
                     "Remove the testbed with `./chaos down` and run again.",
                     refused);
         }
@@ -363,7 +363,7 @@ public class Qdrant
     /** The cluster and its replicas, as every peer sees them. */
     @Override
     public List<Evidence> evidence() {
-        return List.of(Evidence.named("the Qdrant peers' views", folder -> {
+        return List.of(Evidence.named("the cluster status of each Qdrant peer", folder -> {
             var text = new StringBuilder();
             for (var ordinal : IntStream.range(0, peers.size()).toArray()) {
                 text.append("# as ").append(QdrantViews.POD).append(ordinal).append(" sees it\n");

@@ -105,6 +105,6 @@ record QdrantViews(SortedMap<Integer, PeerView> byOrdinal) {
     }
 
     private String named(long id) {
-        return id == 0 ? "nobody" : pod(id).orElse("peer " + id);
+        return id == 0 ? "no leader" : pod(id).orElse("peer " + id);
     }
 }

@@ -6,7 +6,7 @@ import aeterna.chaos.cluster.Cluster;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A database as it was at a time, restored from the archive into a pod of its own; closing it removes the pod. */
+/** A database that was restored from the archive into a separate pod. Closing it deletes the pod. */
 public class RestoredDatabase implements RestoredCopy {
     private final Cluster cluster;
     private final String namespace;
@@ -26,15 +26,15 @@ public class RestoredDatabase implements RestoredCopy {
     }
 
     /**
-     * What it answers its superuser: a line for each row, fields separated by {@code |}.
+     * Runs a statement as the superuser. The result has one line for each row, with fields separated by {@code |}.
      *
-     * @throws aeterna.chaos.model.Problem when it refuses the statement or does not answer
+     * @throws aeterna.chaos.model.Problem if the statement fails or times out
      */
     public String ask(String sql) {
         return cluster.exec(namespace, pod, "psql", "-U", "postgres", "-d", Postgres.DATABASE, "-XAtc", sql);
     }
 
-    /** Every key that an {@link SqlEndpoint} wrote and that begins with the prefix, and how often it is there. */
+    /** The keys with this prefix that an {@link SqlEndpoint} wrote, each with its number of copies. */
     @Override
     public Map<String, Integer> kept(String prefix) {
         var keys = new TreeMap<String, Integer>();

@@ -1,2 +1,4 @@
-/** Aeterna's HA stack: its components, each of which describes itself. Knows {@code stack}, which does not know it. */
+/**
+ * Aeterna's high-availability stack and its components. Only types annotated with {@code @API} are public API.
+ */
 package aeterna.chaos.aeterna;

@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * An alert whose condition holds, as Prometheus sees it.
+ * A pending or firing alert in Prometheus.
  *
- * @param name of its rule
- * @param labels what tells it from others of the same rule, the rule's own labels included
- * @param firing false while the condition has not held for as long as the rule demands
- * @param since when the condition began to hold, by Prometheus' clock
+ * @param name the name of its rule
+ * @param labels its labels, including those of the rule
+ * @param firing false while it is pending
+ * @param since when it became pending, by the clock of Prometheus
  */
 public record Alert(String name, Map<String, String> labels, boolean firing, Instant since) {
     public Alert {

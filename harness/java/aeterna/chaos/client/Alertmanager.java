@@ -7,10 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * What Alertmanager would tell people of: alerts that reached it and are not over. A {@link Problem} says that it did
- * not answer. Thread-safe.
- */
+/** A client for the Alertmanager API. A failed request throws a {@link Problem}. Thread-safe. */
 public final class Alertmanager {
     private final MonitoringApi api;
 
@@ -19,20 +16,20 @@ public final class Alertmanager {
         api = MonitoringApi.ofTestbed("Alertmanager", address);
     }
 
-    /** One that others run. */
+    /** A client for a server outside the testbed. */
     public Alertmanager(String address, ProxyVariables proxies) {
         api = MonitoringApi.ofOthers("Alertmanager", address, proxies);
     }
 
     /**
-     * One that is not over.
+     * An unresolved alert.
      *
-     * @param name of its rule
-     * @param labels the others that tell it from alerts of the same rule, in words
+     * @param name the name of its rule
+     * @param labels its other labels, as text
      */
     public record Raised(String name, String labels) {}
 
-    /** Every alert that is not over, silenced or not. */
+    /** All unresolved alerts, including silenced ones. */
     public List<Raised> raised() {
         var raised = new ArrayList<Raised>();
         var alerts = api.get("api/v2/alerts", Map.of());

@@ -5,24 +5,24 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * A way into the stack that applications take: what they write there must be there afterwards. Its {@code toString} is
- * its name in reports, such as {@code api}. Thread-safe.
+ * An address of the stack that clients read from and write to. {@code toString} returns its name in reports, such as {@code api}.
+ * Implement it to test a protocol that the harness does not support. Implementations must be thread-safe.
  */
 @SuppressWarnings("deprecation") // Programs of the first release name it so.
 public interface Endpoint extends Entrance {
     /**
-     * Makes a place for writes ready and opens a session; connects to nothing that could not be connected to later.
+     * Prepares the storage for writes, such as a table, and opens a session.
      *
-     * @param connection whether each request connects anew or goes over connections that earlier ones used
-     * @throws Exception when the place for writes cannot be made
+     * @param connection whether each request opens a new connection or reuses one
+     * @throws Exception if the storage cannot be prepared
      */
     @Override
     ClientSession open(Op.Connection connection) throws Exception;
 
     /**
-     * Every written key that begins with the prefix and how often it is there, read from where it must be.
+     * Reads back the written keys with this prefix, each with its number of copies.
      *
-     * @throws Exception when it could not be read
+     * @throws Exception if the keys cannot be read
      */
     Map<String, Integer> storedKeys(String prefix) throws Exception;
 
@@ -36,11 +36,11 @@ public interface Endpoint extends Entrance {
         return storedKeys(prefix);
     }
 
-    /** What its protocol means for its clients. */
+    /** The limits of its protocol. */
     default EndpointTraits traits() {
         return EndpointTraits.DEFAULT;
     }
 
-    /** Asks one harmless question over a new connection; the answer says whether this way is open. */
+    /** Sends one read-only request over a new connection, to check that the endpoint is reachable. */
     Reply ping();
 }

@@ -25,10 +25,7 @@ import okhttp3.WebSocket;
 import okhttp3.WebSocketListener;
 import tools.jackson.databind.json.JsonMapper;
 
-/**
- * One client's plain HTTP requests, each sent once: no retries, no redirects, no second address tried at the same time.
- * Thread-safe.
- */
+/** Sends the plain HTTP requests of one client, each exactly once: no retries, redirects or parallel connection attempts. Thread-safe. */
 public final class HttpOnce implements AutoCloseable {
     public static final JsonMapper JSON = JsonMapper.shared();
 

@@ -48,7 +48,7 @@ final class MonitoringApi {
         return new MonitoringApi(
                 who,
                 HttpUrl.get(address),
-                "Look at the pod aeterna-" + who.toLowerCase(Locale.ROOT) + " with `./chaos status`.",
+                "Check the pod aeterna-" + who.toLowerCase(Locale.ROOT) + " with `./chaos status`.",
                 new OkHttpClient.Builder().proxy(Proxy.NO_PROXY));
     }
 
@@ -58,12 +58,13 @@ final class MonitoringApi {
         if (url == null || !url.username().isEmpty() || !url.password().isEmpty()) {
             throw new Problem(
                     url == null
-                            ? "'" + address + "' is no address of " + who
+                            ? "invalid " + who + " address '" + address + "'"
                             : "the address of " + who + " at " + url.host()
-                                    + " has a login in it, and it is asked without",
-                    "Say one such as http://monitoring.example:9090, which answers this machine without a login.");
+                                    + " contains credentials, which are not supported",
+                    "Use a URL that this machine can reach without credentials, such as http://monitoring.example:9090.");
         }
-        return new MonitoringApi(who, url, "See that this machine can ask it without a login.", proxies.client());
+        return new MonitoringApi(
+                who, url, "Check that this machine can reach it without credentials.", proxies.client());
     }
 
     /** What it answers with 200; a {@link Problem} says that it did not. */
@@ -78,7 +79,7 @@ final class MonitoringApi {
             }
             return JsonMapper.shared().readTree(text);
         } catch (JacksonException otherText) {
-            throw silent("what it answers is no JSON", otherText);
+            throw silent("the response is not valid JSON", otherText);
         } catch (IOException broken) {
             throw silent(broken.getMessage(), broken);
         }
@@ -87,13 +88,13 @@ final class MonitoringApi {
     /** Another program may answer at that address, and would never have anything to say. */
     JsonNode demand(boolean likeIt, JsonNode answer) {
         if (!likeIt) {
-            throw silent("it does not answer as " + who + " does", null);
+            throw silent("the response is not from the " + who + " API", null);
         }
         return answer;
     }
 
     private Problem silent(String why, Exception cause) {
-        return new Problem(this + " cannot be asked: " + why, remedy, cause);
+        return new Problem(this + " cannot be queried: " + why, remedy, cause);
     }
 
     @Override

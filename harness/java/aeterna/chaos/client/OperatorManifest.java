@@ -75,9 +75,9 @@ public final class OperatorManifest {
             throw new Problem(
                     "the operator's manifest '" + name + "' "
                             + (unreadable instanceof NoSuchFileException
-                                    ? "is not there"
+                                    ? "does not exist"
                                     : "cannot be read: " + unreadable.getMessage()),
-                    "Name a file or a URL with --operator.",
+                    "Specify a file or URL with --operator.",
                     unreadable);
         }
     }
@@ -100,8 +100,8 @@ public final class OperatorManifest {
             return response.body().string();
         } catch (IOException failed) {
             throw new Problem(
-                    "the operator's manifest cannot be had from " + address + ": " + failed.getMessage(),
-                    "Download it elsewhere and name the file with --operator.",
+                    "cannot download the operator's manifest from " + address + ": " + failed.getMessage(),
+                    "Download it on another machine and pass the file with --operator.",
                     failed);
         }
     }

@@ -3,13 +3,15 @@ package aeterna.chaos.client;
 import aeterna.chaos.model.Op;
 import java.time.Duration;
 
-/** A way into a stack of one's own. What can be done there is known from its file alone, so it is tried before anything is broken. */
+/**
+ * An endpoint of a custom stack. Its writes and read-back come from the stack file, so they are verified before any fault is injected.
+ */
 public interface OwnEndpoint extends Endpoint {
     /** The error of a proof whose value was not found, as happens for a while behind a lagging replica. */
-    String NOT_FOUND = "a value was written, and what is read back does not have it";
+    String NOT_FOUND = "the read-back does not contain the written value";
 
     /** The error of a proof whose read-back cannot tell written values from others. */
-    String FINDS_ANYTHING = "what is read back has values that were never written";
+    String FINDS_ANYTHING = "the read-back contains values that were never written";
 
     /** The error of a proof whose read-back takes one key for another. */
     String FINDS_PREFIX =

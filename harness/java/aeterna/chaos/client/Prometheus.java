@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import tools.jackson.databind.JsonNode;
 
-/** What Prometheus knows, read through its HTTP API. Every call asks anew; a {@link Problem} says that it did not answer. Thread-safe. */
+/** A client for the Prometheus HTTP API. Results are not cached, and a failed request throws a {@link Problem}. Thread-safe. */
 public final class Prometheus {
     private final MonitoringApi api;
 
@@ -22,12 +22,12 @@ public final class Prometheus {
         api = MonitoringApi.ofTestbed("Prometheus", address);
     }
 
-    /** One that others run. */
+    /** A client for a server outside the testbed. */
     public Prometheus(String address, ProxyVariables proxies) {
         api = MonitoringApi.ofOthers("Prometheus", address, proxies);
     }
 
-    /** The targets that it scrapes at present. */
+    /** The current scrape targets. */
     public List<ScrapeTarget> targets() {
         return list(get("targets", Map.of("state", "active")).path("activeTargets")).stream()
                 .map(target -> new ScrapeTarget(
@@ -50,7 +50,7 @@ public final class Prometheus {
                 .toList();
     }
 
-    /** Every alert whose condition holds, firing or not yet. */
+    /** The pending and firing alerts. */
     public List<Alert> alerts() {
         return list(get("alerts", Map.of()).path("alerts")).stream()
                 .map(Prometheus::alert)
@@ -67,19 +67,19 @@ public final class Prometheus {
                 Instant.parse(alert.path("activeAt").asString("")));
     }
 
-    /** The alerts that fire. */
+    /** The firing alerts. */
     public List<Alert> firing() {
         return alerts().stream().filter(Alert::firing).toList();
     }
 
-    /** Where it sends alerts and has not given up; empty while it has found none. */
+    /** The addresses of the active Alertmanagers. */
     public List<String> alertmanagers() {
         return list(get("alertmanagers", Map.of()).path("activeAlertmanagers")).stream()
                 .map(one -> one.path("url").asString(""))
                 .toList();
     }
 
-    /** Those of these metrics that no target exports at present. */
+    /** The given metrics that no target currently exports. */
     public List<String> missing(Collection<String> metrics) {
         if (metrics.isEmpty()) {
             return List.of();
@@ -96,17 +96,17 @@ public final class Prometheus {
     }
 
     /**
-     * The series that an expression returns now, with their values: none when it compares and nothing is so.
+     * The series that a PromQL expression currently returns, with their values.
      *
-     * @throws Problem when it is one that would always return something, too
+     * @throws Problem if the result is not an instant vector
      */
     public List<String> matching(String expression) {
         var data = get("query", Map.of("query", expression));
         var type = api.demand(data.has("resultType"), data).path("resultType").asString("");
         if (!type.equals("vector")) {
             throw new Problem(
-                    "'" + expression + "' is a " + type + ", which is always there",
-                    "Compare series, such as up == 0: that returns something only when it is so.");
+                    "'" + expression + "' is a " + type + ", which always returns a value",
+                    "Use a comparison such as up == 0, which returns series only while the condition is true.");
         }
         return list(data.path("result")).stream()
                 .map(series -> new TreeMap<>(texts(series.path("metric"))) + " "
@@ -114,7 +114,7 @@ public final class Prometheus {
                 .toList();
     }
 
-    /** Which alerts there were in the last while: for each series of them, when it was first and last seen firing or pending. */
+    /** One line for each alert series in the given period, with the first and last time it was pending or firing. */
     public List<String> history(Duration back) {
         var series = list(get("query", Map.of("query", "ALERTS[" + back.toSeconds() + "s]"))
                 .path("result"));

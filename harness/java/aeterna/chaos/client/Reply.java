@@ -3,30 +3,30 @@ package aeterna.chaos.client;
 import aeterna.chaos.model.Op.Outcome;
 
 /**
- * How a request ended.
+ * The result of a request.
  *
- * @param outcome OK, FAIL when it certainly had no effect, UNKNOWN otherwise
- * @param error what went wrong, in one line; empty when OK
- * @param instance which database instance did it; empty when the answer does not say
- * @param timeline on which timeline; 0 when the answer does not say
+ * @param outcome OK; FAIL if the request certainly had no effect; otherwise UNKNOWN
+ * @param error the error in one line; empty if OK
+ * @param instance the database instance that served the request; empty if unknown
+ * @param timeline the instance's timeline; 0 if unknown
  */
 public record Reply(Outcome outcome, String error, String instance, int timeline) {
-    /** Done by an instance on its timeline. */
+    /** A request that succeeded. */
     public static Reply ok(String instance, int timeline) {
         return new Reply(Outcome.OK, "", instance, timeline);
     }
 
-    /** Certainly without effect. */
+    /** A request that failed and certainly had no effect. */
     public static Reply fail(String error) {
         return new Reply(Outcome.FAIL, oneLine(error), "", 0);
     }
 
-    /** It may have been carried out or not. */
+    /** A request that may or may not have taken effect, such as after a timeout. */
     public static Reply unknown(String error) {
         return new Reply(Outcome.UNKNOWN, oneLine(error), "", 0);
     }
 
-    /** The same for a request that changes nothing: what is not OK had no effect. */
+    /** This result for a read: UNKNOWN becomes FAIL, because a read has no effect. */
     public Reply ofRead() {
         return outcome == Outcome.UNKNOWN ? fail(error) : this;
     }

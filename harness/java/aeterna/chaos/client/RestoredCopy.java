@@ -2,9 +2,9 @@ package aeterna.chaos.client;
 
 import java.util.Map;
 
-/** A store as it was at a time, beside the one that is there; closing it removes it. */
+/** A copy of a store, restored as of a point in time. Closing it deletes the copy. */
 public interface RestoredCopy extends AutoCloseable {
-    /** Every written key that begins with the prefix, and how often it is in it. */
+    /** The written keys with this prefix, each with its number of copies. */
     Map<String, Integer> kept(String prefix);
 
     @Override

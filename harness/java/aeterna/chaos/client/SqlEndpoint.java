@@ -16,16 +16,13 @@ import java.util.regex.Pattern;
 import org.postgresql.Driver;
 
 /**
- * A PostgreSQL port as a way in, for an application's role. A write is a row, acknowledged by the end of its transaction.
+ * A PostgreSQL endpoint. A write inserts a row, and is acknowledged when its transaction commits.
  *
- * <p>Statements are never cancelled: a commit that waits for a standby and is cancelled reports success for what one disk
- * alone holds. A client that will not wait any longer breaks its connection off instead.
+ * <p>Statements are never cancelled, because PostgreSQL reports a cancelled wait for a standby as a successful commit. After a timeout
+ * the client closes its connection instead.
  */
 public class SqlEndpoint implements OwnEndpoint {
-    /**
-     * The table of writes, in the login's database, with the column {@code key}. Keys are not unique here on purpose: a write that
-     * something on its way repeated can be seen to be there twice.
-     */
+    /** The table that clients write to, with the column {@code key}. Keys are not unique, so that duplicated writes can be detected. */
     public static final String TABLE = "chaos_write";
 
     private static final String MAKE_TABLE = "create table if not exists " + TABLE
@@ -46,8 +43,10 @@ public class SqlEndpoint implements OwnEndpoint {
     private final Duration timeout;
 
     /**
-     * @param name as in reports
-     * @param address host and port of the server that takes writes, such as {@code 127.0.0.1:30433}
+     * A writable endpoint.
+     *
+     * @param name the name in reports
+     * @param address the primary's host and port, such as {@code 127.0.0.1:30433}
      */
     public SqlEndpoint(String name, String address, Login login) {
         this(name, address, login, true, Timeouts.QUESTION);
@@ -61,12 +60,12 @@ public class SqlEndpoint implements OwnEndpoint {
         timeout = Timeouts.question(deadline);
     }
 
-    /** A way in that leads to standbys: it serves reads, and what is asked of it makes no table. */
+    /** A read-only endpoint for standbys. It creates no table. */
     public static SqlEndpoint toStandbys(String name, String address, Login login) {
         return new SqlEndpoint(name, address, login, false, Timeouts.QUESTION);
     }
 
-    /** An application's login; a superuser's would pass limits that applications run into. */
+    /** An application's credentials. Do not use a superuser, which bypasses the connection limits that applications have. */
     public record Login(String user, String password, String database) {}
 
     @Override
@@ -115,7 +114,7 @@ public class SqlEndpoint implements OwnEndpoint {
         }
     }
 
-    /** Forgets every row that was ever written here, so that tables do not grow from run to run. */
+    /** Drops the table of writes, so that it does not grow from run to run. */
     @Override
     public void deleteAll() throws SQLException {
         try (var database = connect(LISTING);
@@ -124,7 +123,7 @@ public class SqlEndpoint implements OwnEndpoint {
         }
     }
 
-    /** Carries out one statement on a new connection. */
+    /** Runs one statement on a new connection. */
     public void execute(String sql) throws SQLException {
         try (var database = connect(LISTING);
                 var statement = database.createStatement()) {
@@ -169,7 +168,7 @@ public class SqlEndpoint implements OwnEndpoint {
         settings.setProperty("gssEncMode", "disable");
         settings.setProperty("targetServerType", "any");
         var connection = new Driver().connect(url, settings);
-        return Objects.requireNonNull(connection, "the driver does not take " + url);
+        return Objects.requireNonNull(connection, "the driver does not accept the URL " + url);
     }
 
     @Override

@@ -188,8 +188,8 @@ public final class TemplateEndpoint implements OwnEndpoint {
 
         @Override
         public Reply write(String key, Duration within) {
-            var write = dialogue.write()
-                    .orElseThrow(() -> new IllegalStateException(name + " says nothing of how a value is written"));
+            var write =
+                    dialogue.write().orElseThrow(() -> new IllegalStateException(name + " defines no write request"));
             readBack.orElseThrow().sent(key);
             var body = write.body().replace(ID, key);
             var kind = body.startsWith("{") || body.startsWith("[") ? "application/json" : "text/plain";

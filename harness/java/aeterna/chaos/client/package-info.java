@@ -1,5 +1,5 @@
 /**
- * Connections to the stores, as an application makes them; shared by the workloads, which write the history over them, and
- * by the stack, whose steady checks go the same ways. Knows {@code model} alone.
+ * Clients for HTTP, PostgreSQL, Redis, TCP and the Prometheus APIs. Workloads and steady checks use the same endpoints. Only types
+ * annotated with {@code @API} are public API.
  */
 package aeterna.chaos.client;

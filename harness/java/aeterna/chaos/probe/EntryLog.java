@@ -23,7 +23,7 @@ final class EntryLog implements Recorder {
     synchronized List<Entry> from(long number) {
         if (number < first || number > first + waiting.size()) {
             throw new IllegalArgumentException(
-                    "there is no entry " + number + ": " + first + " to " + (first + waiting.size()) + " are here");
+                    "entry " + number + " is outside the available range " + first + " to " + (first + waiting.size()));
         }
         for (; first < number; first++) {
             waiting.removeFirst();

@@ -16,7 +16,7 @@ record InsideClients(Probes probes, String names) implements Workload {
                         "probe",
                         pod.toString(),
                         "is on " + pod.pod().node()
-                                + " beside pods that may be hit: what it sees there may be the node's trouble")));
+                                + " with pods that the fault may target, so its errors may be caused by that node")));
         return Workload.together(probes.pods().stream()
                         .<Workload>map(pod -> (clock, notes) -> new ProbeStream(pod, number, clock, notes, probes))
                         .toArray(Workload[]::new))

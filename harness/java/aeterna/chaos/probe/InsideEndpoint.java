@@ -50,8 +50,8 @@ record InsideEndpoint(Probes probes, String client) implements OwnEndpoint {
 
     private Problem fromHere() {
         return new Problem(
-                client + " is only reached from inside the cluster",
-                "Have the stack's own clients work: .under(stack.clients()).");
+                client + " is reachable only from inside the cluster",
+                "Use the clients of the stack file: .under(stack.clients()).");
     }
 
     @Override

@@ -48,15 +48,17 @@ record InsideProber(Probes probes) implements Prober {
                         .collect(Collectors.joining(",")));
         if (answer.tries().size() != attempts.size()) {
             throw new Problem(
-                    "the probe in " + pod + " tries no connections: "
+                    "the probe in " + pod + " cannot test connections: "
                             + answer.reply().error(),
-                    "Build its image anew with this version: docs/custom-stack.md says how.");
+                    "Rebuild the probe image with this version. See docs/custom-stack.md.");
         }
         return answer.tries();
     }
 
     @Override
     public Subscription work(List<Errand> errands, Clock clock, Consumer<Op> sink, Consumer<String> trouble) {
-        throw new Problem("probes do no errands", "Have the stack's own clients work: .under(stack.clients()).");
+        throw new Problem(
+                "probe pods cannot send custom requests",
+                "Use the clients of the stack file: .under(stack.clients()).");
     }
 }

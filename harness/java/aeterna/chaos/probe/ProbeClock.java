@@ -59,6 +59,6 @@ record ProbeClock(long ahead, Duration error) {
                     read.at() - ahead, read.client(), read.instance(), read.authoritative(), read.copies());
         }
         throw new IllegalArgumentException(
-                "clients write down no " + entry.getClass().getSimpleName());
+                "clients do not record entries of type " + entry.getClass().getSimpleName());
     }
 }

@@ -36,11 +36,11 @@ public final class ProbeMain {
         var address = new InetSocketAddress(Integer.parseInt(arguments[1]));
         try (var probe = new ProbeWorker(plan, time);
                 var server = new ProbeServer(probe, plan.key(), address, time)) {
-            System.out.println("to be asked on port " + server.port());
+            System.out.println("listening on port " + server.port());
             while (server.unasked().compareTo(silence) < 0) {
                 time.pause(LOOK);
             }
-            System.out.println("not asked for " + Words.of(silence));
+            System.out.println("no request received for " + Words.of(silence));
         }
     }
 }

@@ -57,7 +57,7 @@ final class ProbeStream implements Workload.Running {
         if (!version.reply().error().isEmpty()) {
             throw new Problem(
                     "the image of the probe in " + pod + " is from another version of the harness",
-                    "Build it again with this version: docs/custom-stack.md says how.");
+                    "Rebuild the probe image with this version. See docs/custom-stack.md.");
         }
         process = version.process();
         clock = ProbeClock.read(time, this::shown);
@@ -65,14 +65,14 @@ final class ProbeStream implements Workload.Running {
         if (!started.reply().error().isEmpty()) {
             throw new Problem(
                     "in " + pod + " " + started.reply().error(),
-                    "Clients there must reach what the stack's file names: look at its network policies.");
+                    "Probe pods must be able to reach the clients' addresses in the stack file. Check the NetworkPolicies.");
         }
         if (!started.process().equals(process)) {
-            throw new Problem("the probe in " + pod + " was restarted as the run began", "Run it again.");
+            throw new Problem("the probe in " + pod + " restarted at the start of the run", "Run it again.");
         }
         heard = time.nanos();
-        recorder.record(new Entry.Observed(
-                heard, "probe", pod.toString(), "its clock is known to ± " + Words.of(clock.error())));
+        recorder.record(
+                new Entry.Observed(heard, "probe", pod.toString(), "clock uncertainty ± " + Words.of(clock.error())));
         listening = time.every(Duration.ZERO, INTERVAL, this::listen);
     }
 
@@ -80,7 +80,7 @@ final class ProbeStream implements Workload.Running {
         return time.eventually(BEGIN, INTERVAL, () -> pod.ask(question), answer -> true)
                 .orElseThrow(() -> new Problem(
                         "the probe in " + pod + " did not answer for " + Words.of(BEGIN),
-                        "Look at the API server, and at the pod " + pod.pod().id() + "."));
+                        "Check the API server and the pod " + pod.pod().id() + "."));
     }
 
     /** What its clock shows, by the shortest way. */
@@ -100,7 +100,7 @@ final class ProbeStream implements Workload.Running {
             var last = stopped;
             var answer = ask("entries", number, next, last);
             if (answer.isPresent() && !answer.get().reply().error().isEmpty()) {
-                lose("says that " + answer.get().reply().error());
+                lose("reported an error: " + answer.get().reply().error());
             } else if (answer.isPresent()) {
                 // Mapped before the first is recorded: what cannot be read must not be recorded by half.
                 var entries = answer.get().entries().stream().map(this::ours).toList();
@@ -112,7 +112,7 @@ final class ProbeStream implements Workload.Running {
             Thread.currentThread().interrupt();
         } catch (RuntimeException unexpected) {
             // Silence would look as if no client was served.
-            lose("is not understood: " + Words.of(unexpected));
+            lose("sent an invalid response: " + Words.of(unexpected));
         }
     }
 
@@ -158,7 +158,7 @@ final class ProbeStream implements Workload.Running {
     private synchronized void lose(String how) {
         if (!lost) {
             lost = true;
-            var why = "the probe in " + pod + " " + how + ": what its clients saw is lost";
+            var why = "the probe in " + pod + " " + how + ": the results of its clients are lost";
             recorder.record(new Entry.Voided(time.nanos(), why));
             probes.lose(why);
         }
@@ -235,7 +235,7 @@ final class ProbeStream implements Workload.Running {
         listening.close();
         try {
             if (missing) {
-                lose("has not told all by the end of the run");
+                lose("had not delivered all results by the end of the run");
             }
             var unused = ask("end", number);
         } catch (InterruptedException ended) {

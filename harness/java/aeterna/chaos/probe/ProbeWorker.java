@@ -56,7 +56,7 @@ final class ProbeWorker implements AutoCloseable {
             case "confirm" -> answer(endpoint(about.get(0)).confirm(about.get(1), about.get(2)));
             case "reach" -> reach(about.get(0).split(",", -1));
             case "forget" -> answer(forget(endpoint(about.get(0))));
-            default -> throw new IllegalArgumentException("'" + question + "' is no question");
+            default -> throw new IllegalArgumentException("unknown request '" + question + "'");
         };
     }
 
@@ -78,7 +78,7 @@ final class ProbeWorker implements AutoCloseable {
     private synchronized Reply start(long number, String place) {
         var last = run.map(ProbeRun::number).orElse(-1L);
         if (number < last) {
-            return Reply.fail("run " + number + " is over, " + last + " has begun since");
+            return Reply.fail("run " + number + " has ended, the current run is " + last + "");
         }
         if (number == last) {
             return Reply.ok("", 0);

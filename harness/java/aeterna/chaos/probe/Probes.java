@@ -97,7 +97,7 @@ public final class Probes implements AutoCloseable {
         if (there.size() < ProbeJob.PODS || !there.stream().allMatch(PodStatus::ready)) {
             throw new Problem(
                     "the probes are not ready: " + trouble(there),
-                    "See kubectl get events -n " + NAMESPACE + "; the image is " + image + ".");
+                    "Check kubectl get events -n " + NAMESPACE + "; the image is " + image + ".");
         }
         if (!working) {
             cluster.apply(job.orElseThrow().working(image));
@@ -127,8 +127,8 @@ public final class Probes implements AutoCloseable {
             var uid = cluster.manifest("batch/v1", "Job", NAMESPACE, next.name())
                     .flatMap(made -> made.textAt("metadata", "uid"))
                     .orElseThrow(() -> new Problem(
-                            "the Job " + next.name() + " was made and is gone again",
-                            "See who deletes Jobs in the namespace " + NAMESPACE + "."));
+                            "the Job " + next.name() + " was deleted right after it was created",
+                            "Check which controller deletes Jobs in the namespace " + NAMESPACE + "."));
             cluster.apply(next.secret(uid, new ProbePlan(key, planned)));
         } catch (Problem half) {
             remove();
@@ -153,7 +153,7 @@ public final class Probes implements AutoCloseable {
                         .filter(event -> event.type().equals("Warning"))
                         .reduce((earlier, last) -> last)
                         .map(Object::toString))
-                .orElse(there.size() + " of " + ProbeJob.PODS + " pods are there");
+                .orElse(there.size() + " of " + ProbeJob.PODS + " pods exist");
     }
 
     /** After what their clients are called: the zone where each has its own, else the node, else the pod. */
@@ -179,7 +179,8 @@ public final class Probes implements AutoCloseable {
     synchronized List<ProbePod> pods() {
         if (pods.isEmpty()) {
             open(clients.orElseThrow(() -> new Problem(
-                    "there are no probes in the cluster yet", "They come when a run sets up the stack's clients.")));
+                    "there are no probes in the cluster yet",
+                    "A run creates them when it sets up the stack's clients.")));
         }
         return pods;
     }
@@ -244,7 +245,8 @@ public final class Probes implements AutoCloseable {
     /** Must hold while they work: without what they see, a run proves nothing, and its fault is undone at once. */
     public SteadyCheck heard() {
         return SteadyCheck.named(
-                "the probes are heard", () -> new SteadyCheck.Look(lost.isEmpty(), lost.isEmpty() ? "heard" : lost));
+                "the probe pods respond",
+                () -> new SteadyCheck.Look(lost.isEmpty(), lost.isEmpty() ? "all respond" : lost));
     }
 
     /** Removes them. */

@@ -1,5 +1,5 @@
 /**
- * Clients that work inside a cluster, in pods of the harness's own: {@code ProbeMain} runs there, {@link aeterna.chaos.probe.Probes} makes
- * the pods, and what they see is fetched through the API server.
+ * Clients that run in pods inside an existing cluster. {@link aeterna.chaos.probe.Probes} creates the pods, {@code ProbeMain} runs in
+ * them, and the harness fetches their results through the API server. Internal.
  */
 package aeterna.chaos.probe;

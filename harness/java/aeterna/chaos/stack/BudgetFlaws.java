@@ -26,7 +26,8 @@ final class BudgetFlaws {
                 flaws.add(new Flaw(
                         Flaw.Kind.BUDGET_BLOCKS,
                         budget.name(),
-                        ready + " of " + budget.pods() + " pods are ready and " + budget.wanted() + " must stay"));
+                        ready + " of " + budget.pods() + " pods are ready and " + budget.wanted()
+                                + " must stay available"));
             }
         }
         readiness.pods().stream()
@@ -40,11 +41,12 @@ final class BudgetFlaws {
                             .map(DisruptionBudget::name)
                             .toList();
                     if (over.size() > 1) {
-                        flaws.add(new Flaw(
-                                Flaw.Kind.BUDGETS_OVERLAP,
-                                workload,
-                                "its pods are under " + String.join(" and ", over)
-                                        + ", and the API server refuses to evict a pod of two budgets"));
+                        flaws.add(
+                                new Flaw(
+                                        Flaw.Kind.BUDGETS_OVERLAP,
+                                        workload,
+                                        "its pods are selected by " + String.join(" and ", over)
+                                                + ", and the API server refuses to evict a pod that has more than one PodDisruptionBudget"));
                     }
                 });
         return flaws;

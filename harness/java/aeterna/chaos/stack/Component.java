@@ -4,29 +4,25 @@ import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.Entrance;
 import java.util.List;
 
-/**
- * One part of a stack as it runs. What else it can do it says by the abilities that it implements: {@link HasSteadyChecks},
- * {@link HasRoles}, {@link HasPlacement}, {@link NeedsSetup}, {@link NeedsHelp}, {@link KeepsWrites}, {@link HasFlaws},
- * {@link HasWaits}, {@link HasEvidence}, {@link HasMetrics}, {@link ReachedFromZones}. Thread-safe.
- */
+/** One deployed part of a stack, such as its database. The harness provides the implementations. Thread-safe. */
 @SuppressWarnings("deprecation") // Released programs call the inherited methods.
 public interface Component extends FirstReleaseComponent {
-    /** Its id everywhere, such as {@code postgres}. */
+    /** The component id, such as {@code postgres}. */
     String id();
 
-    /** The Deployments and StatefulSets that must be rolled out. */
+    /** The names of its Deployments and StatefulSets. */
     List<String> controllers();
 
-    /** The ways in that must be open, and that workloads may take. */
+    /** The endpoints that workloads can use. Steady checks require them to be reachable. */
     List<Endpoint> endpoints();
 
-    /** @deprecated is called {@link #controllers} */
+    /** @deprecated use {@link #controllers} */
     @Deprecated
     default List<String> workloads() {
         return controllers();
     }
 
-    /** @deprecated is called {@link #endpoints} */
+    /** @deprecated use {@link #endpoints} */
     @Deprecated
     default List<Entrance> entrances() {
         return List.copyOf(endpoints());

@@ -26,14 +26,14 @@ public record ComponentAccess(Set<String> undeclared) {
             throw refusal(id);
         }
         return found.orElseThrow(() -> new Problem(
-                "the stack is deployed without its component " + type.getSimpleName(),
-                "Choose a profile that names it under components."));
+                "the stack does not include the component " + type.getSimpleName(),
+                "Choose a profile that lists it under components."));
     }
 
     /** The problem of a scenario that uses what it did not declare. */
     public static Problem refusal(String used) {
         return new Problem(
-                "the scenario uses " + used + ", which its @Uses does not name",
+                "the scenario uses " + used + ", which its @Uses does not declare",
                 "Add " + used + " to @Uses, or remove @Uses to get the whole stack.");
     }
 }

@@ -30,6 +30,6 @@ record EarlierProfiles(Map<String, String> since, Map<String, String> gone) {
 
     /** Says of a value that nothing reads any more that it was passed over. */
     Workaround passedOver(String profile, String name, Yaml value) {
-        return new Workaround("profile " + profile, name + ": " + value.text(), gone.get(name), "it is passed over");
+        return new Workaround("profile " + profile, name + ": " + value.text(), gone.get(name), "the value is ignored");
     }
 }

@@ -45,23 +45,27 @@ public record ExpectedFlaws(List<KnownFlaw> entries) {
             var known = kind(objects, kind);
             objects.map()
                     .forEach((object, zones) -> zones.map()
-                            .forEach((where, because) -> entries.add(
-                                    new KnownFlaw(known, object, zones(because, where), because.text(), because))));
+                            .forEach((where, because) -> entries.add(new KnownFlaw(
+                                    known, current(known, object), zones(because, where), because.text(), because))));
         });
         return new ExpectedFlaws(entries);
+    }
+
+    private static String current(Flaw.Kind kind, String object) {
+        return kind.equals(Flaw.Kind.UNSTEADY) ? RenamedChecks.current(object) : object;
     }
 
     private static Flaw.Kind kind(Yaml place, String name) {
         try {
             return new Flaw.Kind(name);
         } catch (IllegalArgumentException noName) {
-            throw place.problem(noName.getMessage(), "Write it as `./chaos audit --rules` does.");
+            throw place.problem(noName.getMessage(), "Use a rule id from `./chaos audit --rules`.");
         }
     }
 
     private static String zones(Yaml place, String where) {
         if (!where.equals(ANY) && !where.matches("[1-9] zones?")) {
-            throw place.problem("'" + where + "' says no number of zones", "Write 'any', or such as '2 zones'.");
+            throw place.problem("invalid number of zones '" + where + "'", "Use 'any' or a number, such as '2 zones'.");
         }
         return where;
     }
@@ -73,7 +77,7 @@ public record ExpectedFlaws(List<KnownFlaw> entries) {
                 throw knownFlaw
                         .place()
                         .problem(
-                                "there is no kind of flaw '" + knownFlaw.kind() + "'",
+                                "unknown kind of finding '" + knownFlaw.kind() + "'",
                                 Nearest.remedy(
                                         knownFlaw.kind().id(),
                                         kinds.stream().map(Flaw.Kind::id).toList()));

@@ -43,7 +43,7 @@ public record LedPods(Selection pods, String follower, Supplier<PodStatus> leadi
         var following =
                 pods.alive().stream().filter(pod -> !pod.name().equals(leader)).toList();
         if (following.isEmpty()) {
-            throw new Problem("no " + follower + " is Ready", "Look at the pods with `./chaos status`.");
+            throw new Problem("no " + follower + " is Ready", "Check the pods with `./chaos status`.");
         }
         return following;
     }

@@ -67,7 +67,7 @@ record ManifestChange(Operation what, String object, Optional<Yaml> content, Map
     Problem misplaced(boolean there) {
         return new Problem(
                 place + ": there is " + (there ? "already an object " : "no object ") + object,
-                "Name an object of the manifests as Kind/name.");
+                "Specify an object from the manifests as Kind/name.");
     }
 
     /** The objects with the change made; throws a {@link Problem} when it speaks of one that is not there, or adds one that is. */

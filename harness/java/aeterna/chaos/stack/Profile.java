@@ -15,17 +15,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How the stack is configured: the values that fill its manifests, and in what its objects are others than they say.
+ * The configuration of a stack: the values for its manifest templates, and patches to the resulting objects.
  *
  * @param name such as {@code recommended}
- * @param values by the names that manifests use, such as {@code postgres.ttl}
- * @param changes in the order in which they are made
- * @param workarounds what could not be deployed as it is written
- * @param expected the flaws that it is known to have
- * @param flavours which it demands, by component
- * @param components those that it has deployed beside the ones that every profile has, by their ids
- * @param testbed for what it is made, by the names of the testbed's options: {@code topology}, {@code timers}
- * @param leftOut the ids of the components that a run does not deploy, because none of its scenarios uses them
+ * @param values the template values by name, such as {@code postgres.instances}
+ * @param changes the patches, in order
+ * @param workarounds the documented settings that could not be deployed as written
+ * @param expected the known issues
+ * @param flavours the required flavour of each component
+ * @param components the ids of optional components to deploy
+ * @param testbed the default testbed options: {@code topology} and {@code timers}
+ * @param leftOut the ids of the components that are not deployed, because no selected scenario uses them
  */
 public record Profile(
         String name,
@@ -71,15 +71,15 @@ public record Profile(
     /**
      * Reads {@code profiles/<name>.yaml}.
      *
-     * @param stack the folder {@code stack/}
+     * @param stack the directory {@code stack/}
      */
     public static Profile read(Path stack, String name) {
         var folder = stack.resolve("profiles");
         var known = names(folder);
         if (!known.contains(name)) {
             throw new Problem(
-                    "there is no profile '" + name + "' in " + folder,
-                    Nearest.remedy(name, known) + " A new one goes into " + folder.resolve(name + ".yaml") + ".");
+                    "unknown profile '" + name + "' in " + folder,
+                    Nearest.remedy(name, known) + " To add a profile, create " + folder.resolve(name + ".yaml") + ".");
         }
         var file = Yaml.read(folder.resolve(name + ".yaml"));
         var earlier = EarlierProfiles.read(stack);
@@ -94,7 +94,7 @@ public record Profile(
                         workarounds.add(earlier.passedOver(name, setting, value));
                     } else if (file.find("basedOn").isPresent() && !values.containsKey(setting)) {
                         throw value.problem(
-                                "the profile this one is based on does not say " + setting,
+                                "the base profile does not define " + setting,
                                 Nearest.remedy(setting, values.keySet()));
                     } else {
                         values.put(setting, value.text());
@@ -134,7 +134,7 @@ public record Profile(
         }
     }
 
-    /** The same with one value changed, which must be there already: a planted defect. */
+    /** A copy with one existing value changed. */
     public Profile with(String key, String value) {
         get(key);
         var changed = new TreeMap<>(values);
@@ -142,28 +142,29 @@ public record Profile(
         return new Profile(name, changed, changes, workarounds, expected, flavours, components, testbed, leftOut);
     }
 
-    /** The same configuration, deployed without exactly those components. */
+    /** A copy that leaves out exactly these components. */
     public Profile without(Set<String> ids) {
         return new Profile(name, values, changes, workarounds, expected, flavours, components, testbed, ids);
     }
 
-    /** The value of that name. */
+    /** The value of a key, such as {@code postgres.synchronousCommit}. Throws a {@link Problem} if it is not defined. */
     public String get(String key) {
         var value = values.get(key);
         if (value == null) {
-            throw new Problem("the profile '" + name + "' does not say " + key, Nearest.remedy(key, values.keySet()));
+            throw new Problem(
+                    "the profile '" + name + "' does not define " + key, Nearest.remedy(key, values.keySet()));
         }
         return value;
     }
 
-    /** The whole number of that name. */
+    /** The value of a key as an integer, such as {@code postgres.instances}. */
     public int number(String key) {
         try {
             return Integer.parseInt(get(key));
         } catch (NumberFormatException notANumber) {
             throw new Problem(
-                    "the profile '" + name + "' says " + key + ": " + get(key) + ", which is not a whole number",
-                    "Write a whole number.",
+                    "the profile '" + name + "' sets " + key + " to " + get(key) + ", which is not an integer",
+                    "Use an integer.",
                     notANumber);
         }
     }

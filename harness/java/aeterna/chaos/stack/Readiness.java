@@ -73,7 +73,7 @@ record Readiness(Map<String, Rollout> rollouts, List<PodStatus> pods, ExpectedFl
                 ? new Look(
                         true,
                         ready + (ready == 1 ? " pod" : " pods") + " ready"
-                                + (ready == pods.size() ? "" : ", " + (pods.size() - ready) + " without a place"))
+                                + (ready == pods.size() ? "" : ", " + (pods.size() - ready) + " unschedulable"))
                 : new Look(false, String.join("; ", pieces));
     }
 
@@ -126,7 +126,7 @@ record Readiness(Map<String, Rollout> rollouts, List<PodStatus> pods, ExpectedFl
 
     /** What is the matter with a pod, in one line. */
     static String said(PodStatus pod) {
-        var state = pod.terminating() ? "is terminating" : pod.node().isEmpty() ? "is on no node" : "is not ready";
+        var state = pod.terminating() ? "is terminating" : pod.node().isEmpty() ? "is not scheduled" : "is not ready";
         return pod.name() + " " + state + (pod.trouble().isEmpty() ? "" : " (" + pod.trouble() + ")");
     }
 }

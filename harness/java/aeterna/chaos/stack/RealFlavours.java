@@ -76,7 +76,7 @@ public record RealFlavours(SortedMap<String, UpstreamComponent> components) {
 
     private static String pinned(Yaml reference) {
         if (!isPinned(reference.text())) {
-            throw reference.problem("'" + reference.text() + "' is no pinned image", "Write it with a tag.");
+            throw reference.problem("the image '" + reference.text() + "' has no tag", "Add a tag.");
         }
         return reference.text();
     }
@@ -91,7 +91,7 @@ public record RealFlavours(SortedMap<String, UpstreamComponent> components) {
         var upstreamComponent = components.get(id);
         if (upstreamComponent == null) {
             throw new Problem(
-                    "there is no component '" + id + "' that has an upstream flavour",
+                    "no upstream image is defined for the component '" + id + "'",
                     Nearest.remedy(id, components.keySet()));
         }
         return upstreamComponent;

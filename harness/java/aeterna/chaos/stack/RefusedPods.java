@@ -70,9 +70,9 @@ final class RefusedPods {
         return Optional.of(said)
                 .filter(found -> !found.isEmpty())
                 .map(found -> new Problem(
-                        "the API server refuses pods of the stack:" + found,
-                        "Mend what it names, such as a quota, a limit or a policy of the namespace " + namespace
-                                + "."));
+                        "the API server rejects pods of the stack:" + found,
+                        "Fix the reported cause, such as a ResourceQuota, LimitRange or admission policy in the namespace "
+                                + namespace + "."));
     }
 
     /** A Deployment's pods are made by a ReplicaSet, whose name begins with its own. */

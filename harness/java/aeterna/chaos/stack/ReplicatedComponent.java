@@ -12,16 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A component of equal replicas, each of which can answer every request: the component is its own way in. */
+/** A component of identical stateless replicas. It is also its own endpoint. */
 public abstract class ReplicatedComponent implements Component, HasPlacement, Endpoint {
     private final String id;
     private final String one;
     private final Selection pods;
     private final Endpoint endpoint;
 
-    /**
-     * @param one how reports call one of them, such as {@code an API replica}
-     */
+    /** @param one the description of one replica in reports, such as {@code an API replica} */
     protected ReplicatedComponent(String id, String one, Selection pods, Endpoint endpoint) {
         this.id = id;
         this.one = one;
@@ -39,18 +37,18 @@ public abstract class ReplicatedComponent implements Component, HasPlacement, En
         return List.of(this);
     }
 
-    /** None of them has a volume. */
+    /** All of its controllers. */
     @Override
     public List<String> stateless() {
         return controllers();
     }
 
-    /** One of its pods. */
+    /** A random Ready pod. */
     public final Target anyPod() {
         return pods.any(one, this::floor);
     }
 
-    /** All of its pods. */
+    /** All Ready pods. */
     public final Target everyPod() {
         return pods.every("all pods of the " + id, failureMode -> Optional.empty());
     }

@@ -57,8 +57,8 @@ public record Selection(Cluster cluster, String namespace, Map<String, String> l
         var alive = alive();
         if (alive.isEmpty()) {
             throw new Problem(
-                    words + " cannot be found: none of " + labels + " in " + namespace + " is Ready",
-                    "Look at the pods with `./chaos status`.");
+                    words + " cannot be found: no pod with the labels " + labels + " in " + namespace + " is Ready",
+                    "Check the pods with `./chaos status`.");
         }
         return alive;
     }

@@ -38,7 +38,7 @@ public record StackDefinition(String namespace, List<ComponentSpec> components) 
         for (var component : components) {
             if (!before.containsAll(component.needs()) || !before.add(component.id())) {
                 throw new IllegalArgumentException(
-                        component.id() + " must come once, and after what it needs: " + component.needs());
+                        component.id() + " must be listed once, after its dependencies: " + component.needs());
             }
         }
     }
@@ -73,7 +73,7 @@ public record StackDefinition(String namespace, List<ComponentSpec> components) 
                 .findFirst()
                 .orElseThrow(() -> new Problem(
                         "the stack has no component '" + id + "'",
-                        "Name one of "
+                        "Use one of "
                                 + components.stream().map(ComponentSpec::id).collect(Collectors.joining(", ")) + "."));
     }
 

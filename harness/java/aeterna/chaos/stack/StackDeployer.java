@@ -90,7 +90,7 @@ final class StackDeployer {
         }
         var operated = !operators.isEmpty() || manifests.stream().anyMatch(text -> text.contains(OPERATED));
         apply(manifests, operated ? OPERATORS_READY : Duration.ZERO, !operators.isEmpty());
-        try (var step = progress.begin("stack: until it is steady", USUALLY)) {
+        try (var step = progress.begin("stack: waiting for steady state", USUALLY)) {
             try {
                 settle(step, components);
                 await(step, components::size, components.size(), () -> {
@@ -128,8 +128,8 @@ final class StackDeployer {
                         !name.equals(profile.name()) || !definition.runs(software, cluster) || outdated.isPresent());
         if (other.isPresent()) {
             var what = other.get().equals(profile.name())
-                    ? outdated.orElse("the one of other flavours")
-                    : "that of profile " + other.get();
+                    ? outdated.orElse("the deployment with other flavours")
+                    : "the deployment of profile " + other.get();
             try (var step = progress.begin("stack: removing " + what, Duration.ofSeconds(40))) {
                 testbed.demandDisposable();
                 step.at(0, 1, "deleting namespace " + namespace);
@@ -139,7 +139,7 @@ final class StackDeployer {
     }
 
     private void install(List<String> operators) {
-        try (var step = progress.begin("stack: installing its operators", Duration.ofSeconds(20))) {
+        try (var step = progress.begin("stack: installing operators", Duration.ofSeconds(20))) {
             for (var i = 0; i < operators.size(); i++) {
                 step.at(i, operators.size(), "operator " + (i + 1) + " of " + operators.size());
                 cluster.apply(operators.get(i));
@@ -152,8 +152,7 @@ final class StackDeployer {
      * @param anyOrder whether later manifests go ahead of a refused one, so that their pods start while the operator does
      */
     private void apply(List<String> manifests, Duration patience, boolean anyOrder) {
-        try (var step =
-                progress.begin("stack: applying its manifests, profile " + profile.name(), Duration.ofSeconds(3))) {
+        try (var step = progress.begin("stack: applying manifests, profile " + profile.name(), Duration.ofSeconds(3))) {
             try {
                 var left = anyOrder ? refusedOf(manifests) : manifests;
                 var done = manifests.size() - left.size();
@@ -268,7 +267,7 @@ final class StackDeployer {
         } else if (steady.isEmpty()) {
             throw new Problem(
                     "the stack was not steady after " + DurationText.of(patience) + ": " + failing + "\n" + diagnosis(),
-                    "Mend what it says, and run again.");
+                    "Fix the reported cause and run again.");
         }
     }
 
@@ -292,7 +291,7 @@ final class StackDeployer {
                             ? "(none)"
                             : String.join("\n", events.subList(Math.max(0, events.size() - EVENTS), events.size())));
         } catch (RuntimeException unreachable) {
-            text.put("nothing more could be looked up:", String.valueOf(unreachable.getMessage()));
+            text.put("further diagnostics are unavailable:", String.valueOf(unreachable.getMessage()));
         }
         return text.entrySet().stream()
                 .map(entry -> entry.getKey() + "\n  " + entry.getValue().replace("\n", "\n  "))
@@ -305,7 +304,7 @@ final class StackDeployer {
     /** The check that does not hold, and since when it has been that one. */
     private static final class Failing {
         private final Timekeeper clock;
-        private Unsteady last = new Unsteady("", "not looked at yet");
+        private Unsteady last = new Unsteady("", "not checked yet");
         private long since;
         private String sinceWallTime = "";
 
@@ -329,7 +328,7 @@ final class StackDeployer {
 
         @Override
         public String toString() {
-            return "'" + last.check() + "' has not held since " + sinceWallTime + " ("
+            return "'" + last.check() + "' has been failing since " + sinceWallTime + " ("
                     + DurationText.of(clock.since(since)) + "): " + last.seen();
         }
     }

@@ -191,7 +191,7 @@ public record StackManifests(
                     .map(ManifestChange::read)
                     .toList();
         } catch (IOException unreadable) {
-            throw new IllegalStateException("it was there a moment ago: " + file, unreadable);
+            throw new IllegalStateException("cannot read " + file, unreadable);
         }
     }
 }

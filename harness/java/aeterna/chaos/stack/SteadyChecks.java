@@ -11,11 +11,11 @@ final class SteadyChecks {
 
     /** A way in answers a question. */
     static SteadyCheck open(Endpoint endpoint) {
-        return SteadyCheck.named("the way in through " + endpoint, () -> {
+        return SteadyCheck.named("endpoint " + endpoint + " is reachable", () -> {
             var reply = endpoint.ping();
             return reply.error().isEmpty()
                     ? new SteadyCheck.Look(true, endpoint + " answers")
-                    : new SteadyCheck.Look(false, "the way in through " + endpoint + " is shut: " + reply.error());
+                    : new SteadyCheck.Look(false, "endpoint " + endpoint + " is unreachable: " + reply.error());
         });
     }
 
@@ -39,7 +39,7 @@ final class SteadyChecks {
         try {
             return check.look();
         } catch (RuntimeException unseen) {
-            return new SteadyCheck.Look(false, "could not be seen: " + unseen.getMessage());
+            return new SteadyCheck.Look(false, "the check failed: " + unseen.getMessage());
         }
     }
 }

@@ -1,5 +1,5 @@
 /**
- * What any stack is: components that describe themselves, profiles, manifests, deploying and steady checks. Knows {@code model},
- * {@code client}, {@code observe} and the ports of {@code cluster}, and no particular stack.
+ * What all stacks share: components, profiles, manifests, deployment and steady checks. It depends on no particular stack. Only types
+ * annotated with {@code @API} are public API.
  */
 package aeterna.chaos.stack;

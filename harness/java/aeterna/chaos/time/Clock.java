@@ -3,15 +3,15 @@ package aeterna.chaos.time;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Tells the time: the half of a {@link Timekeeper} that those need who neither wait nor repeat. Thread-safe. */
+/** The current time, for code that does not wait. See {@link Timekeeper}. Thread-safe. */
 public interface Clock {
-    /** Nanoseconds on a monotonic clock with an arbitrary zero: for durations. */
+    /** Nanoseconds on a monotonic clock with an arbitrary origin. Use it for durations. */
     long nanos();
 
-    /** Wall time: never for durations, only to line up with cluster events. */
+    /** The wall-clock time. Use it only to correlate with cluster events. */
     Instant wallTime();
 
-    /** The time since an earlier reading of {@link #nanos()}. */
+    /** The time elapsed since an earlier result of {@link #nanos()}. */
     default Duration since(long nanos) {
         return Duration.ofNanos(nanos() - nanos);
     }

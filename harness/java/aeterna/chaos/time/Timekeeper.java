@@ -8,35 +8,32 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Tells the time, waits and repeats, by the machine's clocks or by a test's, which runs an hour in a millisecond. Thread-safe. */
+/** A clock that can also wait, poll and schedule tasks. A scenario receives the run's clock as a parameter. Thread-safe. */
 public interface Timekeeper extends Clock {
-    /**
-     * Runs an act at that moment of {@link #nanos()}, or at once when it is past: on a thread of its own, never
-     * waiting for another act.
-     */
+    /** Runs a task on its own thread at that value of {@link #nanos()}, or immediately if that time has passed. */
     void at(long nanos, Runnable act);
 
-    /** Does nothing for that long. */
+    /** Sleeps for the given time. */
     void pause(Duration time) throws InterruptedException;
 
     /**
-     * Does work that may hang: past the limit it is interrupted and left behind.
+     * Runs a task with a timeout. After the timeout, the task is interrupted and abandoned.
      *
-     * @throws TimeoutException when the limit passed
+     * @throws TimeoutException after the timeout
      */
     <T> T within(Duration limit, Callable<T> work) throws Exception;
 
-    /** What is waited for: looks at it once. */
+    /** One poll of a condition. */
     @FunctionalInterface
     interface WaitedFor<T, E extends Exception> {
         T look() throws E, InterruptedException;
     }
 
     /**
-     * Looks at once, after every interval, and for the last time when the limit is over, until it has seen enough.
+     * Polls until the result satisfies {@code enough}: immediately, after every interval, and a last time at the timeout.
      *
-     * @return what the last look saw, enough or not
-     * @throws E what a look throws, which ends the waiting
+     * @return the last result, even if it does not satisfy {@code enough}
+     * @throws E if a poll throws it
      */
     default <T, E extends Exception> T until(
             Duration limit, Duration interval, WaitedFor<T, E> look, Predicate<T> enough)
@@ -51,17 +48,17 @@ public interface Timekeeper extends Clock {
         }
     }
 
-    /** Looks until it is so, as the other one does; false when it was not so at the last look. */
+    /** Polls until the result is true. Returns false after the timeout. */
     default <E extends Exception> boolean until(Duration limit, Duration interval, WaitedFor<Boolean, E> look)
             throws E, InterruptedException {
         return until(limit, interval, look, Boolean::booleanValue);
     }
 
     /**
-     * Looks until it has seen enough; a look that fails has seen nothing yet.
+     * Polls until the result satisfies {@code enough}. A poll that throws an exception is repeated.
      *
-     * @return what was enough, or empty when nothing was within the limit
-     * @throws Problem when interrupted
+     * @return the result; empty after the timeout
+     * @throws Problem if the thread is interrupted
      */
     default <T> Optional<T> eventually(Duration limit, Duration interval, Callable<T> look, Predicate<T> enough) {
         try {
@@ -82,24 +79,24 @@ public interface Timekeeper extends Clock {
         }
     }
 
-    /** Looks every tenth of a second until it is so; a look that fails counts as "not yet". */
+    /** Polls every 100 ms until the result is true. A poll that throws an exception is repeated. Returns false after the timeout. */
     default boolean eventually(Duration limit, Callable<Boolean> look) {
         return eventually(limit, Duration.ofMillis(100), look, Boolean::booleanValue)
                 .isPresent();
     }
 
-    /** Work that is done again and again. */
+    /** A repeated task. */
     interface Repeating extends AutoCloseable {
-        /** It is not begun any more; it may still be under way. */
+        /** Starts no further run of the task. A run in progress continues. */
         @Override
         void close();
     }
 
     /**
-     * Does the same work again and again, never twice at the same time. An exception or an interrupt ends it.
+     * Repeats a task. Runs never overlap. An exception or an interrupt ends the repetition.
      *
-     * @param first when to begin, from now
-     * @param interval from the end of one time to the next
+     * @param first the delay before the first run
+     * @param interval the pause between two runs
      */
     default Repeating every(Duration first, Duration interval, Runnable work) {
         var repeated = new Repeated(this, interval, work);
@@ -107,23 +104,23 @@ public interface Timekeeper extends Clock {
         return repeated;
     }
 
-    /** Hears why a question was not answered. */
+    /** Receives the failures of a repeated query. */
     @FunctionalInterface
     interface Unanswered {
         /**
-         * It came to nothing this time.
+         * Called when the query fails or times out.
          *
-         * @param first whether it was answered the time before
+         * @param first true if the previous query succeeded
          */
         void heard(String why, boolean first);
     }
 
     /**
-     * Asks the same question again and again, whether it is answered or not: at once, on the caller's thread, and from then on by itself.
+     * Repeats a query, also after failures. The first query runs immediately, on the caller's thread.
      *
-     * @param interval from the end of one round to the next
-     * @param limit what one answer may take
-     * @param answered hears every answer, one after another, never one that came too late
+     * @param interval the pause between two queries
+     * @param limit the timeout of one query
+     * @param answered receives each result that arrives in time, in order
      */
     default <T> Repeating ask(
             Duration interval, Duration limit, Callable<T> question, Consumer<T> answered, Unanswered unanswered) {
@@ -132,7 +129,7 @@ public interface Timekeeper extends Clock {
         return repeated;
     }
 
-    /** The machine's own time, its zero being now. */
+    /** The system clock. {@link #nanos()} starts at zero. */
     static Timekeeper system() {
         return new SystemTime();
     }

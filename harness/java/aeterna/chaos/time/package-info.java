@@ -1,2 +1,5 @@
-/** Clocks and waiting: the only home of sleeps, of Awaitility and of the machine's clocks. */
+/**
+ * Clocks, polling and scheduling. No other package sleeps or reads the system clock. Only types annotated with {@code @API} are public
+ * API.
+ */
 package aeterna.chaos.time;

@@ -14,10 +14,7 @@ import okhttp3.HttpUrl;
 import okhttp3.Request;
 import okhttp3.Response;
 
-/**
- * The Aeterna API's way in: a write is a new tenant, acknowledged by 201 once it is committed. Every request is sent once:
- * no retries, no redirects, no second address tried at the same time.
- */
+/** The tenant endpoint of the Aeterna API. A write creates a tenant, and is acknowledged with 201 after the commit. */
 public class HttpEndpoint implements Endpoint {
     private static final Duration QUESTION = Duration.ofSeconds(3);
     private static final Duration LISTING = Duration.ofSeconds(20);

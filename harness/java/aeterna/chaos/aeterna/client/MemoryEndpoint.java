@@ -17,8 +17,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The Aeterna API's way in for agents: a write is a new memory, acknowledged by 201 once the database and the vector store
- * have it; a read is a search, which both of them answer. Every request is sent once.
+ * The memory endpoint of the Aeterna API. A write adds a memory, and is acknowledged with 201 when PostgreSQL and Qdrant have stored it.
+ * A read searches both.
  */
 public class MemoryEndpoint implements Endpoint {
     private static final Duration QUESTION = Duration.ofSeconds(3);
@@ -54,7 +54,7 @@ public class MemoryEndpoint implements Endpoint {
             if (!landmarkIn(http.fetch(searching(), LISTING))) {
                 var made = http.send(adding(LANDMARK), LISTING, HttpEndpoint::written);
                 if (made.outcome() != Op.Outcome.OK) {
-                    throw new IOException("the memory that reads look for could not be made: " + made.error());
+                    throw new IOException("cannot create the memory that reads search for: " + made.error());
                 }
             }
         }
@@ -118,7 +118,7 @@ public class MemoryEndpoint implements Endpoint {
         var read = HttpEndpoint.read(response, body);
         return read.outcome() != Op.Outcome.OK || landmarkIn(body)
                 ? read
-                : Reply.fail("the search was answered and did not find what is there");
+                : Reply.fail("the search succeeded but did not return the stored item");
     }
 
     private static boolean landmarkIn(String body) {

@@ -25,11 +25,10 @@ import okhttp3.Request;
 import okhttp3.Response;
 
 /**
- * OPAL's way in: updates are published to any server; clients that listen, one at each server, must hear of every one.
+ * An OPAL endpoint. Updates are published to any server, and one listener on each server must receive them.
  *
- * <p>A write is a published update, acknowledged by the server that took it; it is kept when every client knows it, having
- * heard of it, or having fetched everything after it was cut off. A read publishes as well, and is well when every client
- * knows in time: an acknowledgement alone says nothing of the other server's clients.
+ * <p>A write publishes an update. It counts as stored when every listener has received it, or has fetched all data after reconnecting. A
+ * read also publishes, and succeeds when every listener receives the update in time.
  */
 public class OpalEndpoint implements Endpoint {
     private static final Duration QUESTION = Duration.ofSeconds(3);
@@ -141,7 +140,7 @@ public class OpalEndpoint implements Endpoint {
                     return published.ofRead();
                 }
             }
-            return Reply.fail("what server " + from + " publishes does not reach a client of server " + to);
+            return Reply.fail("updates from server " + from + " do not reach a client of server " + to);
         } catch (IOException unreachable) {
             return Reply.fail(unreachable.getMessage());
         } catch (InterruptedException stopped) {
@@ -356,7 +355,7 @@ public class OpalEndpoint implements Endpoint {
                 }
                 return update.knownWithin(within)
                         ? reply
-                        : Reply.fail("published, and not known to the client " + update.missing());
+                        : Reply.fail("published, but not delivered to client " + update.missing());
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
                 return Reply.fail("interrupted");

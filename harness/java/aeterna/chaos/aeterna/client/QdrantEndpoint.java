@@ -24,8 +24,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A Qdrant port as a way in: a write is a point, acknowledged once as many replicas as its collection demands have it; a read
- * is a search for a point that is always there. Every request is sent once.
+ * A Qdrant endpoint. A write stores a point, and is acknowledged at the write consistency of the collection. A read searches for a point
+ * that always exists.
  */
 public class QdrantEndpoint implements Endpoint {
     private static final Duration QUESTION = Duration.ofSeconds(3);
@@ -68,7 +68,7 @@ public class QdrantEndpoint implements Endpoint {
         try (var http = new HttpOnce(Op.Connection.NEW)) {
             var made = http.send(put(LANDMARK, Map.of("key", LANDMARK)), LISTING, QdrantEndpoint::written);
             if (made.outcome() != Op.Outcome.OK) {
-                throw new IOException("the point that searches look for could not be made: " + made.error());
+                throw new IOException("cannot create the point that reads search for: " + made.error());
             }
         }
         return new QdrantSession(new HttpOnce(connection));
@@ -180,7 +180,7 @@ public class QdrantEndpoint implements Endpoint {
         return answered.outcome() != Op.Outcome.OK
                         || id(LANDMARK).equals(result(body).path(0).path("id").asString(""))
                 ? answered
-                : Reply.fail("the search was answered and did not find what is there");
+                : Reply.fail("the search succeeded but did not return the stored item");
     }
 
     private static JsonNode result(String body) {

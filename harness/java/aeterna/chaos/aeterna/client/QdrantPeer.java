@@ -13,7 +13,7 @@ import okhttp3.Request;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 
-/** One Qdrant peer's own word about the cluster, and what an operator asks of it. Thread-safe; keeps no connections. */
+/** A client for the cluster API of one Qdrant peer. Thread-safe; keeps no connections. */
 public class QdrantPeer {
     /** A peer answers from memory in milliseconds; the rest is for a busy machine of ours. */
     private static final Duration LOOK = Duration.ofSeconds(2);
@@ -171,7 +171,7 @@ public class QdrantPeer {
         try {
             return HttpOnce.JSON.readTree(fetch(LOOK, builder(path).get())).path("result");
         } catch (JacksonException malformed) {
-            throw new IOException(root + path + " answered no JSON: " + malformed.getMessage(), malformed);
+            throw new IOException(root + path + " returned invalid JSON: " + malformed.getMessage(), malformed);
         }
     }
 

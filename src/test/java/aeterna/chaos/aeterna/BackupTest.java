@@ -92,7 +92,7 @@ class BackupTest {
         archiver = "f|30|000000020000000000000009|-";
         assertThat(backup.archiving().look()).satisfies(look -> {
             assertThat(look.steady()).isFalse();
-            assertThat(look.seen()).contains("30 files wait");
+            assertThat(look.seen()).contains("30 WAL files are waiting");
         });
     }
 
@@ -105,7 +105,7 @@ class BackupTest {
 
     @Test
     void aBackupThatSucceededIsThere() {
-        assertThat(backup.fullBackup().look().seen()).isEqualTo("full backup of 2026-05-01T02:00:09Z");
+        assertThat(backup.fullBackup().look().seen()).isEqualTo("base backup from 2026-05-01T02:00:09Z");
 
         cluster.objects.put(OBJECT_STORE, window("\"lastFailedBackupTime\":\"2026-05-01T02:00:09Z\""));
         cluster.objects.put(CLUSTER, cluster("aeterna-postgres-2", lastBackup("LastBackupFailed", "no space left")));
@@ -181,7 +181,7 @@ class BackupTest {
 
         assertThatThrownBy(() -> backup.restoreTo(Instant.EPOCH))
                 .isInstanceOf(Problem.class)
-                .hasMessageContaining("as of 1970-01-01T00:00:00Z could not be restored: it gave up")
+                .hasMessageContaining("as of 1970-01-01T00:00:00Z could not be restored: the recovery Job failed")
                 .hasMessageContaining("recovery ended before");
     }
 

@@ -70,7 +70,7 @@ class CacheTest {
         cluster.change("aeterna-dragonfly-0", false, false, "x", 1);
         assertThatThrownBy(() -> cache.primary().resolve(new Random(1)))
                 .isInstanceOf(Problem.class)
-                .hasMessageContaining("already damaged");
+                .hasMessageContaining("already unhealthy");
     }
 
     @Test
@@ -115,7 +115,7 @@ class CacheTest {
         var look = cache.replicasCaughtUp(1).look();
 
         assertThat(look.steady()).isFalse();
-        assertThat(look.seen()).startsWith("the way in through the cache is shut");
+        assertThat(look.seen()).startsWith("endpoint cache is unreachable");
     }
 
     @Test
@@ -136,6 +136,6 @@ class CacheTest {
         new Cache(cluster, "aeterna", Cache.By.NONE, new CacheEndpoint("cache", "127.0.0.1:1")).tellWaits(told::add);
         assertThat(told).isEmpty();
         cache.tellWaits(told::add);
-        assertThat(told).containsExactly(Wait.cause("no pod of the cache is its primary"));
+        assertThat(told).containsExactly(Wait.cause("the cache has no primary"));
     }
 }

@@ -37,21 +37,21 @@ class FailoverWaitsTest {
         assertThat(new FailoverWaits(CHOSEN, lease("10:01:45"), Set.of("pg-2"), true).all())
                 .containsExactly(
                         Wait.cause(
-                                "pg-2 may not take over: the instance manager of pg-1 still renewed the primary's lease"
+                                "pg-2 cannot be promoted: the instance manager of pg-1 still renewed the primary's lease"
                                         + " 45 s after its successor was chosen"),
-                        Wait.circumstance("the operator says: Failing over (Failing over from pg-1 to pg-2)"));
+                        Wait.circumstance("the operator reports: Failing over (Failing over from pg-1 to pg-2)"));
     }
 
     @Test
     void oneThatNobodyRenewsIsOnlyWaitedFor() {
         assertThat(withoutThePrimary(CHOSEN, true))
                 .startsWith(
-                        Wait.cause("pg-2 may not take over before it has seen the lease of pg-1 unchanged for 15 s"));
+                        Wait.cause("pg-2 cannot be promoted until it has seen the lease of pg-1 unchanged for 15 s"));
     }
 
     @Test
     void anOperatorThatDoesNotActIsTheCause() {
-        var notBegun = "the primary pg-1 is not Ready, and the operator has not begun a failover";
+        var notBegun = "the primary pg-1 is not Ready, and the operator has not started a failover";
         assertThat(withoutThePrimary(status("pg-1", CloudNativePg.HEALTHY), true))
                 .containsExactly(Wait.cause(notBegun));
         assertThat(withoutThePrimary(status("pg-1", "an error while interacting with plugins"), true))
@@ -72,12 +72,12 @@ class FailoverWaitsTest {
     @Test
     void aSuccessorWithTheLeaseIsStillToBePromoted() {
         assertThat(new FailoverWaits(CHOSEN, json("{'holderIdentity': 'pg-2'}"), Set.of("pg-2"), true).all())
-                .startsWith(Wait.cause("pg-2 holds the primary's lease, and its promotion is not over yet"));
+                .startsWith(Wait.cause("pg-2 holds the primary's lease, but its promotion has not finished"));
     }
 
     @Test
     void aPhaseThatNotEveryFailoverHasIsASymptom() {
         assertThat(withoutThePrimary(status("pg-1", "Not enough disk space"), true))
-                .endsWith(Wait.symptom("the operator says: Not enough disk space"));
+                .endsWith(Wait.symptom("the operator reports: Not enough disk space"));
     }
 }

@@ -41,7 +41,7 @@ class LostInstancesTest {
                 "aeterna-postgres-3", "{\"message\":\"entering standby mode\"}\n{\"message\":\"" + said + "\"}");
 
         assertThat(lostInstances.help())
-                .hasValue("aeterna-postgres-3 is ahead of the primary since an earlier failover, and is cloned anew");
+                .hasValue("aeterna-postgres-3 diverged from the primary in an earlier failover and is being recreated");
         assertThat(applied)
                 .singleElement()
                 .asString()

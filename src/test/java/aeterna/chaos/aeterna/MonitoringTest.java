@@ -131,8 +131,11 @@ class MonitoringTest {
 
     @Test
     void isSteadyWhenEverythingIsSeenAndNothingFires() {
-        for (var check :
-                List.of("every target is up", "every rule can fire", "alerts are taken", "nothing is alarming")) {
+        for (var check : List.of(
+                "every target is up",
+                "every rule can fire",
+                "Prometheus is connected to Alertmanager",
+                "no alert is firing")) {
             assertThat(look(check))
                     .satisfies(look -> assertThat(look.steady())
                             .as("%s: %s", check, look.seen())
@@ -147,7 +150,7 @@ class MonitoringTest {
 
         answers.put("targets", targets("up"));
         cluster.pod("aeterna-2", "node-1", Map.of("app.kubernetes.io/name", "aeterna"));
-        assertThat(look("every target is up")).isEqualTo(new SteadyCheck.Look(false, "api aeterna-2 is not asked"));
+        assertThat(look("every target is up")).isEqualTo(new SteadyCheck.Look(false, "api aeterna-2 is not scraped"));
     }
 
     /** The page's own alert on cnpg_replication_lag_bytes is one of these. */
@@ -156,7 +159,7 @@ class MonitoringTest {
         answers.put("query", there("a_metric"));
 
         assertThat(look("every rule can fire"))
-                .isEqualTo(new SteadyCheck.Look(false, "B speaks of b_metric, which no target exports"));
+                .isEqualTo(new SteadyCheck.Look(false, "B uses b_metric, which no target exports"));
     }
 
     @Test
@@ -174,14 +177,14 @@ class MonitoringTest {
             {"alerts":[{"labels":{"alertname":"A","pod":"p"},"state":"STATE","activeAt":"2026-01-02T03:04:05.678901234Z"}]}\
             """;
         answers.put("alerts", alert.replace("STATE", "pending"));
-        assertThat(look("nothing is alarming").steady()).isTrue();
+        assertThat(look("no alert is firing").steady()).isTrue();
         assertThat(prometheus.alerts()).singleElement().satisfies(one -> {
             assertThat(one.firing()).isFalse();
             assertThat(one.since()).isEqualTo(Instant.parse("2026-01-02T03:04:05.678901234Z"));
         });
 
         answers.put("alerts", alert.replace("STATE", "firing"));
-        assertThat(look("nothing is alarming"))
+        assertThat(look("no alert is firing"))
                 .isEqualTo(new SteadyCheck.Look(false, "A {pod=p} fires, since 2026-01-02T03:04:05.678901234Z"));
     }
 
@@ -189,7 +192,7 @@ class MonitoringTest {
     void nobodyTakesAlerts() {
         answers.put("alertmanagers", "{\"activeAlertmanagers\":[]}");
 
-        assertThat(look("alerts are taken").steady()).isFalse();
+        assertThat(look("Prometheus is connected to Alertmanager").steady()).isFalse();
     }
 
     @Test

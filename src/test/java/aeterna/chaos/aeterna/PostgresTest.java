@@ -103,7 +103,7 @@ class PostgresTest {
     @Test
     void theOperatorIsAtRestOnceItsConnectionsAreClosed() {
         var looks = new AtomicInteger(7);
-        assertThat(postgres.operatorAtRest().look().seen()).isEqualTo("it is not Ready");
+        assertThat(postgres.operatorAtRest().look().seen()).isEqualTo("the operator is not Ready");
         for (var name : List.of("manager-1", "manager-2")) {
             cluster.pod("cnpg-system", name, "node-1", Map.of("app.kubernetes.io/name", "cloudnative-pg"));
         }
@@ -138,7 +138,7 @@ class PostgresTest {
 
         assertThatThrownBy(() -> postgres.primary().resolve(chance))
                 .isInstanceOf(Problem.class)
-                .hasMessageContaining("already damaged: aeterna-postgres-2");
+                .hasMessageContaining("already unhealthy: aeterna-postgres-2");
     }
 
     @Test
@@ -235,7 +235,7 @@ class PostgresTest {
 
         cluster.exec = command -> command.contains("kill -TERM") ? "97\n" : waiting + "full||100\n";
         assertThat(postgres.help())
-                .hasValue("97 sessions of aeterna-postgres-2 still waited for a standby, and were ended");
+                .hasValue("97 sessions of aeterna-postgres-2 were still waiting for a standby and were terminated");
     }
 
     @Test

@@ -44,7 +44,7 @@ class PostgresWaitsTest {
         assertThat(PostgresWaits.unanswered("pg-1", failed + "FATAL:  sorry, too many clients already"))
                 .isEqualTo(Wait.symptom("no connection is left at pg-1, not even for its superuser"));
         assertThat(PostgresWaits.unanswered("pg-1", failed + "no socket"))
-                .isEqualTo(Wait.circumstance("pg-1 does not say what it waits for: psql … ended with 2: no socket"));
+                .isEqualTo(Wait.circumstance("pg-1 did not report its wait events: psql … ended with 2: no socket"));
     }
 
     @Test

@@ -199,7 +199,7 @@ class QdrantTest {
 
         assertThatThrownBy(() -> qdrant.leader().resolve(chance))
                 .isInstanceOf(Problem.class)
-                .hasMessageContaining("aeterna-qdrant-0 follows nobody in term 4")
+                .hasMessageContaining("aeterna-qdrant-0 follows no leader in term 4")
                 .hasMessageContaining("aeterna-qdrant-2 follows aeterna-qdrant-2");
     }
 
@@ -262,7 +262,7 @@ class QdrantTest {
     void isNotSteadyBeforeTheCollectionIsThere() {
         collection = false;
 
-        assertThat(seen()).containsExactly("the collection aeterna_memories is not there yet");
+        assertThat(seen()).containsExactly("the collection aeterna_memories does not exist yet");
     }
 
     @Test

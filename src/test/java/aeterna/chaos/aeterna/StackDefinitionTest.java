@@ -72,6 +72,7 @@ class StackDefinitionTest {
     @Test
     void aComponentComesAfterWhatItNeeds() {
         assertThatThrownBy(() -> new StackDefinition("aeterna", List.of(Api.SPEC, Postgres.SPEC)))
-                .hasMessageContaining("api must come once, and after what it needs: [postgres, pooler, qdrant, cache]");
+                .hasMessageContaining(
+                        "api must be listed once, after its dependencies: [postgres, pooler, qdrant, cache]");
     }
 }

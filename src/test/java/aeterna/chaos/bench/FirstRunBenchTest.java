@@ -69,7 +69,7 @@ class FirstRunBenchTest {
                 .contains(
                         "1      2.0  image base: Debian bookworm",
                         "0      4.0  image node: compiling etcd",
-                        "0      6.0  until the verdict was told; exit code 3",
+                        "0      6.0  until the verdict; exit code 3",
                         "The run's last lines:",
                         "a line that ends nothing: done in no time")
                 .hasSize(12);

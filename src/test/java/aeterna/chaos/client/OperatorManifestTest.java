@@ -58,7 +58,7 @@ class OperatorManifestTest {
     void aFileThatIsNotThereIsToldBeforeAnythingElse() {
         assertThatThrownBy(() -> OperatorManifest.check("no/such.yaml"))
                 .isInstanceOf(Problem.class)
-                .hasMessageContaining("the operator's manifest 'no/such.yaml' is not there");
+                .hasMessageContaining("the operator's manifest 'no/such.yaml' does not exist");
         assertThatCode(() -> OperatorManifest.check("https://example.invalid/operator.yaml"))
                 .doesNotThrowAnyException();
     }

@@ -98,7 +98,7 @@ class ProbeImageTest {
         var lines = new ArrayList<String>();
         for (var line = said.readLine(); line != null; line = said.readLine()) {
             lines.add(line);
-            if (line.startsWith("to be asked on port ")) {
+            if (line.startsWith("listening on port ")) {
                 return Integer.parseInt(line.replaceAll("\\D", ""));
             }
         }

@@ -160,7 +160,7 @@ class ProbesTest {
                         .filter(Entry.Observed.class::isInstance)
                         .map(entry -> ((Entry.Observed) entry).what()))
                 .hasSize(2)
-                .contains("its clock is known to ± 0.7 s");
+                .contains("clock uncertainty ± 0.7 s");
     }
 
     @Test
@@ -186,7 +186,8 @@ class ProbesTest {
         rig.restart(probes.pods().get(1).pod().name());
         rig.time.pass(Duration.ofSeconds(1));
 
-        assertThat(rig.voided()).containsExactly("the probe in zone-b was restarted: what its clients saw is lost");
+        assertThat(rig.voided())
+                .containsExactly("the probe in zone-b was restarted: the results of its clients are lost");
         assertThat(probes.heard().look().steady()).isFalse();
         finish(running, Duration.ZERO);
         assertThat(running.readBack()).extracting(Entry.ReadBack::client).allMatch(name -> name.contains("zone-a"));
@@ -205,7 +206,7 @@ class ProbesTest {
         rig.lose(gone);
         rig.time.pass(Duration.ofSeconds(1));
 
-        assertThat(rig.voided()).containsExactly("the probe in zone-a is gone: what its clients saw is lost");
+        assertThat(rig.voided()).containsExactly("the probe in zone-a is gone: the results of its clients are lost");
         running.close();
         assertThat(probes.endpoint("orders").ping().error()).isEmpty();
         assertThat(probes.pods()).hasSize(2).noneMatch(pod -> pod.pod().name().equals(gone));
@@ -235,7 +236,7 @@ class ProbesTest {
         rig.time.pass(Duration.ofSeconds(5));
         assertThat(running.idle()).isFalse();
         running.close();
-        assertThat(rig.voided()).hasSize(2).allMatch(why -> why.contains("has not told all by the end"));
+        assertThat(rig.voided()).hasSize(2).allMatch(why -> why.contains("had not delivered all results by the end"));
     }
 
     @Test
@@ -270,10 +271,10 @@ class ProbesTest {
         assertThat(rig.stored).containsExactly("one");
         rig.stored.add("never");
         assertThat(orders.prove("two", "never").error())
-                .isEqualTo("what is read back has values that were never written");
+                .isEqualTo("the read-back contains values that were never written");
         assertThatThrownBy(() -> orders.open(Op.Connection.NEW))
                 .isInstanceOf(Problem.class)
-                .hasMessage("orders is only reached from inside the cluster");
+                .hasMessage("orders is reachable only from inside the cluster");
     }
 
     @Test

@@ -70,7 +70,7 @@ class VictimsNodesTest {
         return rig.entries.stream()
                 .filter(Entry.Observed.class::isInstance)
                 .map(entry -> ((Entry.Observed) entry).what())
-                .filter(what -> what.contains("beside pods"))
+                .filter(what -> what.contains("with pods that"))
                 .toList();
     }
 
@@ -87,7 +87,7 @@ class VictimsNodesTest {
     void zonesOfTheirOwnMatterMoreAndThenTheRunSaysSo() {
         victim("web", "node-2", "ReplicaSet/web-5f");
         victim("db", "node-4", "StatefulSet/db");
-        assertThat(said()).singleElement().asString().startsWith("is on node-2 beside pods that may be hit");
+        assertThat(said()).singleElement().asString().startsWith("is on node-2 with pods that the fault may target");
         assertThat(jobs.get(0)).contains("affinity: {}");
     }
 

@@ -43,8 +43,8 @@ class ExpectedFlawsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'pendin: {x: {any: y}}', 'p.yaml:1: there is no kind of flaw ''pendin'''",
-        "'pending: {x: {two: y}}', 'p.yaml:1: ''two'' says no number of zones'"
+        "'pendin: {x: {any: y}}', 'p.yaml:1: unknown kind of finding ''pendin'''",
+        "'pending: {x: {two: y}}', 'p.yaml:1: invalid number of zones ''two'''"
     })
     void whatNobodyKnowsIsNamedWithItsLine(String text, String message) {
         assertThatThrownBy(() -> ExpectedFlaws.read(Yaml.parse("p.yaml", text)).requireKinds(Flaw.Kind.ofStacks()))

@@ -173,7 +173,7 @@ class PartialStackTest {
             assertThat(stack.backup().id()).isEqualTo("backup");
             assertThatThrownBy(stack::opal)
                     .isInstanceOf(Problem.class)
-                    .hasMessage("the scenario uses opal, which its @Uses does not name");
+                    .hasMessage("the scenario uses opal, which its @Uses does not declare");
             assertThatThrownBy(stack.api()::memories).hasMessageContaining("uses qdrant and cache");
         }
     }

@@ -35,7 +35,7 @@ class RefusedPodsTest {
         time.pass(Duration.ofSeconds(6));
         assertThat(refused.lasting())
                 .hasValueSatisfying(problem ->
-                        assertThat(problem).hasMessage("the API server refuses pods of the stack:\n  web: " + QUOTA));
+                        assertThat(problem).hasMessage("the API server rejects pods of the stack:\n  web: " + QUOTA));
     }
 
     @Test

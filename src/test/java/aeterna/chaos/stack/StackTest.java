@@ -91,7 +91,7 @@ class StackTest {
         cluster.rollouts.removeIf(rollout -> rollout.name().equals("aeterna"));
         cluster.rollouts.add(rollout("aeterna", 3, 3, false));
 
-        assertThat(stack.everythingReady().look().seen()).contains("newest specification not yet read");
+        assertThat(stack.everythingReady().look().seen()).contains("latest spec not yet observed");
     }
 
     @Test
@@ -99,7 +99,7 @@ class StackTest {
         var look = stack.everythingReady().look();
 
         assertThat(look.steady()).isFalse();
-        assertThat(look.seen()).startsWith("the way in through postgres is shut: 08001");
+        assertThat(look.seen()).startsWith("endpoint postgres is unreachable: 08001");
     }
 
     @Test
@@ -115,7 +115,7 @@ class StackTest {
 
         assertThatThrownBy(() -> stack.deploy(SILENT, Duration.ofMillis(700)))
                 .isInstanceOf(Problem.class)
-                .hasMessageContaining("'qdrant: rolled out' has not held since")
+                .hasMessageContaining("'qdrant: rolled out' has been failing since")
                 .hasMessageContaining("aeterna-qdrant: 2 of 3 ready")
                 .hasMessageContaining("aeterna-1 is not ready (CrashLoopBackOff)")
                 .hasMessageContaining("PG_HOST is not set")
@@ -134,8 +134,8 @@ class StackTest {
 
         assertThat(stack.steady(stack.qdrant()).look().seen()).isEqualTo("aeterna-qdrant-2 is terminating");
         assertThat(stack.steady(stack.api()).look().seen())
-                .isEqualTo("aeterna-5d8f-x is on no node (CrashLoopBackOff)");
-        assertThat(stack.steady(stack.pooler()).look().seen()).startsWith("the way in through pooler is shut");
+                .isEqualTo("aeterna-5d8f-x is not scheduled (CrashLoopBackOff)");
+        assertThat(stack.steady(stack.pooler()).look().seen()).startsWith("endpoint pooler is unreachable");
     }
 
     @Test
@@ -144,7 +144,7 @@ class StackTest {
         cluster.rollouts.add(rollout("aeterna", 3, 0, true));
 
         assertThatThrownBy(() -> stack.deploy(SILENT, Duration.ofMillis(700)))
-                .hasMessageContaining("'qdrant: set up' has not held since");
+                .hasMessageContaining("'qdrant: set up' has been failing since");
     }
 
     /** Upstream's operator would make pods of the same names as those that are there. */
@@ -178,7 +178,7 @@ class StackTest {
         assertThatThrownBy(
                         () -> stack(new ForeignTestbed(cluster), "recommended").deploy(SILENT, Duration.ofMillis(1)))
                 .isInstanceOf(Problem.class)
-                .hasMessageContaining("is not the harness's own, so nothing of it is deleted");
+                .hasMessageContaining("is an existing cluster");
         assertThat(cluster.acts).isEmpty();
     }
 
@@ -205,7 +205,7 @@ class StackTest {
     void aProfileRefusesNamesThatItDoesNotHave() {
         assertThatThrownBy(() -> Profile.read(FOLDER, "as-documentd"))
                 .isInstanceOf(Problem.class)
-                .hasMessageContaining("no profile 'as-documentd'");
+                .hasMessageContaining("unknown profile 'as-documentd'");
         assertThatThrownBy(() -> stack.profile().with("postgres.tll", "5"))
                 .isInstanceOf(Problem.class)
                 .hasMessageContaining("does not say postgres.tll");

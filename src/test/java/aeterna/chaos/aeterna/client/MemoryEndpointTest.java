@@ -130,7 +130,7 @@ class MemoryEndpointTest {
 
             assertThat(clientSession.read(DEADLINE)).satisfies(reply -> {
                 assertThat(reply.outcome()).isEqualTo(Outcome.FAIL);
-                assertThat(reply.error()).contains("did not find");
+                assertThat(reply.error()).contains("did not return the stored item");
             });
         }
         assertThat(entrance().ping().outcome())

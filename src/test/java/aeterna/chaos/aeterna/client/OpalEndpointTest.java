@@ -65,7 +65,7 @@ class OpalEndpointTest {
             assertThat(clientSession.write("w-0", DEADLINE).outcome()).isEqualTo(Outcome.OK);
             var read = clientSession.read(DEADLINE);
             assertThat(read.outcome()).isEqualTo(Outcome.FAIL);
-            assertThat(read.error()).isEqualTo("published, and not known to the client opal 1");
+            assertThat(read.error()).isEqualTo("published, but not delivered to client opal 1");
             assertThat(entrance.storedKeys("w-")).isEmpty();
         }
     }
@@ -154,8 +154,7 @@ class OpalEndpointTest {
         assertThat(entrance.across(1, 0).outcome()).isEqualTo(Outcome.OK);
 
         FakeOpal.part(one, other);
-        assertThat(entrance.across(0, 1).error())
-                .isEqualTo("what server 0 publishes does not reach a client of server 1");
+        assertThat(entrance.across(0, 1).error()).isEqualTo("updates from server 0 do not reach a client of server 1");
 
         other.close();
         assertThat(entrance.across(0, 1).error()).contains("could not subscribe");

@@ -141,7 +141,7 @@ class QdrantEndpointTest {
             forgetful = true;
             assertThat(clientSession.read(DEADLINE)).satisfies(reply -> {
                 assertThat(reply.outcome()).isEqualTo(Outcome.FAIL);
-                assertThat(reply.error()).contains("did not find");
+                assertThat(reply.error()).contains("did not return the stored item");
             });
         }
         assertThat(entrance().ping().outcome())
