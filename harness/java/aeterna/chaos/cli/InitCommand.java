@@ -1,6 +1,7 @@
 package aeterna.chaos.cli;
 
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.own.ManifestSource;
 import aeterna.chaos.own.OwnManifests;
 import aeterna.chaos.own.StackDraft;
 import aeterna.chaos.own.StackFile;
@@ -8,52 +9,65 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.json.JsonMapper;
 
-/** Writes the file that describes a stack of one's own. */
+/** Generates the stack file of a custom stack. */
 @Command(
         name = "init",
-        description = "Write the file that describes a stack of your own, from its manifests: its clients, who leads,"
-                + " what it promises. What had to be guessed is marked.",
+        description = {
+            "Generate a stack.yaml from manifests, a Helm chart or a kustomization.",
+            "The file lists clients, leaders and promises. Comments mark every guess."
+        },
         footer = {
             "",
-            "From a cluster: kubectl get deploy,sts,svc,secrets -n shop -o yaml | ./chaos init - --stack-name shop",
+            "From a cluster: kubectl get deploy,sts,svc,secrets -n shop -o yaml | ./chaos init -",
             "Then: ./chaos run --stack stack.yaml"
         })
 final class InitCommand implements Runnable {
-    private static final String INPUT = "-";
-
-    /** The names that kustomize looks for. */
-    private static final List<String> KUSTOMIZATIONS =
-            List.of("kustomization.yaml", "kustomization.yml", "Kustomization");
+    private static final String STANDARD_STREAM = "-";
 
     private final CliContext cliContext;
 
     @Parameters(
-            paramLabel = "FILE|FOLDER|-",
-            description = "Manifests, a chart, a folder with a kustomization.yaml; - for what a program prints.")
+            paramLabel = "FILE|DIRECTORY|-",
+            description =
+                    "Manifests, a Helm chart, or a directory with a kustomization.yaml. Use - to read the objects of"
+                            + " a running stack from standard input.")
     private String source;
 
     @Option(
             names = "--stack-name",
             paramLabel = "NAME",
-            description = "What it is called (default: the folder's name).")
+            description =
+                    "The name of the stack and of its Helm release (default: the directory's name, or the namespace"
+                            + " for standard input).")
     private String name;
+
+    @Option(
+            names = {"-f", "--values"},
+            paramLabel = "FILE",
+            description = "A values file for the chart. Repeatable.")
+    private List<Path> values = new ArrayList<>();
+
+    @Option(
+            names = "--set",
+            paramLabel = "KEY=VALUE",
+            description = "A value for the chart, as for Helm's --set. Repeatable.")
+    private List<String> set = new ArrayList<>();
 
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FILE",
             defaultValue = "stack.yaml",
-            description = "Where to write it; - for the terminal (default: ${DEFAULT-VALUE}).")
+            description = "The file to write, or - for standard output (default: ${DEFAULT-VALUE}).")
     private String output;
 
-    @Option(names = "--force", description = "Replace a file that is there.")
+    @Option(names = "--force", description = "Overwrite an existing file.")
     private boolean force;
 
     InitCommand(CliContext cliContext) {
@@ -63,64 +77,89 @@ final class InitCommand implements Runnable {
     @Override
     public void run() {
         var target = Path.of(output).toAbsolutePath().normalize();
-        if (!output.equals(INPUT) && Files.exists(target) && !force) {
-            throw new Problem(output + " is there already", "Name another with --output, or replace it with --force.");
+        if (!output.equals(STANDARD_STREAM) && Files.exists(target) && !force) {
+            throw new Problem(
+                    output + " already exists", "Choose another file with --output, or overwrite it with --force.");
         }
-        var text = (source.equals(INPUT) ? fromInput() : fromFiles(target)).text();
-        if (output.equals(INPUT)) {
+        checkArguments();
+        var directory = Optional.ofNullable(target.getParent()).orElse(target);
+        var draft = source.equals(STANDARD_STREAM) ? fromInput() : fromFiles(directory);
+        var text = draft.verifiedText(directory, schema(directory), cliContext.programs());
+        if (output.equals(STANDARD_STREAM)) {
             cliContext.console().out().print(text);
             return;
         }
         try {
             Files.writeString(target, text);
         } catch (IOException refused) {
-            throw new Problem(output + " cannot be written", "Name another with --output.", refused);
+            throw new Problem("cannot write " + output, "Check that its directory exists and is writable.", refused);
         }
         cliContext
                 .console()
                 .out()
-                .println("wrote " + output + "; look through it, then: ./chaos run --stack " + output);
+                .println("Wrote " + output + ". Review its comments, then run: ./chaos run --stack " + output);
+    }
+
+    private void checkArguments() {
+        if (!source.equals(STANDARD_STREAM) && !Files.exists(Path.of(source))) {
+            throw new Problem(source + " does not exist", "Specify manifests, a Helm chart or a kustomization.");
+        }
+        if (!(values.isEmpty() && set.isEmpty())
+                && ManifestSource.Kind.of(Path.of(source)) != ManifestSource.Kind.HELM) {
+            throw new Problem(
+                    "--values and --set apply only to a Helm chart",
+                    "Remove them, or specify a directory with a Chart.yaml.");
+        }
+    }
+
+    /** A relative path within a checkout, so that the file can be committed there; otherwise a file URL. */
+    private String schema(Path directory) {
+        var schema = cliContext.home().resolve("docs/stack.schema.json");
+        var relative = directory.relativize(schema).toString();
+        return directory.startsWith(cliContext.home()) && !relative.contains(" ")
+                ? relative
+                : schema.toUri().toString();
     }
 
     private StackDraft fromInput() {
         try {
             var manifests =
                     OwnManifests.parse("standard input", new String(System.in.readAllBytes(), StandardCharsets.UTF_8));
-            return new StackDraft(named("stack"), Optional.empty(), manifests);
+            return new StackDraft(
+                    named(StackDraft.namespaceOf(manifests).orElse("stack")), Optional.empty(), manifests);
         } catch (IOException brokenOff) {
-            throw new Problem("standard input broke off", "Run it again.", brokenOff);
+            throw new Problem(
+                    "cannot read standard input", "Save the manifests to a file, and specify that.", brokenOff);
         }
     }
 
-    private StackDraft fromFiles(Path target) {
+    private StackDraft fromFiles(Path directory) {
         var from = Path.of(source).toAbsolutePath().normalize();
-        if (!Files.exists(from)) {
-            throw new Problem("there is no " + source, "Name a file or folder with manifests.");
-        }
-        var folder = Optional.ofNullable(target.getParent()).orElse(target);
-        var relative = folder.relativize(from).toString();
-        var kind = Files.exists(from.resolve("Chart.yaml"))
-                ? "helm"
-                : KUSTOMIZATIONS.stream().anyMatch(name -> Files.exists(from.resolve(name)))
-                        ? "kustomize"
-                        : "manifests";
-        // As JSON has it, whatever is in the name: YAML reads that too.
-        var deploy =
-                "{" + kind + ": " + JsonMapper.shared().writeValueAsString(relative.isEmpty() ? "." : relative) + "}";
-        var own = Files.isDirectory(from)
+        var deploy = StackDraft.deployKey(from, values, set, directory);
+        var packaged = from.toString().endsWith(".tgz");
+        var namesake = Files.isDirectory(from) || packaged
                 ? from
                 : Optional.ofNullable(from.getParent()).orElse(from);
-        var called = named(String.valueOf(own.getFileName()));
-        return new StackDraft(
-                called,
-                Optional.of(deploy),
-                OwnManifests.of(StackFile.source(deploy, folder), called, cliContext.programs()));
+        var stack = named(String.valueOf(namesake.getFileName()).replaceFirst("(-v?\\d.*)?\\.tgz$", ""));
+        try {
+            return new StackDraft(
+                    stack,
+                    Optional.of(deploy),
+                    OwnManifests.of(StackFile.source(deploy, directory), stack, cliContext.programs()));
+        } catch (Problem unreadable) {
+            // The 'deploy' key is not in a file yet, so its position means nothing to the user.
+            var message = unreadable.getMessage().replaceFirst("^deploy:1: ", "");
+            throw new Problem(
+                    message,
+                    unreadable.remedy()
+                            + (message.startsWith("helm failed")
+                                    ? " Pass required values with --values or --set."
+                                    : ""),
+                    unreadable);
+        }
     }
 
-    /** The name that is given, or another made one that Kubernetes takes. */
     private String named(String otherwise) {
-        var text = name == null ? otherwise : name;
-        var legal = text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-|-$", "");
-        return legal.isEmpty() ? "stack" : legal;
+        return StackDraft.validName(name == null ? otherwise : name);
     }
 }

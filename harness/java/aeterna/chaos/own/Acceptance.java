@@ -67,10 +67,10 @@ record Acceptance(Cluster cluster, StackFile file, OwnManifests manifests, Map<S
                 OwnManifests.title(object) + " was rejected: "
                         + (refusal.field().isEmpty() || said.contains(refusal.field()) ? "" : refusal.field() + ": ")
                         + said,
-                remedy(object, said));
+                remedy(object, refusal.field(), said));
     }
 
-    private String remedy(Yaml object, String said) {
+    private String remedy(Yaml object, String field, String said) {
         if (said.startsWith("namespaces ")) {
             return "Remove the namespace to use " + file.namespace() + ", or add that Namespace to the manifests.";
         }
@@ -82,7 +82,7 @@ record Acceptance(Cluster cluster, StackFile file, OwnManifests manifests, Map<S
         if (said.contains("exceeded quota")) {
             return "Raise the ResourceQuota, or lower the resource requests.";
         }
-        if (said.startsWith("there is no kind ")) {
+        if (field.equals("kind")) {
             return "Add its CustomResourceDefinition and its operator to the manifests.";
         }
         return FIX;

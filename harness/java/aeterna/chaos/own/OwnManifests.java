@@ -58,7 +58,7 @@ public record OwnManifests(List<Yaml> objects) {
             new NodePorts(manifests, file.clients()).objectTo(objections);
             // An operator makes Services that no manifest has.
             if (!manifests.haveOperators()) {
-                file.clients().forEach(client -> manifests.demandServiceOf(client, objections));
+                file.clients().forEach(client -> manifests.demandServiceOf(client, file.namespace(), objections));
             }
             objections.raise(
                     file.clients().get(0).place().file(),
@@ -68,14 +68,27 @@ public record OwnManifests(List<Yaml> objects) {
         return manifests;
     }
 
-    private void demandServiceOf(ClientSpec client, Objections objections) {
-        service(client.service())
+    private void demandServiceOf(ClientSpec client, String namespace, Objections objections) {
+        var here = in(namespace);
+        here.service(client.service())
                 .ifPresentOrElse(
                         service -> objections.reading(() -> NamedObjects.port(client, service)),
                         () -> objections.add(
                                 client.place(),
-                                "the manifests have no Service '" + client.service() + "'",
-                                Nearest.remedy(client.service(), services())));
+                                "the manifests have no Service '" + client.service() + "' in the namespace "
+                                        + namespace,
+                                service(client.service())
+                                        .flatMap(service -> service.textAt("metadata", "namespace"))
+                                        .map(other -> "It is in " + other + ". Set namespace: " + other + ".")
+                                        .orElseGet(() -> Nearest.remedy(client.service(), here.services()))));
+    }
+
+    /** The objects that name this namespace, or none. */
+    OwnManifests in(String namespace) {
+        return new OwnManifests(objects.stream()
+                .filter(object ->
+                        object.textAt("metadata", "namespace").orElse(namespace).equals(namespace))
+                .toList());
     }
 
     /** Reads or renders a source, with the name as Helm release and namespace. */

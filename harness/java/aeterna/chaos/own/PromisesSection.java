@@ -88,8 +88,7 @@ final class PromisesSection {
     ServiceObjectives objectives(boolean led) {
         section.find("totalDowntime")
                 .ifPresent(most -> add(most, Promises.totalDowntimeAtMost(StackFile.duration(most))));
-        section.find("errorRate")
-                .ifPresent(most -> add(most, checked(most, () -> Promises.errorRateAtMost(share(most)))));
+        section.find("errorRate").ifPresent(most -> add(most, errorRate(most)));
         section.find("latency").ifPresent(limits -> latencies(limits, LatencyPeriod.THROUGHOUT));
         var written = !section.list(NO_DATA_LOSS).isEmpty();
         var noWriter = "List a client that writes under 'noDataLoss'.";
@@ -97,6 +96,13 @@ final class PromisesSection {
         safety(Promises.noRefusedWriteStored(), written, noWriter);
         safety(Promises.atMostOneLeader(), led, "Add an entry under 'leaders'.");
         return new ServiceObjectives(promises, waived, judging, timeout);
+    }
+
+    private static Promise errorRate(Yaml limit) {
+        if (share(limit) >= 1) {
+            throw limit.problem("errorRate must be below 100%", "Use a lower limit, such as 1%.");
+        }
+        return Promises.errorRateAtMost(share(limit));
     }
 
     private void latencies(Yaml limits, LatencyPeriod period) {

@@ -1,168 +1,197 @@
 package aeterna.chaos.own;
 
+import aeterna.chaos.client.EndpointSpec.Protocol;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.process.Programs;
 import aeterna.chaos.yaml.Yaml;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * A stack's file, written from its manifests: what they say, and as comments what had to be guessed.
+ * A stack file generated from manifests. Comments mark every guess and every omitted Service.
  *
- * @param name the stack's
- * @param deploy where the manifests are, as the file has it; empty for what is deployed already
+ * @param name the stack's name
+ * @param deploy the value of the {@code deploy} key; empty for a stack that is already deployed
  */
 public record StackDraft(String name, Optional<String> deploy, OwnManifests manifests) {
-    private static final List<String> LEAD = List.of("primary", "leader", "master");
     private static final String GUESSED = "  # guessed: ";
 
-    /** The whole file. */
+    /** Converts any text to a valid name for a stack, a client or a group with a leader. */
+    public static String validName(String text) {
+        var name = text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceFirst("^-", "");
+        name = name.substring(0, Math.min(name.length(), StackFileParser.MAX_NAME))
+                .replaceFirst("-$", "");
+        return name.isEmpty() ? "stack" : name;
+    }
+
+    /** The value of the {@code deploy} key for a source, with paths relative to the stack file's directory. */
+    public static String deployKey(Path source, List<Path> values, List<String> set, Path directory) {
+        var files = values.stream().map(file -> relative(file, directory)).toList();
+        return "{" + ManifestSource.Kind.of(source) + ": " + DraftClient.scalar(relative(source, directory))
+                + (files.isEmpty() ? "" : ", values: " + list(files))
+                + (set.isEmpty() ? "" : ", set: " + list(set)) + "}";
+    }
+
+    private static String relative(Path path, Path directory) {
+        var relative = directory.relativize(path.toAbsolutePath().normalize()).toString();
+        return relative.isEmpty() ? "." : relative;
+    }
+
+    private static String list(List<String> texts) {
+        return texts.stream().map(DraftClient::scalar).collect(Collectors.joining(", ", "[", "]"));
+    }
+
+    /** The namespace that most Services and workloads name. Add-ons in {@code kube-system} count only if there is nothing else. */
+    public static Optional<String> namespaceOf(OwnManifests manifests) {
+        var objects = manifests.objects().stream()
+                .filter(object -> Set.of("Service", "Deployment", "StatefulSet").contains(OwnManifests.kind(object))
+                        || !new DraftOperators(new OwnManifests(List.of(object)))
+                                .clients()
+                                .isEmpty())
+                .toList();
+        var counts = objects.stream()
+                .flatMap(object -> object.textAt("metadata", "namespace").stream())
+                .collect(Collectors.groupingBy(namespace -> namespace, LinkedHashMap::new, Collectors.counting()));
+        if (counts.getOrDefault("kube-system", 0L) < objects.size()) {
+            counts.remove("kube-system");
+        }
+        return counts.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
+    }
+
+    /**
+     * The text of the file.
+     *
+     * @throws Problem if no Service is suitable for a client
+     */
     public String text() {
-        var lines = new ArrayList<String>();
-        lines.add("# Run it with: ./chaos run --stack FILE");
-        lines.add("stack: " + name);
-        lines.add(deploy.map(from -> "deploy: " + from)
-                .orElse("# No deploy: it is there already, in the namespace of that name."));
-        lines.add("clients:");
-        var services =
-                manifests.objects().stream().filter(StackDraft::leadsToPods).toList();
-        services.stream().limit(StackFile.MOST_CLIENTS).forEach(service -> lines.addAll(client(service)));
-        services.stream()
-                .skip(StackFile.MOST_CLIENTS)
-                .forEach(service -> lines.add(
-                        "  # " + named(service) + ": left out, a testbed has " + StackFile.MOST_CLIENTS + " ways in"));
-        if (services.isEmpty()) {
-            lines.add("  # No Service leads to pods. Name one: web: {http: \"SERVICE:PORT/\"}");
+        var namespace = namespaceOf(manifests).orElse(name);
+        var selection = new DraftSelection(manifests, namespace, deploy.isEmpty());
+        var lines = new ArrayList<>(List.of("stack: " + DraftClient.scalar(name)));
+        var several =
+                manifests.in(namespace).services().size() < manifests.services().size();
+        if (several || !namespace.equals(name)) {
+            lines.add("namespace: " + DraftClient.scalar(namespace)
+                    + (several ? GUESSED + "the Services are in several namespaces" : ""));
         }
-        var leaders =
-                services.stream().flatMap(service -> leader(service).stream()).toList();
-        if (!leaders.isEmpty()) {
+        deploy.ifPresentOrElse(
+                source -> {
+                    lines.add("deploy: " + source);
+                    lines.addAll(missingOperators());
+                    lines.add("nodeTimers: stock  # Kubernetes' default timeouts for a failed node");
+                },
+                () -> lines.add("# There is no 'deploy' key: the stack must already be running."));
+        var durable = clients(selection, lines);
+        if (!selection.leaders().isEmpty()) {
             lines.add("leaders:");
-            lines.addAll(leaders);
+            var names = new HashSet<String>();
+            selection
+                    .leaders()
+                    .forEach((group, label) ->
+                            lines.add("  " + unique(group, names) + ": {label: " + DraftClient.scalar(label) + "}"));
         }
-        lines.addAll(List.of(
-                "promises:",
-                "  recoveryTime: 30s" + GUESSED + "the longest acceptable outage (RTO)",
-                "  redundancyTime: 3m" + GUESSED + "the time until all replicas are Ready again"));
-        var databases = services.stream()
-                .filter(service -> protocol(service).equals("postgres"))
-                .map(StackDraft::named)
-                .toList();
-        lines.add(
-                databases.isEmpty()
-                        ? "  # noDataLoss: [CLIENT]   for clients that say how they write, and read it back"
-                        : "  noDataLoss: [" + String.join(", ", databases) + "]");
-        lines.add("# expected: {power-off-zone: \"BROKEN: why\"}   what is known to break, so that it fails no run");
-        return String.join("\n", lines) + "\n";
+        lines.add("promises:");
+        lines.add("  recoveryTime: 30s" + GUESSED + "the longest acceptable outage (RTO)");
+        lines.add("  redundancyTime: 3m" + GUESSED + "the time until all replicas are Ready again");
+        if (!durable.isEmpty()) {
+            lines.add(
+                    "  noDataLoss: " + list(durable) + GUESSED + "every acknowledged write must survive (RPO of zero)");
+        }
+        // Comments quote names from the manifests, which may contain anything.
+        return lines.stream()
+                .map(line -> line.replaceAll("\\R|\\p{Cntrl}", " ") + "\n")
+                .collect(Collectors.joining());
     }
 
-    private List<String> client(Yaml service) {
-        var address = named(service) + ":" + port(service).textAt("port").orElse("80");
-        return switch (protocol(service)) {
-            case "postgres" -> {
-                var login = login(service, "username", "password");
-                yield List.of(
-                        "  " + named(service) + ":",
-                        "    postgres: \"" + address + "/" + database(service).orElse(name) + "\""
-                                + (database(service).isPresent() ? "" : GUESSED + "the database's name"),
-                        "    secret: " + login.orElse("LOGIN")
-                                + (login.isPresent() ? "" : GUESSED + "a Secret with username and password"));
+    /** Adds the {@code clients} section, and returns the names of the clients whose writes should be durable. */
+    private static List<String> clients(DraftSelection selection, List<String> lines) {
+        var clients = selection.clients();
+        var omitted = new LinkedHashMap<>(selection.omitted());
+        if (clients.isEmpty()) {
+            throw new Problem(
+                    "the manifests have no Service that a client can use"
+                            + omitted.entrySet().stream()
+                                    .map(one -> "\n  " + one.getKey() + ": " + one.getValue())
+                                    .collect(Collectors.joining()),
+                    "Add the application's Service to the manifests, or write the stack file yourself. "
+                            + StackFile.REFERENCE);
+        }
+        lines.add("clients:");
+        var names = new HashSet<String>();
+        var durable = new ArrayList<String>();
+        var enabled = 0;
+        for (var client : clients) {
+            var name = unique(client.service(), names);
+            var obstacle = client.obstacle()
+                    .or(() -> Optional.of("a stack has at most " + StackFile.MOST_CLIENTS + " clients")
+                            .filter(reason -> names.size() > StackFile.MOST_CLIENTS));
+            var disabled = obstacle.isPresent() && enabled > 0;
+            obstacle.ifPresent(
+                    reason -> lines.add("  # " + (disabled ? "Disabled: " : "Check before running: ") + reason + "."));
+            client.lines(name).forEach(line -> lines.add((disabled ? "  # " : "  ") + line));
+            if (!disabled) {
+                enabled++;
+                if (client.protocol() == Protocol.POSTGRES) {
+                    durable.add(name);
+                }
             }
-            case "http" -> {
-                var path = readyPath(service);
-                yield List.of("  " + named(service) + ": {http: \"" + address + path.orElse("/") + "\"}"
-                        + (path.isPresent() ? "" : GUESSED + "what answers at any time"));
-            }
-            case "redis" ->
-                List.of("  " + named(service) + ": {redis: \"" + address + "\""
-                        + login(service, "password")
-                                .map(secret -> ", secret: " + secret)
-                                .orElse("") + "}");
-            default ->
-                List.of("  " + named(service) + ": {" + protocol(service) + ": \"" + address + "\"}" + GUESSED
-                        + "the server speaks first; if not, add send: with a request that it answers");
-        };
-    }
-
-    private static boolean leadsToPods(Yaml object) {
-        return object.textAt("kind").filter("Service"::equals).isPresent()
-                && !object.textsAt("spec", "selector").isEmpty()
-                && !object.listAt("spec", "ports").isEmpty()
-                && !named(object).startsWith(TakenPorts.service(""));
-    }
-
-    private static String named(Yaml object) {
-        return object.textAt("metadata", "name").orElse("");
-    }
-
-    private static Yaml port(Yaml service) {
-        return service.listAt("spec", "ports").get(0);
-    }
-
-    private static String protocol(Yaml service) {
-        var port = port(service);
-        var words = Stream.of("name", "targetPort", "appProtocol", "port")
-                .flatMap(key -> port.textAt(key).stream())
-                .map(word -> word.toLowerCase(Locale.ROOT))
-                .toList();
-        if (words.contains("5432") || words.stream().anyMatch(word -> word.startsWith("postgres"))) {
-            return "postgres";
         }
-        if (words.contains("6379") || words.contains("redis")) {
-            return "redis";
-        }
-        return words.stream().anyMatch(word -> word.matches("http|web|api|80|8080|8000|3000|5000|8888"))
-                ? "http"
-                : "tcp";
+        omitted.forEach((service, reason) -> lines.add("  # No client for " + service + ": " + reason + "."));
+        return durable;
     }
 
-    /** The pods behind a Service, as a controller describes them. */
-    private Optional<Yaml> pods(Yaml service) {
-        var selector = service.textsAt("spec", "selector");
+    private static String unique(String text, Set<String> taken) {
+        var name = validName(text);
+        for (var number = 2; !taken.add(name); number++) {
+            var suffix = "-" + number;
+            name = validName(
+                    name.substring(0, Math.min(name.length(), StackFileParser.MAX_NAME - suffix.length())) + suffix);
+        }
+        return name;
+    }
+
+    private List<String> missingOperators() {
+        var defined = manifests.ofKind("CustomResourceDefinition").stream()
+                .map(definition -> definition.textAt("spec", "names", "kind").orElse("") + "."
+                        + definition.textAt("spec", "group").orElse(""))
+                .collect(Collectors.toSet());
         return manifests.objects().stream()
-                .flatMap(object -> object.at("spec", "template").stream())
-                .filter(template ->
-                        template.textsAt("metadata", "labels").entrySet().containsAll(selector.entrySet()))
-                .findFirst();
+                .filter(object -> new OwnManifests(List.of(object)).haveOperators())
+                .map(DraftOperators::type)
+                .distinct()
+                .filter(type -> !defined.contains(type))
+                .map(type -> "# Check before running: add the operator and the CRD of " + type + " to the manifests.")
+                .toList();
     }
 
-    private Stream<Yaml> containers(Yaml service) {
-        return pods(service).stream().flatMap(template -> template.listAt("spec", "containers").stream());
-    }
-
-    private Optional<String> readyPath(Yaml service) {
-        return containers(service)
-                .flatMap(container -> container.textAt("readinessProbe", "httpGet", "path").stream())
-                .findFirst();
-    }
-
-    private Optional<String> database(Yaml service) {
-        return containers(service)
-                .flatMap(container -> container.listAt("env").stream())
-                .filter(variable ->
-                        variable.textAt("name").filter("POSTGRES_DB"::equals).isPresent())
-                .flatMap(variable -> variable.textAt("value").stream())
-                .findFirst();
-    }
-
-    /** A Secret that the pods themselves use and that has what a login takes. */
-    private Optional<String> login(Yaml service, String... keys) {
-        var used = containers(service).map(Yaml::words).toList();
-        return manifests.ofKind("Secret").stream()
-                .filter(secret -> Stream.of("data", "stringData")
-                        .anyMatch(part -> secret.textsAt(part).keySet().containsAll(List.of(keys))))
-                .map(StackDraft::named)
-                .filter(secret -> used.stream().anyMatch(words -> words.lines().anyMatch(secret::equals)))
-                .findFirst();
-    }
-
-    private static Optional<String> leader(Yaml service) {
-        return service.textsAt("spec", "selector").entrySet().stream()
-                .filter(label -> LEAD.contains(label.getValue().toLowerCase(Locale.ROOT)))
-                .findFirst()
-                .map(Map.Entry::toString)
-                .map(label -> "  " + named(service) + ": {label: \"" + label + "\"}");
+    /**
+     * The text of the file, after it has passed the checks that {@code run} makes before it creates a testbed.
+     *
+     * @param directory the directory that the file will be in
+     * @param schema the path or URL of the JSON Schema, for editors
+     */
+    public String verifiedText(Path directory, String schema, Programs programs) {
+        var text = new StringBuilder("# yaml-language-server: $schema=" + schema + "\n").append(text());
+        try {
+            var file = StackFile.read(Yaml.parse("the generated file", text.toString()), directory);
+            OwnManifests.of(file, programs);
+            file.source()
+                    .filter(source -> source.kind() == ManifestSource.Kind.MANIFESTS)
+                    .ifPresent(source -> ManifestFiles.in(source.path())
+                            .skipped()
+                            .forEach(skipped -> text.append("# Not deployed: ")
+                                    .append(DraftClient.scalar(relative(skipped, directory)))
+                                    .append(" is a chart or a kustomization.\n")));
+        } catch (Problem invalid) {
+            throw new Problem("cannot generate a valid stack file: " + invalid.getMessage(), invalid.remedy(), invalid);
+        }
+        return text.toString();
     }
 }

@@ -1,7 +1,10 @@
 package aeterna.chaos.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import aeterna.chaos.fakes.FakePrograms;
+import aeterna.chaos.own.OwnManifests;
 import aeterna.chaos.own.StackFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,5 +33,63 @@ class InitCommandTest {
                         .execute(manifests.toString(), "--output=" + stack))
                 .isZero();
         assertThat(StackFile.read(stack).source()).isPresent();
+    }
+
+    private static final String WEB =
+            "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}";
+
+    private static void init(FakePrograms programs, String... arguments) {
+        var real = CliContext.ofProcess();
+        var command = new InitCommand(
+                new CliContext(real.home(), real.environment(), real.console(), real.clock(), programs));
+        new CommandLine(command).parseArgs(arguments);
+        command.run();
+    }
+
+    @Test
+    void valuesAreUsedAndWrittenToTheFile() throws IOException {
+        var chart = Files.createDirectory(folder.resolve("chart"));
+        Files.createFile(chart.resolve("Chart.yaml"));
+        var values = Files.createFile(folder.resolve("v.yaml"));
+        var stack = folder.resolve("stack.yaml");
+        var programs = new FakePrograms().installed("helm").prints("helm template", WEB);
+
+        init(programs, chart.toString(), "--values=" + values, "--set=a.b={1,2}", "--output=" + stack);
+
+        var source = StackFile.read(stack).source().orElseThrow();
+        assertThat(source.values()).containsExactly(values);
+        assertThat(source.set()).containsExactly("a.b={1,2}");
+        assertThat(programs.commands())
+                .isNotEmpty()
+                .allSatisfy(command -> assertThat(command).contains("--values", "v.yaml", "--set", "a.b={1,2}"));
+    }
+
+    @Test
+    void theFileMayBeAmongItsManifestsAndReferencesTheSchema() throws IOException {
+        Files.writeString(folder.resolve("web.yaml"), WEB);
+        Files.createFile(Files.createDirectory(folder.resolve("overlay")).resolve("kustomization.yaml"));
+        var stack = folder.resolve("stack.yaml");
+
+        init(new FakePrograms(), folder.toString(), "--output=" + stack);
+
+        assertThat(OwnManifests.of(StackFile.read(stack), new FakePrograms()).objects())
+                .hasSize(1);
+        var lines = Files.readAllLines(stack);
+        assertThat(Path.of(folder.toUri().resolve(lines.get(0).split("=", 2)[1])))
+                .hasFileName("stack.schema.json")
+                .exists();
+        assertThat(lines).anyMatch(line -> line.startsWith("# Not deployed: overlay"));
+    }
+
+    @Test
+    void aFileThatRunWouldRejectIsNotWritten() throws IOException {
+        var manifest = Files.writeString(folder.resolve("web.yaml"), WEB.replace("port: 80", "port: 80, nodePort: 80"));
+        var stack = folder.resolve("stack.yaml");
+
+        assertThatThrownBy(() -> init(new FakePrograms(), manifest.toString(), "--output=" + stack))
+                .hasMessageContainingAll("web.yaml:1", "nodePort 80");
+        assertThatThrownBy(() -> init(new FakePrograms(), manifest.toString(), "--set=a=b", "--output=" + stack))
+                .hasMessageContaining("only to a Helm chart");
+        assertThat(stack).doesNotExist();
     }
 }

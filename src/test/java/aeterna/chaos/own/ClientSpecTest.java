@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import aeterna.chaos.client.ExpectedAnswer;
 import aeterna.chaos.client.FakeShop;
 import aeterna.chaos.client.TcpEndpoint.TcpExchange;
+import aeterna.chaos.client.TemplateEndpoint;
+import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.workload.ClientWork;
 import aeterna.chaos.yaml.Yaml;
@@ -15,6 +17,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import mockwebserver3.MockResponse;
+import mockwebserver3.MockWebServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +49,23 @@ class ClientSpecTest {
     @Test
     void aDatabaseClientWithALongDeadlineAsksLessOften() {
         assertThat(client("postgres: 'db:5432/shop', deadline: 5s").every()).isEqualTo(ofMillis(250));
+    }
+
+    @Test
+    void aWriteHasTheContentTypeOfTheFile() throws Exception {
+        var form = client(
+                "http: web, write: {post: 'id=${id}'}, read: '/${id}', headers: {content-type: application/x-www-form-urlencoded}");
+        try (var server = new MockWebServer()) {
+            server.start();
+            server.enqueue(new MockResponse.Builder().build());
+            try (var session = new TemplateEndpoint("form", server.url("/").toString(), form.dialogue(Map.of()))
+                    .open(Op.Connection.NEW)) {
+                session.write("key", ofSeconds(30));
+            }
+
+            assertThat(server.takeRequest().getHeaders().values("Content-Type"))
+                    .containsExactly("application/x-www-form-urlencoded");
+        }
     }
 
     @Test

@@ -73,7 +73,7 @@ class PromisesSectionTest {
                 "recoveryTime: 300ms | | shop.yaml:3 | Send one every 0.15 s or less",
                 "recoveryTime: 30s, errorRate: 0.01% | | shop.yaml:3 | 10000 are needed within 5 min",
                 "recoveryTime: 30s, errorRate: 0.01 | | shop.yaml:3 | is not a percentage",
-                "recoveryTime: 30s, errorRate: 100% | | shop.yaml:3 | from 0 to below 1",
+                "recoveryTime: 30s, errorRate: 100% | | shop.yaml:3 | must be below 100%",
                 "recoveryTime: 30s, latency: {after: {p99.9: 1s}} | | shop.yaml:3 | 1000 are needed within 20 s",
                 "recoveryTime: 30s, latency: {p99: 3s} | | shop.yaml:3 | Raise its deadline",
                 "recoveryTime: 30s, latency: {median: 1s} | | shop.yaml:3 | 'median' is not a percentile",

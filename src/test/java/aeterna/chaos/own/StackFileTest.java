@@ -174,6 +174,12 @@ class StackFileTest {
                 .hasMessageContainingAll("stack.yaml:6", "old spelling of 'clientTimeout'");
     }
 
+    @ParameterizedTest
+    @CsvSource({"0.5s, 500", "1m30s, 90000", "2 min, 120000"})
+    void durationsAreReadAsPeopleTypeThem(String text, long millis) throws IOException {
+        assertThat(read(MINIMAL + "clientTimeout: " + text).silence()).hasMillis(millis);
+    }
+
     @Test
     void nullMeansAbsentAndOneNameIsAList() throws IOException {
         var shop = read(MINIMAL + "namespace: null\ndeploy:\nobservation: ~\nnodeTimers:");

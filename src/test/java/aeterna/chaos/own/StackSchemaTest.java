@@ -1,18 +1,122 @@
 package aeterna.chaos.own;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.yaml.Yaml;
+import com.networknt.schema.Error;
+import com.networknt.schema.InputFormat;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.TreeSet;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What editors complete is what is read, and the examples are read too. */
+/** The parser, the JSON Schema and the reference page describe the same file. */
 class StackSchemaTest {
-    private static final Yaml SCHEMA = Yaml.read(Path.of("docs/stack.schema.json"));
+    private static final Path SCHEMA = Path.of("docs/stack.schema.json");
+    private static final Path PAGE = Path.of("docs/stack-yaml.md");
+    private static final String CLIENT = "properties.clients.additionalProperties.properties";
+
+    private static final String MINIMAL = """
+        stack: shop
+        clients: {db: {postgres: db/shop, secret: db}}
+        promises: {recoveryTime: 30s, redundancyTime: 3m}
+        """;
+
+    static List<Error> violations(String stackFile) throws IOException {
+        return SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7)
+                .getSchema(Files.readString(SCHEMA))
+                .validate(stackFile, InputFormat.YAML);
+    }
+
+    /** The rows of the table under a heading, by key: type, default and meaning. */
+    private static Map<String, List<String>> table(String heading) throws IOException {
+        var rows = new LinkedHashMap<String, List<String>>();
+        Files.readAllLines(PAGE).stream()
+                .dropWhile(line -> !line.replace("`", "").matches("#+ " + heading))
+                .skip(1)
+                .takeWhile(line -> !line.startsWith("#"))
+                .filter(line -> line.startsWith("| `"))
+                .map(line -> Arrays.stream(line.split("\\|"))
+                        .skip(1)
+                        .map(String::strip)
+                        .toList())
+                .forEach(cells -> rows.put(cells.get(0).replace("`", ""), cells.subList(1, cells.size())));
+        return rows;
+    }
+
+    static Stream<Arguments> sections() {
+        return Stream.of(
+                Arguments.of("Top level", "properties", StackFileParser.KEYS),
+                Arguments.of("deploy", "properties.deploy.properties", ManifestSource.KEYS),
+                Arguments.of("clients", CLIENT, ClientSection.KEYS),
+                Arguments.of("write", CLIENT + ".write.properties", ClientSection.WRITE_KEYS),
+                Arguments.of("expect", "definitions.expect.properties", ClientSection.EXPECT_KEYS),
+                Arguments.of("leaders", "properties.leaders.additionalProperties.properties", LeaderSpec.KEYS),
+                Arguments.of("promises", "properties.promises.properties", PromisesSection.KEYS),
+                Arguments.of("observation", "properties.observation.properties", PromisesSection.OBSERVATION_KEYS));
+    }
+
+    @ParameterizedTest
+    @MethodSource("sections")
+    void allThreeHaveTheSameKeysAndDefaults(String heading, String path, Set<String> keys) throws IOException {
+        var schema = Yaml.read(SCHEMA).at(path.split("\\.")).orElseThrow().map();
+        var rows = table(heading);
+
+        assertThat(keys).allMatch(key -> key.matches("[a-z][a-zA-Z]*"));
+        assertThat(schema.keySet()).isEqualTo(keys);
+        assertThat(rows.keySet()).isEqualTo(keys);
+        rows.forEach((key, cells) -> {
+            assertThat(cells).as(key).hasSize(3).doesNotContain("");
+            assertThat(schema.get(key)
+                            .textAt("default")
+                            .map(value -> "`" + value + "`")
+                            .orElse(""))
+                    .as(key)
+                    .isEqualTo(cells.get(1).startsWith("`") ? cells.get(1) : "");
+        });
+    }
+
+    @Test
+    void theDocumentedDefaultsAreTheParsers() throws IOException {
+        var plain = read(MINIMAL);
+        var client = table("clients");
+        var observation = new StringBuilder("observation:\n");
+        table("observation").forEach((key, cells) -> observation.append("  " + key + ": " + cells.get(1) + "\n"));
+        var explicit = read((MINIMAL.replace(
+                                "secret: db",
+                                "secret: db, every: %s, deadline: %s, passwordKey: %s"
+                                        .formatted(
+                                                client.get("every").get(1),
+                                                client.get("deadline").get(1),
+                                                client.get("passwordKey").get(1)))
+                        + observation + "clientTimeout: "
+                        + table("Top level").get("clientTimeout").get(1))
+                .replace("`", ""));
+
+        assertThat(explicit.objectives()).isEqualTo(plain.objectives());
+        assertThat(explicit.silence()).isEqualTo(plain.silence());
+        assertThat(explicit.work(explicit.clients().get(0)))
+                .isEqualTo(plain.work(plain.clients().get(0)));
+        assertThat(explicit.clients().get(0).credentials())
+                .isEqualTo(plain.clients().get(0).credentials());
+    }
+
+    private static StackFile read(String text) {
+        return StackFile.read(Yaml.parse("stack.yaml", text), Path.of("."));
+    }
 
     @ParameterizedTest
     @ValueSource(
@@ -23,27 +127,25 @@ class StackSchemaTest {
                 "src/test/custom-stacks/charted.yaml",
                 "src/test/custom-stacks/overlaid.yaml"
             })
-    void examplesAreWhole(String file) {
-        var example = StackFile.read(Path.of(file));
-
-        assertThat(example.source()).isPresent();
+    void examplesAreValid(String file) throws IOException {
+        assertThat(StackFile.read(Path.of(file)).source()).isPresent();
+        assertThat(violations(Files.readString(Path.of(file)))).isEmpty();
     }
 
     @Test
-    void theSchemaKnowsTheKeysThatAFileMayHave() {
-        assertKeys("stack: 1\nunheard-of: 1", "properties");
-        assertKeys("clients: {web: {unheard-of: 1}}", "properties", "clients", "additionalProperties", "properties");
-        assertKeys("deploy: {unheard-of: 1}", "properties", "deploy", "properties");
-        assertKeys("promises: {unheard-of: 1}", "properties", "promises", "properties");
-        assertKeys("promises: {}\nobservation: {unheard-of: 1}", "properties", "observation", "properties");
-        assertKeys("leaders: {db: {unheard-of: 1}}", "properties", "leaders", "additionalProperties", "properties");
+    void theExampleOnThePageIsValid(@TempDir Path directory) throws IOException {
+        var example = Files.readString(PAGE).split("```(yaml)?", -1)[1];
+        Files.createDirectory(directory.resolve("chart"));
+        Files.createFile(directory.resolve("ci.yaml"));
+
+        assertThat(StackFile.read(Yaml.parse("example", example), directory).clients())
+                .hasSize(2);
+        assertThat(violations(example)).isEmpty();
     }
 
-    /** The remedy for an unknown key lists the known ones. */
-    private static void assertKeys(String file, String... path) {
-        var known = String.join(
-                ", ", new TreeSet<>(SCHEMA.at(path).orElseThrow().map().keySet()));
-        assertThatThrownBy(() -> StackFile.read(Yaml.parse("a.yaml", file), Path.of(".")))
-                .hasMessageContaining("Known are " + known + ".");
+    @Test
+    void theSchemaRejectsOldSpellings() throws IOException {
+        assertThat(violations(MINIMAL)).isEmpty();
+        assertThat(violations(MINIMAL + "clients end after: 1m")).hasSize(1);
     }
 }

@@ -1,0 +1,84 @@
+package aeterna.chaos.own;
+
+import aeterna.chaos.client.EndpointSpec.Protocol;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * A client that {@code init} proposes.
+ *
+ * @param settings its keys, the protocol first
+ * @param obstacle why it probably cannot run as written; it is then commented out, unless the stack has no other client
+ */
+record DraftClient(String service, Protocol protocol, List<Setting> settings, Optional<String> obstacle) {
+    /**
+     * One key of a client.
+     *
+     * @param value as YAML
+     * @param comment a comment at the end of the line; may be empty
+     */
+    record Setting(String key, String value, String comment) {
+        static Setting of(String key, String text) {
+            return new Setting(key, scalar(text), "");
+        }
+
+        Setting guessed(String what) {
+            return noted("guessed: " + what);
+        }
+
+        Setting noted(String note) {
+            return new Setting(key, value, note);
+        }
+
+        @Override
+        public String toString() {
+            return key + ": " + value;
+        }
+    }
+
+    static DraftClient of(String service, Protocol protocol, List<Setting> settings) {
+        return new DraftClient(service, protocol, settings, Optional.empty());
+    }
+
+    DraftClient blockedBy(String reason) {
+        return new DraftClient(service, protocol, settings, Optional.of(reason));
+    }
+
+    /** The YAML lines, without indentation. */
+    List<String> lines(String name) {
+        var first = settings.get(0);
+        if (settings.size() == 1) {
+            return List.of(name + ": {" + first + "}" + comment(first.comment()));
+        }
+        var lines = new ArrayList<>(List.of(name + ":"));
+        settings.forEach(setting -> lines.add("  " + setting + comment(setting.comment())));
+        return lines;
+    }
+
+    private static String comment(String text) {
+        return text.isEmpty() ? "" : "  # " + text;
+    }
+
+    /** A text as a YAML scalar, quoted unless it is a plain word. */
+    static String scalar(String text) {
+        if (text.matches("[a-zA-Z][\\w.-]*") && !text.matches("(?i)null|true|false|yes|no|on|off")) {
+            return text;
+        }
+        return text.codePoints().mapToObj(DraftClient::escaped).collect(Collectors.joining("", "\"", "\""));
+    }
+
+    private static String escaped(int character) {
+        return switch (character) {
+            case '"', '\\' -> "\\" + (char) character;
+            case '\r' -> "\\r";
+            case '\n' -> "\\n";
+            case 0 -> "\\0";
+            default ->
+                character < ' ' || (character > '~' && character <= 0xFF)
+                        ? "\\x%02x".formatted(character)
+                        : Character.toString(character);
+        };
+    }
+}

@@ -1,0 +1,113 @@
+package aeterna.chaos.own;
+
+import aeterna.chaos.yaml.Yaml;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** A port of a Service, and the protocol that its names, numbers and probes suggest. */
+record DraftPort(DraftService service, Yaml port) {
+    /** In order of preference. */
+    enum Traffic {
+        POSTGRES,
+        REDIS,
+        KNOWN_TCP,
+        HTTP,
+        GRPC,
+        TLS,
+        UNKNOWN,
+        METRICS,
+        WEBHOOK,
+        UDP
+    }
+
+    private static final Set<String> HTTP_WORDS = Set.of(
+            "http", "web", "api", "ui", "rest", "ws", "80", "2379", "3000", "5000", "8000", "8080", "8081", "8888",
+            "9200");
+
+    String address() {
+        return service.name() + ":" + number();
+    }
+
+    private String number() {
+        return port.textAt("port").orElse("");
+    }
+
+    /** The number and the name of the container port that it forwards to. */
+    Set<String> target() {
+        var target = port.textAt("targetPort").orElse(number());
+        return Set.copyOf(Stream.concat(
+                        Stream.of(target),
+                        service.containers().stream()
+                                .flatMap(container -> container.listAt("ports").stream())
+                                .map(declared -> Stream.of("name", "containerPort")
+                                        .flatMap(key -> declared.textAt(key).stream())
+                                        .toList())
+                                .filter(names -> names.contains(target))
+                                .flatMap(List::stream))
+                .toList());
+    }
+
+    /** A probe of that type, such as {@code httpGet}, on this port; the readiness probe is preferred. */
+    Optional<Yaml> probe(String type) {
+        var target = target();
+        return Stream.of("readinessProbe", "livenessProbe", "startupProbe")
+                .flatMap(
+                        probe -> service.containers().stream().flatMap(container -> container.at(probe, type).stream()))
+                .filter(probe -> probe.textAt("port").filter(target::contains).isPresent())
+                .findFirst();
+    }
+
+    /** The parts of all its names and numbers: {@code tcp-redis} gives {@code tcp} and {@code redis}. */
+    private List<String> words() {
+        return Stream.concat(
+                        Stream.of("name", "appProtocol", "port").flatMap(key -> port.textAt(key).stream()),
+                        target().stream())
+                .flatMap(name -> Arrays.stream(name.toLowerCase(Locale.ROOT).split("[^a-z0-9]+")))
+                .toList();
+    }
+
+    private boolean named(String pattern) {
+        return words().stream().anyMatch(word -> word.matches(pattern));
+    }
+
+    Optional<TcpGreeting> greeting() {
+        return TcpGreeting.of(words());
+    }
+
+    Traffic traffic() {
+        if (!port.textAt("protocol").orElse("TCP").equals("TCP")) {
+            return Traffic.UDP;
+        }
+        if (named(".*metrics?|exporter|telemetry|prom|monitoring|pprof")
+                || service.name().matches(".*-(metrics|exporter)(-service|-svc)?")) {
+            return Traffic.METRICS;
+        }
+        if (named("webhooks?|admission") || service.servesApiServer()) {
+            return Traffic.WEBHOOK;
+        }
+        var scheme = probe("httpGet").map(probe -> probe.textAt("scheme").orElse("HTTP"));
+        if (scheme.map("HTTPS"::equalsIgnoreCase).orElseGet(() -> named("https|tls|ssl|wss|websecure|443|[689]443"))) {
+            return Traffic.TLS;
+        }
+        if (scheme.isPresent()) {
+            return Traffic.HTTP;
+        }
+        if (named("grpc.*|h2c|50051") || probe("grpc").isPresent()) {
+            return Traffic.GRPC;
+        }
+        if (greeting().isPresent()) {
+            return Traffic.KNOWN_TCP;
+        }
+        if (named("[56]432|postgres.*|pgbouncer")) {
+            return Traffic.POSTGRES;
+        }
+        if (named("6379|redis|valkey")) {
+            return Traffic.REDIS;
+        }
+        return words().stream().anyMatch(HTTP_WORDS::contains) ? Traffic.HTTP : Traffic.UNKNOWN;
+    }
+}

@@ -1,0 +1,150 @@
+package aeterna.chaos.own;
+
+import aeterna.chaos.client.EndpointSpec.Protocol;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.own.DraftClient.Setting;
+import aeterna.chaos.own.DraftEnvironment.Variable;
+import aeterna.chaos.yaml.Yaml;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Proposes the client for a Service port. Where no client supports the protocol, it falls back to {@code tcp} and gives the reason. */
+final class DraftProtocols {
+    private static final String REPLICA = "the Service may route to a replica, so this client does not write";
+    private static final String NO_SECRET = "no Secret with the password was found";
+
+    private DraftProtocols() {}
+
+    static DraftClient client(DraftPort port) {
+        var name = port.service().name();
+        return switch (port.traffic()) {
+            case POSTGRES -> postgres(port);
+            case REDIS -> redis(port);
+            case HTTP -> http(port);
+            case KNOWN_TCP -> unsupported(name, port.address(), port.greeting().orElseThrow());
+            case GRPC -> unsupported(name, port.address(), TcpGreeting.GRPC);
+            case TLS -> unsupported(name, port.address(), TcpGreeting.TLS);
+            case UNKNOWN, METRICS, WEBHOOK, UDP ->
+                DraftClient.of(
+                                name,
+                                Protocol.TCP,
+                                List.of(Setting.of("tcp", port.address()).guessed("the server sends first")))
+                        .blockedBy(
+                                "its protocol is unknown. Use http, or add 'send' with a request that the server answers");
+        };
+    }
+
+    static DraftClient unsupported(String service, String address, TcpGreeting greeting) {
+        return tcp(service, address, greeting, "there is no " + greeting.protocol() + " client");
+    }
+
+    static DraftClient tcp(String service, String address, TcpGreeting greeting, String reason) {
+        var settings = new ArrayList<>(List.of(Setting.of("tcp", address)
+                .guessed("checks only that " + greeting.protocol() + " responds; " + reason)));
+        if (!greeting.send().isEmpty()) {
+            settings.add(Setting.of("send", greeting.send()));
+        }
+        return DraftClient.of(service, Protocol.TCP, settings);
+    }
+
+    private static DraftClient http(DraftPort port) {
+        var name = port.service().name();
+        var probed = port.probe("httpGet").map(probe -> probed(port, probe));
+        return probed.filter(DraftProtocols::parses)
+                .orElseGet(() -> DraftClient.of(
+                        name,
+                        Protocol.HTTP,
+                        List.of(Setting.of("http", port.address() + "/").guessed("a path that returns 2xx"))));
+    }
+
+    private static DraftClient probed(DraftPort port, Yaml probe) {
+        var path = probe.textAt("path").orElse("").replaceFirst("^/*", "/");
+        var settings = new ArrayList<>(List.of(Setting.of("http", port.address() + path)));
+        var headers = probe.listAt("httpHeaders").stream()
+                .map(header -> DraftClient.scalar(header.textAt("name").orElse("")) + ": "
+                        + DraftClient.scalar(header.textAt("value").orElse("")))
+                .collect(Collectors.joining(", "));
+        if (!headers.isEmpty()) {
+            settings.add(new Setting("headers", "{" + headers + "}", ""));
+        }
+        return DraftClient.of(port.service().name(), Protocol.HTTP, settings);
+    }
+
+    /** The kubelet accepts paths and headers that a client does not. */
+    private static boolean parses(DraftClient client) {
+        try {
+            ClientSection.read(
+                    "probe",
+                    Yaml.parse("probe", String.join("\n", client.lines("probe")))
+                            .get("probe"),
+                    Optional.empty());
+            return true;
+        } catch (Problem rejected) {
+            return false;
+        }
+    }
+
+    private static DraftClient postgres(DraftPort port) {
+        var service = port.service();
+        if (service.mayReachReplica()) {
+            return tcp(service.name(), port.address(), TcpGreeting.POSTGRES, REPLICA);
+        }
+        var environment = new DraftEnvironment(service);
+        var known = environment.find("POSTGRES(QL)?_PASSWORD", "PATRONI_SUPERUSER_PASSWORD|PGPASSWORD_SUPERUSER");
+        var password = known.or(() -> environment.find("(?!.*REPL).*PASS(WORD)?"))
+                .filter(found -> found.secret().isPresent());
+        if (password.isEmpty()) {
+            return tcp(service.name(), port.address(), TcpGreeting.POSTGRES, NO_SECRET);
+        }
+        var user = environment.find("POSTGRES(QL)?_USER(NAME)?", "PATRONI_SUPERUSER_USERNAME|PGUSER_SUPERUSER");
+        var database = environment
+                .find("POSTGRES(QL)?_(DB|DATABASE)")
+                .flatMap(Variable::text)
+                .filter(text -> text.matches("[\\w.-]+"));
+        var userName = user.flatMap(Variable::text).filter(text -> text.matches("[\\w.-]+"));
+        // The official image names the database after the user.
+        var address = Setting.of(
+                "postgres", port.address() + "/" + database.or(() -> userName).orElse("postgres"));
+        var settings = new ArrayList<>(List.of(database.isPresent() ? address : address.guessed("the database name")));
+        settings.addAll(secret(password.get(), known.isPresent()));
+        if (user.isEmpty() || !user.get().secret().equals(password.get().secret())) {
+            var fixed = Setting.of("username", userName.orElse("postgres"));
+            settings.add(userName.isPresent() ? fixed : fixed.guessed("the default superuser"));
+        } else if (!user.get().key().equals("username")) {
+            settings.add(Setting.of("usernameKey", user.get().key()));
+        }
+        return DraftClient.of(service.name(), Protocol.POSTGRES, settings);
+    }
+
+    private static DraftClient redis(DraftPort port) {
+        var service = port.service();
+        if (service.mayReachReplica()) {
+            return tcp(service.name(), port.address(), TcpGreeting.REDIS, REPLICA);
+        }
+        var environment = new DraftEnvironment(service);
+        var known = environment.find("(REDIS|VALKEY)_PASSWORD|REDISCLI_AUTH");
+        var password = known.or(() -> environment.find("AUTH|.*PASS(WORD)?"));
+        var settings = new ArrayList<>(List.of(Setting.of("redis", port.address())));
+        if (password.flatMap(Variable::secret).isPresent()) {
+            settings.addAll(secret(password.get(), known.isPresent()));
+        } else if (known.isPresent()
+                || service.containers().stream()
+                        .anyMatch(container -> container.words().contains("requirepass"))) {
+            return tcp(service.name(), port.address(), TcpGreeting.REDIS, NO_SECRET);
+        } else {
+            settings.set(0, settings.get(0).guessed("no password is required"));
+        }
+        return DraftClient.of(service.name(), Protocol.REDIS, settings);
+    }
+
+    private static List<Setting> secret(Variable password, boolean certain) {
+        var secret = Setting.of("secret", password.secret().orElseThrow());
+        var settings = new ArrayList<>(List.of(certain ? secret : secret.guessed("the Secret with the password")));
+        if (!password.key().equals("password")) {
+            settings.add(Setting.of("passwordKey", password.key()));
+        }
+        return settings;
+    }
+}

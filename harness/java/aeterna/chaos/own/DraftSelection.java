@@ -1,0 +1,147 @@
+package aeterna.chaos.own;
+
+import aeterna.chaos.client.EndpointSpec.Protocol;
+import aeterna.chaos.own.DraftPort.Traffic;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Chooses the Services that get a client and the groups that have a leader, and records why each other Service is omitted. */
+final class DraftSelection {
+    private final List<DraftPort> chosen = new ArrayList<>();
+    private final List<DraftClient> clients = new ArrayList<>();
+    private final Map<String, String> leaders = new LinkedHashMap<>();
+    private final Map<String, String> omitted = new LinkedHashMap<>();
+
+    /** @param inCluster whether clients will run in pods of an existing cluster */
+    DraftSelection(OwnManifests all, String namespace, boolean inCluster) {
+        var manifests = all.in(namespace);
+        var operators = new DraftOperators(manifests);
+        leaders.putAll(operators.leaders());
+        var services = manifests.ofKind("Service").stream()
+                .map(service -> new DraftService(service, manifests))
+                .filter(service -> !service.name().startsWith(TakenPorts.service("")))
+                .sorted(Comparator.comparing((DraftService service) -> !service.exposed())
+                        .thenComparing(DraftService::headless)
+                        .thenComparing(service -> service.leaderLabel().isEmpty()))
+                .toList();
+        for (var service : services) {
+            if (operators.clients().stream()
+                    .noneMatch(client -> client.service().equals(service.name()))) {
+                consider(service, inCluster).ifPresent(reason -> omitted.put(service.name(), reason));
+                leader(service, services);
+            }
+        }
+        clients.addAll(operators.clients());
+        all.ofKind("Service")
+                .forEach(service -> service.textAt("metadata", "namespace")
+                        .filter(other -> !other.equals(namespace))
+                        .ifPresent(other ->
+                                omitted.put(OwnManifests.name(service) + "." + other, "it is in another namespace")));
+    }
+
+    /** The clients, the most informative first. */
+    List<DraftClient> clients() {
+        return clients.stream()
+                .sorted(Comparator.comparing(
+                                (DraftClient client) -> client.obstacle().isPresent())
+                        .thenComparing(client -> client.protocol() == Protocol.TCP))
+                .toList();
+    }
+
+    /** Label selectors by group name. */
+    Map<String, String> leaders() {
+        return leaders;
+    }
+
+    /** Reasons by Service name. */
+    Map<String, String> omitted() {
+        return omitted;
+    }
+
+    /** Adds a client for the Service, or returns why not. */
+    private Optional<String> consider(DraftService service, boolean inCluster) {
+        if (!service.name().matches("[a-z0-9][a-z0-9-]*")) {
+            return Optional.of("its name is invalid");
+        }
+        if (service.selector().isEmpty() || service.withoutPods()) {
+            return Optional.of("it selects no pods");
+        }
+        if (service.selectsOnePod()) {
+            return Optional.of("it selects a single pod");
+        }
+        var best = service.object().listAt("spec", "ports").stream()
+                .filter(port -> port.numberAt("port")
+                        .filter(number -> number > 0 && number <= 65_535)
+                        .isPresent())
+                .map(port -> new DraftPort(service, port))
+                .min(Comparator.comparing(DraftPort::traffic)
+                        .thenComparing(port -> port.probe("httpGet").isEmpty()));
+        if (best.isEmpty()) {
+            return Optional.of("it has no valid port");
+        }
+        var port = best.get();
+        var reason = unsuitable(port).or(() -> duplicate(port));
+        if (reason.isEmpty()) {
+            chosen.add(port);
+            var client = DraftProtocols.client(port);
+            clients.add(DraftPolicies.obstacle(port, inCluster)
+                    .map(client::blockedBy)
+                    .orElse(client));
+        }
+        return reason;
+    }
+
+    private static Optional<String> unsuitable(DraftPort port) {
+        return switch (port.traffic()) {
+            case METRICS -> Optional.of("it serves metrics");
+            case WEBHOOK -> Optional.of("it serves a webhook or the API server");
+            case UDP ->
+                Optional.of("clients do not support "
+                        + port.port().textAt("protocol").orElse("UDP"));
+            case POSTGRES, REDIS ->
+                Optional.of("it selects read-only replicas")
+                        .filter(reason -> port.service().selectsReplicas());
+            default -> Optional.empty();
+        };
+    }
+
+    /** A headless Service beside a regular one is for peer discovery. */
+    private Optional<String> duplicate(DraftPort port) {
+        var service = port.service();
+        return chosen.stream()
+                .filter(other -> samePods(other.service(), service))
+                .filter(other -> (service.headless() && other.traffic() != Traffic.UNKNOWN)
+                        || !Collections.disjoint(other.target(), port.target()))
+                .findFirst()
+                .map(other -> "the Service " + other.service().name() + " reaches the same workload");
+    }
+
+    private static boolean samePods(DraftService one, DraftService other) {
+        return one.selector().entrySet().containsAll(other.selector().entrySet())
+                || (!one.workloads().isEmpty() && one.workloads().equals(other.workloads()));
+    }
+
+    private void leader(DraftService service, List<DraftService> services) {
+        if (service.withoutPods() || omitted.getOrDefault(service.name(), "").equals("it serves metrics")) {
+            return;
+        }
+        service.leaderLabel().ifPresent(label -> {
+            var shared = services.stream()
+                    .anyMatch(other -> other.leaderLabel().equals(Optional.of(label)) && !samePods(service, other));
+            var selector = shared
+                    ? service.selector().entrySet().stream()
+                            .map(one -> one.getKey() + "=" + one.getValue())
+                            .collect(Collectors.joining(","))
+                    : label;
+            if (!leaders.containsValue(selector)) {
+                leaders.putIfAbsent(service.name(), selector);
+            }
+        });
+    }
+}

@@ -1,0 +1,49 @@
+package aeterna.chaos.own;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A request that makes a server of some protocol respond and changes nothing, for the {@code tcp} clients that {@code init} writes.
+ *
+ * @param send one character for each byte; empty if the server sends first
+ */
+record TcpGreeting(String protocol, String send) {
+    /** A TLS 1.2 ClientHello with two cipher suites. A server responds with a ServerHello or an alert. */
+    static final TcpGreeting TLS = new TcpGreeting(
+            "TLS", "\026\3\1\0\057\1\0\0\053\3\3" + "aeterna-chaos-tls-client-hello--" + "\0\0\4\300\057\300\053\1\0");
+
+    /** The HTTP/2 connection preface and an empty SETTINGS frame. */
+    static final TcpGreeting GRPC = new TcpGreeting("gRPC", "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0");
+
+    /** A GSSENCRequest, which needs no credentials and does not start a TLS handshake. */
+    static final TcpGreeting POSTGRES = new TcpGreeting("PostgreSQL", "\0\0\0\010\4\322\026\060");
+
+    static final TcpGreeting REDIS = new TcpGreeting("Redis", "PING\r\n");
+
+    static final TcpGreeting AMQP = new TcpGreeting("AMQP", "AMQP\0\0\011\1");
+
+    /** @param words the names and numbers of a port */
+    static Optional<TcpGreeting> of(List<String> words) {
+        return words.stream()
+                .flatMap(word -> Optional.ofNullable(named(word)).stream())
+                .findFirst();
+    }
+
+    private static TcpGreeting named(String word) {
+        return switch (word) {
+            case "sentinel", "26379" -> new TcpGreeting("Redis Sentinel", REDIS.send());
+            case "memcache", "memcached", "11211" -> new TcpGreeting("Memcached", "version\r\n");
+            case "amqp", "5672" -> AMQP;
+            case "2181" -> new TcpGreeting("ZooKeeper", "srvr");
+            // ApiVersions, version 0.
+            case "9092" -> new TcpGreeting("Kafka", "\0\0\0\012\0\022\0\0\0\0\0\1\377\377");
+            case "mongodb", "27017" -> new TcpGreeting("MongoDB", "GET / HTTP/1.0\r\n\r\n");
+            case "mysql", "mariadb", "3306" -> new TcpGreeting("MySQL", "");
+            case "4222" -> new TcpGreeting("NATS", "");
+            case "smtp", "25", "587" -> new TcpGreeting("SMTP", "");
+            case "ssh", "22" -> new TcpGreeting("SSH", "");
+            default -> null;
+        };
+    }
+}
