@@ -77,7 +77,7 @@ class ExistingClusterTest {
         assertThatThrownBy(() -> staging.heal(HOME, new FakePrograms(), told::add))
                 .isInstanceOf(Problem.class)
                 .hasMessageStartingWith("the context points to the cluster cluster-2, but a run in the context staging")
-                .hasMessageEndingWith("is in the cluster cluster-1");
+                .hasMessageEndingWith("left objects in the cluster cluster-1");
         assertThat(server.acts).isEmpty();
         assertThat(journal().open()).hasSize(2);
     }

@@ -35,8 +35,8 @@ class FlavourOutlookTest {
         assertThat(outlook)
                 .containsEntry("qdrant", "real: already in Docker")
                 .containsEntry("pooler", "real: already in Docker");
-        assertThat(outlook.get("api")).startsWith("offline: upstream's is run only when asked for: ");
-        assertThat(outlook.get("opal")).startsWith("real: the registry of docker.io/permitio/opal-server:");
+        assertThat(outlook.get("api")).startsWith("offline: the upstream image runs only on request: ");
+        assertThat(outlook.get("opal")).startsWith("real: will pull docker.io/permitio/opal-server:");
         assertThat(outlook.get("postgres"))
                 .startsWith("offline: ghcr.io/cloudnative-pg/cloudnative-pg:")
                 .endsWith("are not in Docker and cannot be pulled");

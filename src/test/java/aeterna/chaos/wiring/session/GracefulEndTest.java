@@ -33,7 +33,7 @@ class GracefulEndTest {
             signal.get(10, TimeUnit.SECONDS);
         }
         assertThat(err.toString(StandardCharsets.UTF_8))
-                .startsWith("chaos: interrupted: undoing what is broken")
+                .startsWith("chaos: interrupted: rolling back the fault")
                 .doesNotContain("the report was not written");
     }
 }
