@@ -60,7 +60,7 @@ final class BenchExistingClusterCommand implements Callable<Integer> {
         var stack = write(folder.resolve("stack.yaml"), """
             stack: %s
             clients: {web: {http: "web:80/"}}
-            promises: {served again within: 30s, redundant again within: 3m}
+            promises: {recoveryTime: 30s, redundancyTime: 3m}
             """.formatted(ManyNodes.NAMESPACE));
         var kubeconfig = folder.resolve("kubeconfig");
         var request = new OwnRequest(StackFile.read(stack), List.of()).in(new OwnRequest.There(CONTEXT, "none"));

@@ -27,7 +27,7 @@ public final class Verdicts {
                     ? result.because()
                     : result.findings().stream()
                             .filter(finding -> finding.verdict() == Verdict.VOID)
-                            .map(finding -> finding.promise() + ": " + finding.because())
+                            .map(finding -> finding.label() + ": " + finding.because())
                             .collect(Collectors.joining("; "));
             throw new NothingProven("VOID: " + why, result.cause().orElse(null));
         }

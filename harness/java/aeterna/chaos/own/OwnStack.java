@@ -10,6 +10,7 @@ import aeterna.chaos.probe.Probes;
 import aeterna.chaos.stack.Component;
 import aeterna.chaos.stack.ComponentSpec;
 import aeterna.chaos.stack.ComponentStack;
+import aeterna.chaos.stack.ExpectedFlaws;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.stack.Selection;
 import aeterna.chaos.stack.StackDefinition;
@@ -53,9 +54,18 @@ public final class OwnStack extends ComponentStack {
         this.replaced = Map.copyOf(replaced);
     }
 
-    /** The only profile of a custom stack. It is named after the stack. */
+    /** The only profile of a custom stack. It is named after the stack, and has the stack file's node timers. */
     public static Profile profile(StackFile file) {
-        return new Profile(file.name(), new TreeMap<>(Map.of("profile.name", file.name())));
+        var testbed = file.nodeTimers().map(timers -> Map.of("timers", timers)).orElse(Map.of());
+        return new Profile(
+                file.name(),
+                new TreeMap<>(Map.of("profile.name", file.name())),
+                List.of(),
+                List.of(),
+                ExpectedFlaws.none(),
+                Map.of(),
+                List.of(),
+                testbed);
     }
 
     /** The stack file. */

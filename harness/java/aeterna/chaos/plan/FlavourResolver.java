@@ -70,33 +70,33 @@ public record FlavourResolver(Map<String, String> flavours, Map<String, String> 
     /** Where upstream images come from. */
     @FunctionalInterface
     public interface Source {
-        /** Those of them that are in the engine now. */
+        /** Pulls the images where possible, and returns those that are in Docker afterwards. */
         Set<String> obtain(Collection<String> references);
 
-        /** Builds the images of those recipes; what each is called in the engine then, by recipe. Else their names alone. */
+        /** Builds the images, and returns their references by recipe. By default it builds nothing and returns the recipes' names. */
         default Map<String, String> build(Collection<String> recipes) {
             return recipes.stream().collect(Collectors.toMap(recipe -> recipe, recipe -> recipe));
         }
 
-        /** The images that an operator's manifest names; throws a {@link Problem} when it cannot be had. */
+        /** The images that an operator's manifest names; throws a {@link Problem} if the manifest is unavailable. */
         default Set<String> namedBy(String manifest) {
             return Set.of();
         }
     }
 
     /**
-     * Whose software the components run.
+     * The chosen images.
      *
-     * @param images of the components that run upstream's software, by the names that the stack knows them by
-     * @param obstacles why upstream's own images are not taken, by component
+     * @param images the images of the components that run upstream software, by their names in the stack
+     * @param obstacles why the upstream images are not used, by component
      */
     public record ChosenFlavours(Map<String, Image> images, SortedMap<String, String> obstacles) {}
 
     /**
      * Decides for every component that has an upstream flavour.
      *
-     * @param profileWants flavours that the profile demands, by component
-     * @throws Problem when one that was asked for cannot be had
+     * @param profileWants the flavours that the profile requires, by component
+     * @throws Problem if a requested upstream image is unavailable
      */
     public ChosenFlavours decide(
             RealFlavours upstream, ImageMode mode, Map<String, String> profileWants, Source source) {
@@ -207,7 +207,7 @@ public record FlavourResolver(Map<String, String> flavours, Map<String, String> 
         return !missing.isEmpty();
     }
 
-    /** Whether that component is explicitly asked to run upstream's images. */
+    /** Whether upstream images are explicitly requested for the component. */
     public boolean asksForUpstream(RealFlavours.UpstreamComponent component, ImageMode mode, Profile profile) {
         return wish(component, mode, profile.flavours()).equals("real");
     }

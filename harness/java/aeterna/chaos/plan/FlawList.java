@@ -20,8 +20,8 @@ import java.util.stream.Stream;
  * The findings in a stack, compared with the known issues that its profile lists.
  *
  * @param known the flaws that the profile lists
- * @param found those that it has, each once
- * @param workarounds what is deployed in place of what could not be
+ * @param found the findings, without duplicates
+ * @param workarounds the replacements for settings that cannot be deployed
  */
 public record FlawList(ExpectedFlaws known, List<Flaw> found, List<Workaround> workarounds) {
     /** An alert that always fires needs two scrapes of the kubelets and an evaluation, a budget its controller's next look. */
@@ -29,7 +29,7 @@ public record FlawList(ExpectedFlaws known, List<Flaw> found, List<Workaround> w
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-    /** The flaws that the manifests alone show, beside the expected ones of these kinds. */
+    /** The findings in the manifests, with the known issues of the same kinds. */
     public static FlawList written(ManifestAudit audit, StackManifests manifests, Topology topology) {
         var profile = manifests.profile();
         var kinds = ManifestAudit.kinds(profile.expected());
@@ -39,7 +39,7 @@ public record FlawList(ExpectedFlaws known, List<Flaw> found, List<Workaround> w
                 profile.workarounds());
     }
 
-    /** The flaws that the running stack and its manifests show; looked for until they are the expected ones, or for two minutes. */
+    /** The findings in the running stack and its manifests. Polls for up to two minutes until they match the known issues. */
     public static FlawList of(ManifestAudit audit, ComponentStack stack, Progress progress, Timekeeper time) {
         var topology = stack.settings().testbed().topology();
         var profile = stack.profile();
@@ -67,7 +67,7 @@ public record FlawList(ExpectedFlaws known, List<Flaw> found, List<Workaround> w
     }
 
     /**
-     * Refuses a testbed without a node for each pod, unless the profile knows it: waiting for such a stack would be in vain.
+     * Refuses a topology on which pods cannot be scheduled, unless the profile lists that: the stack would never become steady.
      *
      * @param topology the testbed's, by name
      */

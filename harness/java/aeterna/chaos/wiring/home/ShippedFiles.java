@@ -14,7 +14,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.apache.commons.io.FileUtils;
 
-/** The files of the project that a released jar brings, for runs outside a checkout. */
+/** Unpacks the project's files from a released jar, for runs outside a checkout. */
 public final class ShippedFiles {
     /** The file that says which release they are of; no checkout has it. */
     public static final String VERSION = "version";

@@ -9,8 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The end of a run by Ctrl-C or SIGTERM: the scenario under way heals what it broke, no other begins, and the report is
- * written. Closed when the run is over.
+ * Handles Ctrl-C and SIGTERM during a run: the current experiment rolls its fault back, no other starts, and the report is written.
  */
 public final class GracefulEnd implements AutoCloseable {
     /** Healing takes seconds, the ledger and the evidence at most half a minute each when all goes wrong. */

@@ -7,7 +7,7 @@ import aeterna.chaos.time.DurationText;
 import java.time.Duration;
 import java.util.List;
 
-/** Which of a run's scenarios is under way, told with every step, and how long the run will still take. */
+/** Prefixes each progress line with the current scenario's number, and estimates the remaining time. */
 public final class RunProgress implements Progress {
     private final Progress progress;
     private final Clock clock;

@@ -7,11 +7,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Lets the prober's process go before the testbed below it while scenarios run. Linux shares processors between sessions and
- * control groups, not between threads: when every processor is busy, as while a database starts again, a session of many
- * threads waits for seconds, and an outage cannot be told from the prober's own silence. Closed, it is as it was before.
+ * Raises this process's CPU priority above the testbed's during a run, and restores it when closed. Linux divides CPU time between
+ * sessions and cgroups, not threads. When every CPU is busy, the clients could otherwise stall for seconds, which looks like an outage.
  *
- * <p>Where the user or the system does not allow it, nothing changes: the prober notices when it is late, and says so.
+ * <p>If the priority cannot be raised, nothing changes: the clients detect and report their own delays.
  */
 public final class SchedulingPriority implements AutoCloseable {
     public static final Path OF_SESSION = Path.of("/proc/self/autogroup");

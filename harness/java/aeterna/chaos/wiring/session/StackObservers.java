@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What is recorded of the stack during one trial, beside what its clients see.
+ * The observers and evidence collectors of one trial, apart from the clients.
  *
  * @param observers watch while the clients work
  * @param evidence is collected when they have stopped
@@ -38,7 +38,7 @@ public record StackObservers(List<Observer> observers, List<Evidence> evidence) 
                 new EventWatch(cluster, stack.namespace(), time),
                 lastWords));
         if (testbed.disposable()) {
-            // Elsewhere this machine runs neither the stack nor its clients: its processors excuse nothing.
+            // Elsewhere this machine runs neither the stack nor its clients: its CPU load is irrelevant.
             observers.add(new ProcessorWatch(Path.of("/proc/stat"), time));
             observers.add(new CpuWaitWatch(testbed, time));
         }

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The ports that a testbed has in place of those that something else had when it was made, such as another testbed. */
+/** Describes the host ports that were moved because they were in use when the testbed was created. */
 public final class MovedPorts {
     private MovedPorts() {}
 

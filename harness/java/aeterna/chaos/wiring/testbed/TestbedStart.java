@@ -8,7 +8,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** A new testbed that starts beside other work. Closed before it was taken, it is removed again. */
+/** Starts a new testbed in the background. If it is closed before {@link #take}, the testbed is removed. */
 public final class TestbedStart implements AutoCloseable {
     private final Supplier<Testbed> up;
     private final Runnable down;

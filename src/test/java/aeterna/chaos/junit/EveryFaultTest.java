@@ -217,7 +217,7 @@ class EveryFaultTest {
         var request = request(false, new There("staging", "probe:1", List.of(alert)));
         assertThatThrownBy(() -> open(request))
                 .isInstanceOf(Problem.class)
-                .hasMessage("nothing is begun:\n  alert Down: fires");
+                .hasMessage("a stop condition prevents the run:\n  alert Down: fires");
         assertThat(server.asked).isEmpty();
     }
 

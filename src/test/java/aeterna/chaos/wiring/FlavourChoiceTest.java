@@ -186,9 +186,8 @@ class FlavourChoiceTest {
         "chaos.flavour.postgress, real, there is no component 'postgress' that has an upstream flavour",
         "chaos.flavour.postgres, reel, unknown flavour 'reel' for postgres",
         "chaos.image.postgress, x:1, unknown upstream image 'postgress'",
-        "chaos.image.qdrant, qdrant/qdrant, '''qdrant/qdrant'' is no image for qdrant that stays the same'",
-        "chaos.image.qdrant, qdrant/qdrant:latest, '''qdrant/qdrant:latest'' is no image for qdrant that stays the"
-                + " same'",
+        "chaos.image.qdrant, qdrant/qdrant, the image 'qdrant/qdrant' for qdrant is not pinned",
+        "chaos.image.qdrant, qdrant/qdrant:latest, the image 'qdrant/qdrant:latest' for qdrant is not pinned",
         "chaos.operator.postgres, no/such.yaml, the operator's manifest 'no/such.yaml' is not there",
         "chaos.operator.qdrant, file, the component qdrant has no operator"
     })

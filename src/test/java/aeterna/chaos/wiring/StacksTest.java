@@ -10,10 +10,15 @@ import aeterna.chaos.time.Timekeeper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StacksTest {
     /** The compiler inlines constants, so {@code LayersTest} may not see their use. */
@@ -31,6 +36,23 @@ class StacksTest {
             }
         }
         assertThat(importing).containsExactly("wiring/Stacks.java");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', '', tuned", "'nodeTimers: stock', '', stock", "'nodeTimers: stock', tuned, tuned"})
+    void theTimersOfAStackFileApplyUnlessTheOptionOverridesThem(
+            String line, String option, String expected, @TempDir Path folder) throws IOException {
+        var file = Files.writeString(folder.resolve("stack.yaml"), """
+            stack: shop
+            clients: {web: {tcp: "web:80"}}
+            promises: {recoveryTime: 30s, redundancyTime: 3m}
+            """ + line);
+        var profile =
+                StackRequest.own(file, List.of(), Duration.ofMinutes(1), false).profile();
+        assertThat(TestbedDefaults.request(Path.of("").toAbsolutePath(), profile, "any", "", option, remark -> {})
+                        .timers()
+                        .name())
+                .isEqualTo(expected);
     }
 
     @Test
