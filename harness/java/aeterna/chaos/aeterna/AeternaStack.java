@@ -67,7 +67,9 @@ public class AeternaStack extends ComponentStack {
     protected Optional<String> outdated() {
         boolean added = settings().images().containsKey(RealFlavours.PREFIX + Api.ID)
                 && DEFINITION.leftOut(settings().testbed().cluster()).contains(Api.ID);
-        return added ? Optional.of("the one whose database was not created for upstream's API") : Optional.empty();
+        return added
+                ? Optional.of("the deployment whose database was not created for the upstream API")
+                : Optional.empty();
     }
 
     /** The API. */

@@ -105,7 +105,7 @@ public final class OwnStack extends ComponentStack {
                                         .containsAll(SecretText.of(secret).entrySet()))
                                 .isPresent())
                         .findFirst())
-                .map(secret -> "the one with another Secret " + OwnManifests.name(secret));
+                .map(secret -> "the deployment with another Secret " + OwnManifests.name(secret));
     }
 
     /** Applies only to testbeds, because nothing is deployed in an existing cluster. */

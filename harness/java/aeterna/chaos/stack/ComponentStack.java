@@ -333,7 +333,7 @@ public class ComponentStack {
         deployer.carryOut(operatorManifests(), ConfigurationChecksum.annotate(texts()), components, usable());
     }
 
-    /** Why what is there cannot become what is wanted, as "the one …"; empty when it can. */
+    /** Describes the current deployment, as "the deployment with …", if it must be removed instead of updated. */
     protected Optional<String> outdated() {
         return Optional.empty();
     }

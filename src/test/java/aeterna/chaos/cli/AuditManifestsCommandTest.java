@@ -109,7 +109,7 @@ class AuditManifestsCommandTest {
         "--flavour postgres=reel, unknown flavour 'reel' for postgres, Did you mean real?",
         "--flavor postgres, value for option '--flavor', --help shows",
         "--image postgress=a:1, unknown upstream image 'postgress', Did you mean postgres?",
-        "--operator postgres=no/such.yaml, no/such.yaml, a file or a URL"
+        "--operator postgres=no/such.yaml, no/such.yaml, URL"
     })
     void whoMistypesIsToldSo(String options, String what, String remedy) {
         assertThat(audit(Path.of(""), options)).isEqualTo(2);

@@ -166,7 +166,7 @@ class ProfilesTest {
 
         assertThatThrownBy(() -> Profile.read(stack, "other"))
                 .isInstanceOf(Problem.class)
-                .hasMessageContaining("other.yaml:3: the profile this one is based on does not say postgres.tll");
+                .hasMessageContaining("other.yaml:3: the base profile does not define postgres.tll");
     }
 
     @Test

@@ -183,12 +183,12 @@ class FlavourChoiceTest {
 
     @ParameterizedTest
     @CsvSource({
-        "chaos.flavour.postgress, real, there is no component 'postgress' that has an upstream flavour",
+        "chaos.flavour.postgress, real, no upstream image is defined for the component 'postgress'",
         "chaos.flavour.postgres, reel, unknown flavour 'reel' for postgres",
         "chaos.image.postgress, x:1, unknown upstream image 'postgress'",
         "chaos.image.qdrant, qdrant/qdrant, the image 'qdrant/qdrant' for qdrant is not pinned",
         "chaos.image.qdrant, qdrant/qdrant:latest, the image 'qdrant/qdrant:latest' for qdrant is not pinned",
-        "chaos.operator.postgres, no/such.yaml, the operator's manifest 'no/such.yaml' is not there",
+        "chaos.operator.postgres, no/such.yaml, the operator's manifest 'no/such.yaml' does not exist",
         "chaos.operator.qdrant, file, the component qdrant has no operator"
     })
     void aWrongNameIsToldApart(String property, String value, String message) {
