@@ -20,12 +20,12 @@ public record BlastRadius(SortedSet<String> pods, SortedSet<String> nodes, Sorte
         zones = Collections.unmodifiableSortedSet(new TreeSet<>(zones));
     }
 
-    /** Nothing is hit. */
+    /** An empty blast radius. */
     public static BlastRadius none() {
         return of(List.of(), List.of(), List.of());
     }
 
-    /** Those pods ({@code namespace/name}), nodes and zones. */
+    /** The blast radius of these pods ({@code namespace/name}), nodes and zones. */
     public static BlastRadius of(Collection<String> pods, Collection<String> nodes, Collection<String> zones) {
         return new BlastRadius(new TreeSet<>(pods), new TreeSet<>(nodes), new TreeSet<>(zones));
     }

@@ -2,7 +2,7 @@ package aeterna.chaos.model;
 
 /** A feature of a testbed that a fault can require. If it is missing, the run is VOID and the reason names it. */
 public enum Capability {
-    /** Machines can be switched off without warning and on again. */
+    /** Blocking the API server's port also disconnects the cluster's own controllers. */
     MACHINE_POWER("nodes that can be powered off"),
     /** All processes of a machine can be stopped and continued. */
     MACHINE_FREEZE("nodes that can be frozen"),
@@ -29,7 +29,7 @@ public enum Capability {
         this.inWords = inWords;
     }
 
-    /** What a testbed must have for it. */
+    /** What a testbed needs for this capability, for messages. */
     public String inWords() {
         return inWords;
     }

@@ -3,18 +3,18 @@ package aeterna.chaos.model;
 import java.time.Duration;
 
 /**
- * One of a workload's clients: a stream of requests of one kind, over one sort of connection, on a fixed schedule.
+ * One client of a workload: requests of one kind, over one type of connection, on a fixed schedule.
  *
  * @param name unique in the run, such as {@code api write new}
- * @param kind what its requests do
- * @param connection whether each of them connects anew
- * @param spacing the time between two scheduled requests, more than zero
- * @param deadline what a user would put up with: an answer later than this after the scheduled moment is not OK
- * @param cap how many requests may be in flight, at least 1; further ones are shed
- * @param vantage the zone that it works in; empty for one that comes from outside of all, as users do: promises are made to those alone
- * @param process the process that it works in; empty for the run's own. What holds up one client there holds up all of them
- * @param latencyLimit a slower answer counts as a bad request although it succeeded; at most the deadline, which is the default
- * @param caveat what limits the meaning of its results, such as {@code proves connections only}; usually empty
+ * @param kind read or write
+ * @param connection whether each request opens a new connection
+ * @param spacing the request interval; must be positive
+ * @param deadline the request timeout, counted from the scheduled time
+ * @param cap the maximum number of requests in flight, at least 1; further requests are shed
+ * @param vantage the zone that the client runs in; empty for a client outside all zones. Promises cover only the latter
+ * @param process the process that the client runs in; empty for the harness. A stall affects all clients of a process
+ * @param latencyLimit a slower response counts as a bad request; at most the deadline, which is the default
+ * @param caveat a limit on what its results show, such as {@code proves connections only}; usually empty
  */
 public record Client(
         String name,
@@ -81,7 +81,7 @@ public record Client(
         return new Client(name, kind, connection, spacing, deadline, cap, vantage, otherProcess, latencyLimit, caveat);
     }
 
-    /** True when promises are made to it. */
+    /** True if promises cover this client. */
     public boolean outside() {
         return vantage.isEmpty();
     }
@@ -92,7 +92,7 @@ public record Client(
         return fourSpacings.compareTo(SETTLED) > 0 ? fourSpacings : SETTLED;
     }
 
-    /** True when the prober sent one of its requests so late that it says nothing of the moment it was due. */
+    /** True if the load generator sent the request so late that it is no evidence about its scheduled time. */
     public boolean late(Op op) {
         return op.sent() - op.scheduled() > Math.max(spacing.toNanos(), JITTER.toNanos());
     }

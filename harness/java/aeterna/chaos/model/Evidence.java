@@ -2,9 +2,9 @@ package aeterna.chaos.model;
 
 import java.nio.file.Path;
 
-/** Something worth keeping from a finished run: events, logs, node states. Its {@code toString} names it. */
+/** Diagnostic files to keep from a finished run, such as events, logs or node status. Its {@code toString} is its name. */
 public interface Evidence {
-    /** Writes it into files of its own in that existing folder; what it throws is noted, and the rest is collected. */
+    /** Writes the files into an existing directory. An exception is recorded, and other evidence is still collected. */
     void collect(Path folder) throws Exception;
 
     /** Evidence of that name. */
@@ -25,7 +25,7 @@ public interface Evidence {
     /** How it is collected. */
     @FunctionalInterface
     interface Collecting {
-        /** Writes files into that existing folder. */
+        /** Writes the files into an existing directory. */
         void into(Path folder) throws Exception;
     }
 }

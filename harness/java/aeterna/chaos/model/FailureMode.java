@@ -1,8 +1,8 @@
 package aeterna.chaos.model;
 
-/** How the loss of a pod or node shows to what depends on it; it decides which timers recovery waits for. */
+/** How a pod or node fails. It determines which timers the recovery has to wait for. */
 public enum FailureMode {
-    /** It is moved away before its node is emptied. */
+    /** The main process is suspended, and its supervisor in the same pod keeps running. */
     DRAINED("node drained"),
     /** It shuts down in order and hands over. */
     ANNOUNCED("pod deleted"),

@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a checker found about one promise.
+ * The result of one promise.
  *
  * @param promise the promise's stored text; show {@link #label()} to users
- * @param verdict whether it was kept
- * @param limit what was promised; empty for a promise that has no number
- * @param measured what was seen; empty when nothing could be measured
- * @param error the ± of {@code measured}, zero or more
- * @param because the reason in one sentence, for a person
- * @param outages what each client went through, for the timeline; empty unless the promise is about outages
+ * @param verdict whether the promise was kept
+ * @param limit the promised time; empty if the promise has none
+ * @param measured the measured time; empty if nothing could be measured
+ * @param error the measurement error (±) of {@code measured}, zero or more
+ * @param because the reason, for display
+ * @param outages each client's outage, for the timeline; empty unless the promise is about outages
  * @param id the promise's {@linkplain Promise#id() id}
- * @param reason why it is not HELD
+ * @param reason the reason code if it is not HELD
  */
 public record Finding(
         String promise,
@@ -52,7 +52,7 @@ public record Finding(
         return PromiseLabels.of(promise);
     }
 
-    /** The same finding with another verdict, and more to say for it. */
+    /** A copy with another verdict, and with {@code more} appended to its reason. */
     public Finding but(Verdict another, String more) {
         var why = another == verdict ? reason : Reason.usualFor(another);
         return new Finding(promise, another, limit, measured, error, because + more, outages, id, why);

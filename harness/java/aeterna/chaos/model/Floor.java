@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * @param parts the waits that it is the sum of, in order
  */
 public record Floor(List<Part> parts) {
-    /** How long a part takes that never ends by itself: a century. */
+    /** The duration of a wait that never ends by itself: a century. */
     public static final Duration NEVER = Duration.ofDays(36_500);
 
     public Floor {
@@ -22,10 +22,10 @@ public record Floor(List<Part> parts) {
     /**
      * One wait of a recovery.
      *
-     * @param name what is waited for, such as {@code primary lease}
-     * @param duration how long at least
-     * @param stage the stage of the recovery in which it begins; it may last into later ones
-     * @param setting what decides how long, such as {@code leaseDurationSeconds: 15}; empty where no setting does
+     * @param name the timer or step, such as {@code primary lease}
+     * @param duration its minimum duration
+     * @param stage the stage of the recovery in which it starts; it may last into later stages
+     * @param setting the setting that determines it, such as {@code leaseDurationSeconds: 15}; empty if there is none
      */
     public record Part(String name, Duration duration, Stage stage, String setting) {
         public Part {
@@ -60,17 +60,17 @@ public record Floor(List<Part> parts) {
         return sum.compareTo(NEVER) < 0 ? sum : NEVER;
     }
 
-    /** True when no recovery comes by itself. */
+    /** True if the stack never recovers by itself. */
     public boolean never() {
         return total().equals(NEVER);
     }
 
-    /** The part that takes longest; empty when nothing is waited for. */
+    /** The longest part; empty if there are no parts. */
     public Optional<Part> guilty() {
         return parts.stream().max(Comparator.comparing(Part::duration));
     }
 
-    /** How long it is, such as {@code 14.6 s} or {@code never}. */
+    /** The total as text, such as {@code 14.6 s} or {@code never}. */
     public String said() {
         return said(total());
     }
@@ -89,7 +89,7 @@ public record Floor(List<Part> parts) {
         return parts.stream().map(Part::toString).collect(Collectors.joining(" + "));
     }
 
-    /** The same with the setting that costs most of it. */
+    /** The sum with its parts, and the setting that contributes most. */
     public String explained() {
         return this
                 + guilty().map(Part::setting)

@@ -42,7 +42,7 @@ public record History(List<Entry> entries) {
         return all(kind).reduce((earlier, later) -> later);
     }
 
-    /** The clients to whom promises are made: those from outside of all zones. */
+    /** The clients that promises cover: those outside all zones. */
     public List<Client> users() {
         return clients().stream().filter(Client::outside).toList();
     }
@@ -60,7 +60,7 @@ public record History(List<Entry> entries) {
                 .findFirst();
     }
 
-    /** From when on a client's requests are no longer judged: it was told to leave, or it was the ledger's turn. */
+    /** The end of a client's observation: when it was told to stop, or when the read-back started. */
     public long judgedUntil(Client client) {
         return Math.min(
                 began(Phase.READ_BACK).orElse(Long.MAX_VALUE), ended(client).orElse(Long.MAX_VALUE));
@@ -74,12 +74,12 @@ public record History(List<Entry> entries) {
                 .toList();
     }
 
-    /** When the act began. */
+    /** When the injection started. */
     public OptionalLong injectedAt() {
         return moment(Entry.Injecting.class);
     }
 
-    /** When a step began; empty for a run that died before. */
+    /** When a phase started; empty if the run ended before it. */
     public OptionalLong began(Phase phase) {
         return all(Entry.PhaseBegan.class)
                 .filter(began -> began.phase() == phase)
@@ -87,7 +87,7 @@ public record History(List<Entry> entries) {
                 .findFirst();
     }
 
-    /** When the undo of a held fault was carried out; empty for a one-shot fault. */
+    /** When the rollback of the fault was complete; empty for a one-shot fault. */
     public OptionalLong healedAt() {
         return moment(Entry.Healed.class);
     }
@@ -98,7 +98,7 @@ public record History(List<Entry> entries) {
         return healed.isEmpty() ? healed : OptionalLong.of(began(Phase.HEAL).orElse(healed.getAsLong()));
     }
 
-    /** Why the run proves nothing; empty when it may prove something. */
+    /** Why the run is VOID regardless of its promises; empty if it is not. */
     public Optional<String> voided() {
         return first(Entry.Voided.class).map(Entry.Voided::because);
     }

@@ -14,7 +14,7 @@ public record Hold(Kind kind, Duration minimum) {
 
     /** When a fault ends. */
     public enum Kind {
-        /** It is over once done; there is nothing to undo. */
+        /** When the clients have recovered with the fault still in place. */
         ONE_SHOT,
         /** After a fixed time. */
         FIXED,
@@ -32,7 +32,7 @@ public record Hold(Kind kind, Duration minimum) {
         }
     }
 
-    /** Nothing stays in place. */
+    /** The duration of a one-shot fault. */
     public static Hold oneShot() {
         return new Hold(Kind.ONE_SHOT, Duration.ZERO);
     }
@@ -52,7 +52,7 @@ public record Hold(Kind kind, Duration minimum) {
         return new Hold(Kind.UNTIL_SERVED, minimum);
     }
 
-    /** True for a fault that is healed before so much time has passed, whatever clients feel: then healing ends the outage. */
+    /** True if the fault has a fixed duration that is shorter than {@code time}. */
     public boolean endsBefore(Duration time) {
         return kind == Kind.FIXED && minimum.compareTo(time) < 0;
     }

@@ -3,10 +3,10 @@ package aeterna.chaos.model;
 import java.util.List;
 
 /**
- * The damage of a fault: who is hit, and every step back.
+ * The blast radius of a fault and its rollback.
  *
- * @param hit who is hit
- * @param undo the steps back, each of them idempotent; empty for a one-shot fault
+ * @param hit the blast radius
+ * @param undo the rollback steps, each idempotent; empty for a one-shot fault
  */
 public record Injected(BlastRadius hit, List<Undo> undo) {
     public Injected {

@@ -9,15 +9,15 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The writes of a run against what was read back after healing; each set holds keys.
+ * Compares the writes of a run with the read-back. Each set holds keys, except {@code unread}.
  *
- * @param acknowledged the stack said that it keeps them
- * @param unknown sent and never answered for certain: they may be there or not
- * @param lost acknowledged, and not there
- * @param duplicated there more than once
- * @param stale acknowledged and there, and missing on an instance that lags
- * @param resurrected refused, and there nevertheless
- * @param unread clients with acknowledged writes that were never read back: of those nothing is known
+ * @param acknowledged writes that the stack confirmed
+ * @param unknown writes without a definite response; they may or may not be stored
+ * @param lost acknowledged, but not found
+ * @param duplicated found more than once
+ * @param stale acknowledged and found, but missing on a lagging instance
+ * @param resurrected refused, but found
+ * @param unread the clients whose acknowledged writes could not be read back
  */
 public record Ledger(
         SortedSet<String> acknowledged,
@@ -84,7 +84,7 @@ public record Ledger(
         return new Ledger(acknowledged, unknown, lost, duplicated, stale, resurrected, unread);
     }
 
-    /** True when every acknowledged write could be looked for. */
+    /** True if the writes of every client were read back. */
     public boolean complete() {
         return unread.isEmpty();
     }

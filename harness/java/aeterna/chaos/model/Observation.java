@@ -3,13 +3,13 @@ package aeterna.chaos.model;
 /**
  * What a witness saw.
  *
- * @param seen how much of the damage
- * @param what the evidence, such as {@code uid of aeterna/aeterna-postgres-1 changed from 1f… to 8a…}
+ * @param seen how much of the fault is in effect
+ * @param what the evidence, for display
  */
 public record Observation(Extent seen, String what) {
-    /** How much of the damage is there to see. */
+    /** How much of a fault is in effect. */
     public enum Extent {
-        /** No trace of it. */
+        /** The fault took effect and the cluster ended it, for example when the kubelet killed a frozen container. */
         NOTHING,
         /** On some of those aimed at, not on all. */
         PARTLY,
@@ -22,12 +22,12 @@ public record Observation(Extent seen, String what) {
         /** It was there, and what it had hit has ended since by other means, such as a kubelet that kills what hangs. */
         REMEDIED;
 
-        /** Whether the damage has had its time: it is there, or was ended by what it had hit. */
+        /** True if the fault is still in effect, or the cluster itself ended it. */
         public boolean stayed() {
             return this == LANDED || this == REMEDIED;
         }
 
-        /** Whether no damage is left. */
+        /** True if the fault is no longer in effect. */
         public boolean over() {
             return this == NOTHING || this == REMEDIED;
         }

@@ -37,7 +37,7 @@ public record Op(
         WRITE
     }
 
-    /** Whether a request connects anew or goes over a connection that earlier ones used: the two fail differently. */
+    /** Whether a request opens a new connection or reuses one. The two fail in different ways. */
     public enum Connection {
         NEW,
         REUSED
@@ -45,7 +45,7 @@ public record Op(
 
     /** How a request ended. */
     public enum Outcome {
-        /** Answered well within the deadline; a write is acknowledged. */
+        /** Never sent, because the client had too many requests in flight or was past the deadline. */
         OK,
         /** Certainly without effect: refused, or answered with an error that says so. */
         FAIL,

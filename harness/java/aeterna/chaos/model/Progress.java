@@ -2,7 +2,7 @@ package aeterna.chaos.model;
 
 import java.time.Duration;
 
-/** Where long work says what it does, how far it is and how long it will still take. Implementations are thread-safe. */
+/** Receives progress reports from long-running work. Implementations are thread-safe. */
 @FunctionalInterface
 public interface Progress {
     /**

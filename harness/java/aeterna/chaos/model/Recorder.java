@@ -1,6 +1,6 @@
 package aeterna.chaos.model;
 
-/** Where everything seen is written down. Thread-safe; never blocks for long, never throws. */
+/** Appends entries to a history. Thread-safe; it never blocks for long and never throws. */
 @FunctionalInterface
 public interface Recorder {
     /** Appends an entry; one that comes after the history was closed is dropped. */

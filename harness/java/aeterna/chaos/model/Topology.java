@@ -14,11 +14,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Zones and nodes: the shape of a testbed.
+ * The nodes and zones of a testbed.
  *
- * @param name the file it came from without its ending, such as {@code three-zones}
- * @param apiPort the Kubernetes API's port on 127.0.0.1, 1 to 65535
- * @param nodes the control plane first, then the workers in the order of the file
+ * @param name the file's name without its extension, such as {@code three-zones}
+ * @param apiPort the port of the Kubernetes API on 127.0.0.1, 1 to 65535
+ * @param nodes the control-plane node, then the workers in the order of the file
  * @param ports further ports published on 127.0.0.1
  */
 public record Topology(String name, int apiPort, List<Node> nodes, List<PortMapping> ports) {
@@ -50,7 +50,7 @@ public record Topology(String name, int apiPort, List<Node> nodes, List<PortMapp
         }
     }
 
-    /** The same on ports of 127.0.0.1 that are free: each that is not gives way to the next one that is. */
+    /** A copy in which each port that is in use on 127.0.0.1 is replaced by the next free one. */
     public Topology onFreePorts(IntPredicate free) {
         var given = ports.stream().map(PortMapping::hostPort).collect(Collectors.toCollection(HashSet::new));
         given.add(apiPort);
@@ -65,12 +65,12 @@ public record Topology(String name, int apiPort, List<Node> nodes, List<PortMapp
                         .toList());
     }
 
-    /** The one node that is never broken. */
+    /** The control-plane node, which node faults never target. */
     public Node controlPlane() {
         return nodes.get(0);
     }
 
-    /** The nodes that may be broken, in the order of the file. */
+    /** The worker nodes, in the order of the file. */
     public List<Node> workers() {
         return nodes.subList(1, nodes.size());
     }
@@ -80,7 +80,7 @@ public record Topology(String name, int apiPort, List<Node> nodes, List<PortMapp
         return nodes.stream().flatMap(node -> node.zone().stream()).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** The zone of that name. Where the topology has names of its own, {@code zone-a} is its first zone, {@code zone-b} the next. */
+    /** The zone with that name. If the topology uses other names, {@code zone-a} means its first zone, {@code zone-b} its second. */
     public Zone zone(String zoneName) {
         var own = List.copyOf(zones());
         int place = ORDINAL.matcher(zoneName).matches() ? zoneName.charAt(zoneName.length() - 1) - 'a' : own.size();
@@ -91,7 +91,7 @@ public record Topology(String name, int apiPort, List<Node> nodes, List<PortMapp
                 : new Zone(zoneName);
     }
 
-    /** Whether what needs the other topology can be shown on this one: it has as many zones, or both have three or more. */
+    /** True if scenarios for the other topology can run on this one: both have the same number of zones, or at least three. */
     public boolean standsFor(Topology other) {
         return Math.min(MAJORITY, zones().size())
                 == Math.min(MAJORITY, other.zones().size());
@@ -104,7 +104,7 @@ public record Topology(String name, int apiPort, List<Node> nodes, List<PortMapp
                 .toList();
     }
 
-    /** Things by the zone of the node they are on, zones without any among them; what is on no node of a zone is left out. */
+    /** Groups items by the zone of their node. Empty zones are included, and items outside every zone are left out. */
     public <T> SortedMap<Zone, List<T>> perZone(Collection<T> things, Function<T, String> node) {
         var perZone = new TreeMap<Zone, List<T>>();
         for (var zone : zones()) {

@@ -22,7 +22,7 @@ public record Trial(int number, int of, int attempt) {
      */
     public Trial {
         if (number < 1 || (number > of && of != OPEN_ENDED) || attempt < 1) {
-            throw new IllegalArgumentException("there is no attempt " + attempt + " at trial " + number + " of " + of);
+            throw new IllegalArgumentException("invalid attempt " + attempt + " of trial " + number + " of " + of);
         }
     }
 

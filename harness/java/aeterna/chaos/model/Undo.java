@@ -4,8 +4,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * One step back, as data: replayed through the cluster ports by the runner, the watcher and {@code ./chaos heal} alike.
- * Each may be taken twice, and after an act that was never done or only half done.
+ * One rollback step, stored as data, so that the runner, the watcher and {@code ./chaos heal} can all apply it. Each step is idempotent,
+ * and safe after an injection that never happened or was incomplete.
  */
 public sealed interface Undo {
     /** Calls the visitor's method for this kind of step. */

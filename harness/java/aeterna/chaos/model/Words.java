@@ -6,7 +6,7 @@ import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.Optional;
 
-/** How durations and exceptions are written for people, everywhere the same. */
+/** Formats durations, percentages and exceptions for messages. */
 public final class Words {
     private Words() {}
 

@@ -14,10 +14,10 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 
 /**
- * Writes down every alert that Alertmanager has, when it is first seen and when it is seen no more, to one interval.
+ * Records when each Alertmanager alert fires and resolves, polling once per second.
  *
- * @param raised those that are not over, as {@link Alertmanager#raised} tells them
- * @param time the runner's own
+ * @param raised the active alerts, as {@link Alertmanager#raised} returns them
+ * @param time the runner's clock
  */
 public record AlertWatch(Callable<List<Raised>> raised, Timekeeper time) implements Observer {
     private static final Duration LIMIT = Duration.ofSeconds(5);

@@ -12,12 +12,11 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 
 /**
- * Writes down who has which role in one component, such as primary or follower, at the beginning and as often as that changes.
- * Components do not report changes of roles: they are asked once per interval.
+ * Records the role of each pod of a component, such as primary or follower, polling once per second.
  *
- * @param component whose roles
- * @param roles pod names and what each is right now
- * @param time the runner's own
+ * @param component the component's id
+ * @param roles returns the current role of each pod, by pod name
+ * @param time the runner's clock
  */
 public record RoleWatch(String component, Callable<Map<String, String>> roles, Timekeeper time) implements Observer {
     /** The answer of a component whose leader is frozen may never come. */

@@ -20,15 +20,15 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Clients inside every zone: in each of them they run in one pod, and send requests to the stack's services in an open loop. What they
- * see is in the history; no promise covers them, since a zone that is cut off cannot be served.
+ * Runs open-loop clients in one pod of each zone, against the stack's Services. Their requests are recorded. No promise covers them,
+ * because an isolated zone cannot be served.
  *
- * @param testbed whose zones
- * @param namespace of the pods that they run in, and of the services
- * @param label what those pods carry
+ * @param testbed the testbed
+ * @param namespace the namespace of the pods and the Services
+ * @param label a label of the pods to run in
  * @param value that label's value
- * @param services what they ask
- * @param time the runner's own
+ * @param services the requests to send
+ * @param time the runner's clock
  */
 public record ZoneClients(
         Testbed testbed, String namespace, String label, String value, List<AskedService> services, Timekeeper time)

@@ -17,14 +17,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a zone's own clients would see: connections are tried from inside every zone to every pod of some services, on a
- * fixed schedule, and it is written down how many answer whenever that changes. These are not the run's clients: what a cut-off
- * zone does not reach breaks no promise.
+ * Tests connections from every zone to every pod of some Services, and records each change in the number of reachable pods. No promise
+ * covers these tests.
  *
- * @param testbed whose zones
- * @param namespace of the services' pods
- * @param services by name, each with what a pod of it carries and where it listens
- * @param time the runner's own
+ * @param testbed the testbed
+ * @param namespace the namespace of the pods
+ * @param services the pods to test
+ * @param time the runner's clock
  */
 public record ZoneView(Testbed testbed, String namespace, List<ProbedService> services, Timekeeper time)
         implements Observer {

@@ -61,7 +61,7 @@ final class ClientHealth implements Recorder {
     private Optional<String> firstUnserved(long since, long now) {
         return clients.values().stream()
                 .filter(servedClient -> !servedClient.served(since, now))
-                .map(servedClient -> servedClient.client + " is not served" + servedClient.lastError())
+                .map(servedClient -> servedClient.client + " gets no successful responses" + servedClient.lastError())
                 .findFirst();
     }
 

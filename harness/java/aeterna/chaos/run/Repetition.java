@@ -10,12 +10,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * How often an experiment is carried out.
+ * How often an experiment runs.
  *
- * @param trials those that are certain to be carried out, in order
- * @param repeatVoid whether a {@linkplain History#repeatable() repeatable} VOID is repeated; nothing else ever is
- * @param earlier what an interrupted run had of it already
- * @param until when to stop adding trials after those; empty to add none
+ * @param trials the trials that always run, in order
+ * @param repeatVoid whether a {@linkplain History#repeatable() repeatable} VOID is repeated; no other result ever is
+ * @param earlier the attempts of an interrupted run that is being resumed
+ * @param until when to stop adding further trials; empty to add none
  */
 public record Repetition(List<Trial> trials, boolean repeatVoid, List<History> earlier, Optional<StoppingRule> until) {
     /** Once. */

@@ -20,7 +20,7 @@ public final class StopConditions {
     private final List<SteadyCheck> checks;
     private final AtomicReference<String> because = new AtomicReference<>();
 
-    /** @param checks what must stay so; one that throws could not be asked */
+    /** @param checks the checks that must keep passing; an exception means that a check could not be queried */
     public StopConditions(List<SteadyCheck> checks) {
         this.checks = List.copyOf(checks);
     }
@@ -31,9 +31,9 @@ public final class StopConditions {
     }
 
     /**
-     * Looks at all of them once.
+     * Runs every check once.
      *
-     * @throws Problem when one does not hold or cannot be asked, with all such
+     * @throws Problem listing each check that fails or cannot be queried
      */
     public void demand() {
         var objections = checks.stream().flatMap(StopConditions::objection).toList();
@@ -53,13 +53,13 @@ public final class StopConditions {
         }
     }
 
-    /** Looks at all of them once between two experiments: what ended the run; empty while it may go on. */
+    /** Runs every check once, between two experiments. Returns why the run must stop; empty if it may continue. */
     public Optional<String> look() {
         with(List.of()).forEach(SteadyCheck::look);
         return because();
     }
 
-    /** What ended the run; empty while it may go on. */
+    /** Why the run was stopped; empty if it was not. */
     public Optional<String> because() {
         return Optional.ofNullable(because.get());
     }

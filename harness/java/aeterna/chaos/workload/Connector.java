@@ -23,35 +23,35 @@ public interface Connector extends AutoCloseable {
      */
     CompletionStage<Answer> send(String key, Duration deadline) throws Exception;
 
-    /** Gives its connections back. */
+    /** Closes the connections. */
     @Override
     default void close() {}
 
     /**
-     * What came back.
+     * The response to a request.
      *
-     * @param outcome OK, FAIL when it certainly had no effect, UNKNOWN otherwise
-     * @param error what went wrong; empty when OK
-     * @param instance who acknowledged it; empty when the answer does not say
-     * @param timeline on which timeline; 0 when the answer does not say
+     * @param outcome OK, FAIL if the request certainly had no effect, otherwise UNKNOWN
+     * @param error the error message; empty for OK
+     * @param instance the instance that responded; empty if unknown
+     * @param timeline its PostgreSQL timeline; 0 if unknown
      */
     record Answer(Outcome outcome, String error, String instance, int timeline) {
-        /** Done by an instance on its timeline. */
+        /** A success from a known instance and timeline. */
         public static Answer ok(String instance, int timeline) {
             return new Answer(Outcome.OK, "", instance, timeline);
         }
 
-        /** Done, and the answer does not name the instance. */
+        /** A success from an unknown instance. */
         public static Answer ok() {
             return ok("", 0);
         }
 
-        /** Certainly without effect. */
+        /** A failure that certainly had no effect. */
         public static Answer fail(String error) {
             return new Answer(Outcome.FAIL, error, "", 0);
         }
 
-        /** Done or not: it is not known. */
+        /** A failure that may have had an effect. */
         public static Answer unknown(String error) {
             return new Answer(Outcome.UNKNOWN, error, "", 0);
         }

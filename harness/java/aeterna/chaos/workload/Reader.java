@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads a client's writes back after healing. */
+/** Reads a client's writes back at the end of a run. */
 @FunctionalInterface
 public interface Reader {
     /**
-     * Every key that begins with the prefix, in every place where it must or may be.
+     * Finds every key with the prefix, on every instance that must or may have it.
      *
-     * @throws Exception when a place could not be read; it is asked again
+     * @throws Exception if an instance could not be read; the runner retries
      */
     List<Found> read(String prefix) throws Exception;
 
@@ -20,11 +20,11 @@ public interface Reader {
     }
 
     /**
-     * What was found in one place.
+     * The keys found on one instance.
      *
-     * @param instance the place, such as {@code through the API} or a replica's name
-     * @param authoritative true for the one place where an acknowledged write must be; others may lag
-     * @param copies every key found and how often
+     * @param instance its name, such as {@code through the API} or a replica's name
+     * @param authoritative true for the instance that must have every acknowledged write; others may lag
+     * @param copies each key and its number of copies
      */
     record Found(String instance, boolean authoritative, Map<String, Integer> copies) {
         public Found {
