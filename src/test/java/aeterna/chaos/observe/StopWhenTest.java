@@ -64,7 +64,7 @@ class StopWhenTest {
         returns("scalar", "[1,\"1\"]");
         assertThatThrownBy(asked("1")::look)
                 .isInstanceOf(Problem.class)
-                .hasMessage("'1' is a scalar, which is always there");
+                .hasMessage("'1' is a scalar, which always returns a value");
     }
 
     @Test
@@ -82,9 +82,9 @@ class StopWhenTest {
         answers(400, "{\"error\":\"1:4: parse error\"}");
         assertThatThrownBy(asked("up ==")::look)
                 .isInstanceOf(Problem.class)
-                .hasMessageContaining("cannot be asked: answered 400 {\"error\":\"1:4: parse error\"}");
+                .hasMessageContaining("cannot be queried: answered 400 {\"error\":\"1:4: parse error\"}");
         answers(200, "<html>Log in</html>");
-        assertThatThrownBy(asked("up")::look).hasMessageEndingWith("cannot be asked: what it answers is no JSON");
+        assertThatThrownBy(asked("up")::look).hasMessageEndingWith("cannot be queried: the response is not valid JSON");
         answers(200, "{}");
         assertThatThrownBy(asked("up")::look).hasMessageEndingWith("it does not answer as Prometheus does");
         answers(200, "{}");
