@@ -2,25 +2,25 @@ package aeterna.chaos.model;
 
 /** A feature of a testbed that a fault can require. If it is missing, the run is VOID and the reason names it. */
 public enum Capability {
-    /** Blocking the API server's port also disconnects the cluster's own controllers. */
+    /** Nodes can be powered off without a shutdown, and powered on again. */
     MACHINE_POWER("nodes that can be powered off"),
-    /** All processes of a machine can be stopped and continued. */
+    /** All processes of a node can be suspended and resumed. */
     MACHINE_FREEZE("nodes that can be frozen"),
-    /** A machine can be cut off from the network and connected again. */
+    /** A node can be disconnected from the network and reconnected. */
     MACHINE_NETWORK("nodes that can be disconnected from the network"),
-    /** The processes of a pod can be seen, stopped, continued and killed from its machine. */
+    /** The processes of a pod can be listed, suspended, resumed and killed from its node. */
     POD_PROCESSES("access to pod processes"),
     /** All processes of a pod can be killed at once. */
     POD_KILL("Chaos Mesh with RBAC permissions for it, or access to pod processes"),
-    /** What single pods send and get can be dropped, lost or delayed, and connections tried from pods of the harness. */
+    /** The packets of single pods can be dropped or delayed, and the harness's client pods can test connections. */
     POD_NETWORK("Chaos Mesh with RBAC permissions for it, to inject pod network faults"),
-    /** Packets of machines and pods can be dropped, lost, delayed and slowed down, and connections tried from inside. */
+    /** The packets of nodes and pods can be dropped, delayed and rate-limited, and connections can be tested from inside them. */
     TRAFFIC("control over the network traffic of nodes"),
-    /** Processor time and memory of one machine can be used up without hurting the others. */
+    /** The CPU and memory of one node can be stressed without affecting the others. */
     STRAIN("nodes whose CPU and memory can be stressed"),
-    /** Volumes of pods have file systems of their own, which can be looked at and filled. */
+    /** Pod volumes have their own file systems, which can be inspected and filled. */
     VOLUMES("volumes with their own file systems"),
-    /** Closing the API server's port cuts off the cluster's own controllers too. */
+    /** Blocking the API server's port also disconnects the cluster's own controllers. */
     API_OUTAGE("controllers that reach the API server through its public port");
 
     private final String inWords;

@@ -2,21 +2,21 @@ package aeterna.chaos.model;
 
 /** How a pod or node fails. It determines which timers the recovery has to wait for. */
 public enum FailureMode {
-    /** The main process is suspended, and its supervisor in the same pod keeps running. */
+    /** The pod is evicted by a drain. */
     DRAINED("node drained"),
-    /** It shuts down in order and hands over. */
+    /** The pod shuts down gracefully and hands over. */
     ANNOUNCED("pod deleted"),
-    /** It is gone at once with its pod, and connections to it are refused or reset. */
+    /** The pod is killed, and connections to it are refused or reset. */
     ABRUPT("pod killed"),
-    /** Its processes are gone at once, and start again in the same pod. */
+    /** The container is killed, and restarts in the same pod. */
     RESTARTED("container killed"),
-    /** Its machine stops answering, and the kernel with it: only timeouts notice. */
+    /** The node stops responding entirely, so only timeouts detect the failure. */
     SILENT("node powered off or isolated"),
-    /** All processes of its machine stand still, the kubelet's too, above a kernel that goes on accepting connections. */
+    /** All processes of the node are suspended, including the kubelet. The kernel still accepts connections. */
     FROZEN("node frozen, kernel running"),
-    /** All processes of its pod stand still, on a machine that lives. */
+    /** All processes of the pod are suspended, on a healthy node. */
     HUNG("pod hangs"),
-    /** Its own processes stand still, and what supervises them in the same pod lives on. */
+    /** The main process is suspended, and its supervisor in the same pod keeps running. */
     HUNG_INSIDE("process hangs, supervisor running");
 
     private final String words;

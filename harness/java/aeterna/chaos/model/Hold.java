@@ -14,11 +14,11 @@ public record Hold(Kind kind, Duration minimum) {
 
     /** When a fault ends. */
     public enum Kind {
-        /** When the clients have recovered with the fault still in place. */
+        /** The fault is complete once injected, and has no rollback. */
         ONE_SHOT,
         /** After a fixed time. */
         FIXED,
-        /** Once the clients are served again in spite of it. */
+        /** When the clients have recovered with the fault still in place. */
         UNTIL_SERVED
     }
 

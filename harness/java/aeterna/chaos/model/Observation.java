@@ -9,17 +9,17 @@ package aeterna.chaos.model;
 public record Observation(Extent seen, String what) {
     /** How much of a fault is in effect. */
     public enum Extent {
-        /** The fault took effect and the cluster ended it, for example when the kubelet killed a frozen container. */
+        /** Nothing is affected. */
         NOTHING,
-        /** On some of those aimed at, not on all. */
+        /** Some targets are affected, but not all. */
         PARTLY,
         /** The cluster accepted the request, and the stack has not completed it, such as a roll-out under way. */
         REQUESTED,
-        /** On all of those aimed at, and nowhere else. */
+        /** All targets are affected, and nothing else. */
         LANDED,
-        /** On something that was not aimed at. */
+        /** Something is affected that was not targeted. */
         ELSEWHERE,
-        /** It was there, and what it had hit has ended since by other means, such as a kubelet that kills what hangs. */
+        /** The fault took effect and the cluster ended it, for example when the kubelet killed a frozen container. */
         REMEDIED;
 
         /** True if the fault is still in effect, or the cluster itself ended it. */

@@ -45,13 +45,13 @@ public record Op(
 
     /** How a request ended. */
     public enum Outcome {
-        /** Never sent, because the client had too many requests in flight or was past the deadline. */
+        /** A correct response within the deadline. For a write, it is the acknowledgement. */
         OK,
-        /** Certainly without effect: refused, or answered with an error that says so. */
+        /** Certainly without effect: refused, or answered with an error that guarantees it. */
         FAIL,
-        /** Not known: a write that timed out is neither lost nor kept until it is read back. */
+        /** The effect is unknown, as for a write that timed out. */
         UNKNOWN,
-        /** Never sent: the client had no room for one more request in flight. */
+        /** Never sent, because the client had too many requests in flight or was past the deadline. */
         SHED
     }
 

@@ -86,7 +86,7 @@ class StopWhenTest {
         answers(200, "<html>Log in</html>");
         assertThatThrownBy(asked("up")::look).hasMessageEndingWith("cannot be queried: the response is not valid JSON");
         answers(200, "{}");
-        assertThatThrownBy(asked("up")::look).hasMessageEndingWith("it does not answer as Prometheus does");
+        assertThatThrownBy(asked("up")::look).hasMessageEndingWith("the response is not from the Prometheus API");
         answers(200, "{}");
         assertThatThrownBy(asked("alert Down")::look).hasMessageEndingWith("it does not answer as Alertmanager does");
     }
