@@ -40,8 +40,8 @@ final class AuditRun {
     AuditReport report(AuditInput input) {
         examine(input);
         input.environments().forEach(this::examine);
-        // Where nothing could be read, the cause is already among the problems.
-        if (workloads == 0 && (objects > 0 || problems.isEmpty())) {
+        // After another problem, the workload is probably in the part that could not be read.
+        if (workloads == 0 && problems.isEmpty()) {
             problems.add(AuditReport.noWorkload());
         }
         Collections.sort(found);

@@ -231,7 +231,7 @@ final class AuditCommand implements Callable<Integer> {
             } catch (Problem noFloors) {
                 problems.add(noFloors);
             }
-        } else if (!input.objects().isEmpty() || problems.isEmpty()) {
+        } else if (problems.isEmpty()) {
             problems.add(AuditReport.noWorkload());
         }
         format.write(
