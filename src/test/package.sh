@@ -41,7 +41,7 @@ packaged() { (cd "$scratch/project" && "${user[@]}" HOME="$scratch/user" XDG_CAC
 checkout() { (cd "$scratch/project" && "$home/chaos" "$@"); }
 
 printf 'apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}\nspec: {replicas: 1}\n' >"$scratch/project/web.yaml"
-for command in --version version list "list flavours" "audit manifests" "audit web.yaml"; do
+for command in --version version list "list flavors" "audit manifests" "audit web.yaml"; do
   read -r -a words <<<"$command"
   # The packaged launcher is on the PATH, so its messages print chaos instead of ./chaos.
   checkout "${words[@]}" | sed 's|\./chaos|chaos|g' >"$scratch/expected" || true

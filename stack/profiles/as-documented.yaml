@@ -373,5 +373,5 @@ expected:
     api: {any: "the NetworkPolicy blocks the metrics port (7.3)"}
   unsteady:
     "cache: 1 replica has caught up": {any: "the two caches do not replicate (6.1)"}
-    "opal: what server 0 publishes reaches the clients of server 1": {any: "no broadcast channel is configured (5.1)"}
-    "opal: what server 1 publishes reaches the clients of server 0": {any: "no broadcast channel is configured (5.1)"}
+    "opal: updates from server 0 reach the clients of server 1": {any: "no broadcast channel is configured (5.1)"}
+    "opal: updates from server 1 reach the clients of server 0": {any: "no broadcast channel is configured (5.1)"}

@@ -169,7 +169,7 @@ class MeshTrafficTest {
             for (var way : Way.values()) {
                 var prepared = way.fault(pod).prepare(testbed, new Random(7));
                 assertThat(prepared.planned().hit().pods()).containsExactly("shop/web-5f-0");
-                assertThatThrownBy(() -> prepared.witness().look()).hasMessageContaining("no pod of the harness");
+                assertThatThrownBy(() -> prepared.witness().look()).hasMessageContaining("no client pod is Ready");
             }
         }
     }
