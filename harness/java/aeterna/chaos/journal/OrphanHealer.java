@@ -135,7 +135,7 @@ public final class OrphanHealer {
         time.pause(LATE);
         journal.heal(testbed.name(), healer)
                 .forEach(announced ->
-                        log.accept("rolled back: " + announced.fault() + " (injected " + announced.wallTime() + ")"));
+                        log.accept("rolled back: " + announced.fault() + " (started " + announced.wallTime() + ")"));
         return journal.open(testbed.name()).isEmpty();
     }
 

@@ -61,7 +61,7 @@ class OrphanHealerTest {
         assertThat(machines.all()).allMatch(Machine::whole);
         assertThat(journal.open("fake")).isEmpty();
         assertThat(provider.acts).containsExactly("reserve for UNDO", "release");
-        assertThat(log).singleElement().asString().startsWith("rolled back: freeze node-1 (injected ");
+        assertThat(log).singleElement().asString().startsWith("rolled back: freeze node-1 (started ");
     }
 
     @Test

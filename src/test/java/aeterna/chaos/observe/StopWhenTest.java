@@ -88,7 +88,8 @@ class StopWhenTest {
         answers(200, "{}");
         assertThatThrownBy(asked("up")::look).hasMessageEndingWith("the response is not from the Prometheus API");
         answers(200, "{}");
-        assertThatThrownBy(asked("alert Down")::look).hasMessageEndingWith("it does not answer as Alertmanager does");
+        assertThatThrownBy(asked("alert Down")::look)
+                .hasMessageEndingWith("the response is not from the Alertmanager API");
     }
 
     @ParameterizedTest
