@@ -1,5 +1,4 @@
-# Cluster DNS. Two replicas, never both in one zone, so that losing a zone
-# leaves one of them answering.
+# Cluster DNS. The two replicas run in different zones, so DNS survives a zone outage.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -37,12 +36,10 @@ metadata:
   name: coredns
   namespace: kube-system
 data:
-  # bind: a node inside Docker names 127.0.0.11 as its name server. In this pod
-  # that address would be CoreDNS itself, and every foreign name an endless
-  # loop; bound to the pod's own address it is a refusal, hence a fast SERVFAIL.
-  # failfast: an upstream that was found dead costs clients no further timeout.
-  # cache: names of the cluster are answered from memory anyway, and caching
-  # them would only delay the news of a failover.
+  # bind: a node in Docker uses 127.0.0.11 as its name server. Inside this pod that address would be CoreDNS itself, so external names
+  # would loop. Binding only the pod's IP turns the loop into a refused connection and a fast SERVFAIL.
+  # failfast: clients do not wait for a timeout once the upstream is known to be down.
+  # cache: cluster names are already served from memory, and caching them would delay failovers.
   Corefile: |
     .:53 {
         bind {$POD_IP}
@@ -81,8 +78,7 @@ metadata:
 spec:
   replicas: 2
   revisionHistoryLimit: 1
-  # No surge: with two zones a third pod would have nowhere to go, and the
-  # roll-out would wait for it for ever.
+  # No surge: with two zones, a third pod could not be scheduled and the rollout would never finish.
   strategy:
     type: RollingUpdate
     rollingUpdate:
@@ -113,7 +109,7 @@ spec:
                 matchLabels:
                   k8s-app: kube-dns
               topologyKey: topology.kubernetes.io/zone
-      # Without these, five minutes pass before a dead node's replica is replaced.
+      # Without these tolerations, a replica on a failed node is replaced only after five minutes.
       tolerations:
         - key: node.kubernetes.io/not-ready
           operator: Exists
@@ -176,8 +172,7 @@ spec:
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
-            # The upstream image's file carries this capability, and would not
-            # start where it cannot be had.
+            # The upstream binary has this file capability and does not start without it.
             capabilities:
               add: [NET_BIND_SERVICE]
               drop: [ALL]

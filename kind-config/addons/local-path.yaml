@@ -1,5 +1,5 @@
-# The default storage class: directories on the node that the pod was placed on.
-# A volume never leaves its node, so a pod whose node is gone waits for it.
+# The default StorageClass. Each volume is a directory on the node where its pod was first scheduled. Volumes cannot move, so a pod
+# waits for its node if that node is down.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -67,8 +67,7 @@ metadata:
   name: local-path
   annotations:
     storageclass.kubernetes.io/is-default-class: "true"
-    # "local" and not "hostPath": the volume then carries its node's name, and
-    # the scheduler knows where the data is.
+    # Unlike "hostPath", a "local" volume records its node, so the scheduler knows where the data is.
     defaultVolumeType: local
 provisioner: rancher.io/local-path
 volumeBindingMode: WaitForFirstConsumer
@@ -92,7 +91,7 @@ data:
   setup: |
     #!/bin/sh
     set -eu
-    # Our own node gives each volume a file system of its own; on any other it is a folder of the node's disk.
+    # The offline node image gives each volume its own file system. On other nodes, a volume is a plain directory.
     volume=/usr/local/lib/k3s/volume
     if nsenter -t 1 -m test -x "$volume"; then
       nsenter -t 1 -m "$volume" make "$VOL_DIR" "$VOL_SIZE_BYTES"
@@ -118,12 +117,12 @@ data:
       priorityClassName: system-node-critical
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: 0
-      # Mounts are made by the node itself, in its own namespace.
+      # The node performs the mounts in its own mount namespace.
       hostPID: true
       tolerations:
         - operator: Exists
       containers:
-        # The provisioner puts the words of a container of this name into its own log.
+        # The provisioner copies the output of the container with this name into its own log.
         - name: helper-pod
           image: "${image.busybox}"
           securityContext:
@@ -140,7 +139,7 @@ metadata:
 spec:
   replicas: 1
   revisionHistoryLimit: 1
-  # It elects no leader: two at once would set up each volume twice.
+  # The provisioner has no leader election, so two replicas would provision each volume twice.
   strategy:
     type: Recreate
   selector:
@@ -153,8 +152,7 @@ spec:
     spec:
       serviceAccountName: local-path-provisioner
       priorityClassName: system-cluster-critical
-      # On the control-plane node if it can: a lost zone must not stop volumes
-      # from being made in the others.
+      # Prefers the control plane node, so that a zone outage does not stop provisioning in the other zones.
       affinity:
         nodeAffinity:
           preferredDuringSchedulingIgnoredDuringExecution:

@@ -1,6 +1,4 @@
-# Resource metrics (metrics.k8s.io). It is an instrument, not part of what is
-# tested: it prefers the control-plane node, which no fault on zones or workers
-# touches.
+# Resource metrics (metrics.k8s.io). metrics-server is not under test, so it prefers the control plane node, which faults never target.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -190,8 +188,7 @@ spec:
         - name: tmp
           emptyDir: {}
 ---
-# Last: the API server dials it as soon as it is announced, and every discovery
-# of the cluster's APIs complains until it answers.
+# Applied last: the API server calls the service as soon as it is registered, and API discovery reports errors until it responds.
 apiVersion: apiregistration.k8s.io/v1
 kind: APIService
 metadata:

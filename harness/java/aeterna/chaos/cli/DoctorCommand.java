@@ -100,7 +100,7 @@ final class DoctorCommand implements Callable<Integer> {
     /** Whose software ./chaos up would run; empty without an engine that can be asked for its images. */
     private List<Diagnosis> flavours(List<Diagnosis> diagnoses) {
         boolean lacking = diagnoses.stream()
-                .anyMatch(diagnosis -> Set.of("engine", "proxies").contains(diagnosis.subject())
+                .anyMatch(diagnosis -> Set.of("Docker daemon", "proxies").contains(diagnosis.subject())
                         && diagnosis.state() == Diagnosis.State.MISSING);
         if (lacking) {
             return List.of();

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** Which of the engines that a machine may have is used, and what follows from where it is. */
 final class WhichEngine {
-    private static final String SUBJECT = "engine";
+    private static final String SUBJECT = "Docker daemon";
 
     private final Host host;
     private Optional<EngineAddress> address = Optional.empty();

@@ -57,7 +57,7 @@ public final class JsonLines<T> implements AutoCloseable {
         } catch (IOException unwritable) {
             throw new Problem(
                     "cannot write " + file + ": " + unwritable.getMessage(),
-                    "Make room on the disk, or make the folder writable.",
+                    "Free some disk space, or make the directory writable.",
                     unwritable);
         }
     }
@@ -94,7 +94,9 @@ public final class JsonLines<T> implements AutoCloseable {
             bytes = Files.readAllBytes(file);
         } catch (IOException unreadable) {
             throw new Problem(
-                    "cannot read " + file + ": " + unreadable.getMessage(), "Check its name and rights.", unreadable);
+                    "cannot read " + file + ": " + unreadable.getMessage(),
+                    "Check the path and the file's permissions.",
+                    unreadable);
         }
         ObjectReader reader = MAPPER.readerFor(type);
         List<ReadLine<T>> readLines = new ArrayList<>();
@@ -116,8 +118,8 @@ public final class JsonLines<T> implements AutoCloseable {
 
     private static Problem damage(Path file, int line, JacksonException malformed) {
         return new Problem(
-                file + ":" + line + ": no record of ours: " + malformed.getOriginalMessage(),
-                "The file was changed by another program, or is from another version: put it aside.",
+                file + ":" + line + ": invalid record: " + malformed.getOriginalMessage(),
+                "The file was changed by another program or written by another version. Move it to another directory.",
                 malformed);
     }
 

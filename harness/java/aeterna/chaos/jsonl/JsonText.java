@@ -22,8 +22,8 @@ public final class JsonText {
             return JsonLines.MAPPER.readValue(text, type);
         } catch (JacksonException malformed) {
             throw new Problem(
-                    "no " + type.getSimpleName() + " of ours: " + malformed.getOriginalMessage(),
-                    "It is from another version: use the same one everywhere.",
+                    "invalid " + type.getSimpleName() + ": " + malformed.getOriginalMessage(),
+                    "It was written by another version. Use the same version everywhere.",
                     malformed);
         }
     }

@@ -170,11 +170,12 @@ class DoctorTest {
 
     @Test
     void namesTheEngineAndWhatFollowsFromWhereItIs() throws IOException {
-        assertThat(diagnosis("engine").seen()).isEqualTo("20.10.24 at unix:///var/run/docker.sock");
+        assertThat(diagnosis("Docker daemon").seen()).isEqualTo("20.10.24 at unix:///var/run/docker.sock");
 
         programs.prints("docker context inspect", "far\ntcp://build.example:2376\n/none");
-        assertThat(diagnosis("engine").seen()).endsWith("at tcp://build.example:2376 (the Docker context far)");
-        assertThat(diagnosis("engine").remedy()).startsWith("Testbeds run on build.example and publish their ports");
+        assertThat(diagnosis("Docker daemon").seen()).endsWith("at tcp://build.example:2376 (the Docker context far)");
+        assertThat(diagnosis("Docker daemon").remedy())
+                .startsWith("Testbeds run on build.example and publish their ports");
         assertThat(examine())
                 .extracting(Diagnosis::subject)
                 .doesNotContain("ports", "cgroup", "fs.inotify.max_user_instances", "container privileges");
@@ -188,8 +189,9 @@ class DoctorTest {
     void saysWhenTestcontainersIsToldToGoElsewhere() throws IOException {
         environment.put("HOME", root.toString());
         write(".testcontainers.properties", "docker.client.strategy=x\ntc.host=tcp\\://127.0.0.1\\:49152\n");
-        assertThat(state("engine")).isEqualTo(State.MISSING);
-        assertThat(diagnosis("engine").seen()).endsWith("Testcontainers is configured to use tcp://127.0.0.1:49152");
+        assertThat(state("Docker daemon")).isEqualTo(State.MISSING);
+        assertThat(diagnosis("Docker daemon").seen())
+                .endsWith("Testcontainers is configured to use tcp://127.0.0.1:49152");
     }
 
     @Test

@@ -183,7 +183,7 @@ class HistoryFileTest {
         Files.write(file, lines);
         assertThatThrownBy(() -> HistoryFile.read(file))
                 .isInstanceOf(Problem.class)
-                .hasMessageStartingWith(file + ":4: no record of ours");
+                .hasMessageStartingWith(file + ":4: invalid record");
     }
 
     @Test

@@ -243,7 +243,7 @@ class JournalTest {
         Files.writeString(file, "{\"type\":\"Nonsense\"}\n", StandardOpenOption.APPEND);
         assertThatThrownBy(() -> journal.open("testbed"))
                 .isInstanceOf(Problem.class)
-                .hasMessageStartingWith(file + ":2: no record of ours: ");
+                .hasMessageStartingWith(file + ":2: invalid record: ");
     }
 
     @Test
