@@ -28,10 +28,12 @@ public final class AuditBench {
     private static final String LARGE = "20,000 objects";
     private static final String LONG_LINE = "one 15 MB line";
 
-    private record Target(String measured, String reference, double atMost) {}
+    private record RatioTarget(String measured, String reference, double atMost) {}
 
-    private static final List<Target> TARGETS = List.of(
-            new Target(SMALL, LOOP_NAME, 2), new Target(LARGE, MEDIUM, 12), new Target(LONG_LINE, LOOP_NAME, 5));
+    private static final List<RatioTarget> TARGETS = List.of(
+            new RatioTarget(SMALL, LOOP_NAME, 2),
+            new RatioTarget(LARGE, MEDIUM, 12),
+            new RatioTarget(LONG_LINE, LOOP_NAME, 5));
 
     /** Leaves the rest of 512 MB to the JVM itself. */
     private static final String HEAP = "-Xmx400m";

@@ -12,25 +12,26 @@ import java.util.stream.Stream;
 
 /** The allowances that give a reason, indexed by what they cover. Records which of them matched a finding. */
 final class Allowances {
-    private record Scope(String rule, String file, int line) {
-        static Scope of(Allowance allowance) {
-            return new Scope(allowance.rule(), allowance.place().file(), allowance.covers());
+    private record AllowedLine(String rule, String file, int line) {
+        static AllowedLine of(Allowance allowance) {
+            return new AllowedLine(allowance.rule(), allowance.place().file(), allowance.covers());
         }
     }
 
     private final List<Allowance> justified;
-    private final Map<Scope, String> reasons;
-    private final Set<Scope> used = new HashSet<>();
+    private final Map<AllowedLine, String> reasons;
+    private final Set<AllowedLine> used = new HashSet<>();
 
     Allowances(List<Allowance> all) {
         justified = all.stream().filter(one -> !one.reason().isEmpty()).toList();
-        reasons = justified.stream().collect(Collectors.toMap(Scope::of, Allowance::reason, (first, later) -> first));
+        reasons = justified.stream()
+                .collect(Collectors.toMap(AllowedLine::of, Allowance::reason, (first, later) -> first));
     }
 
     /** The reason given on the finding's line, or else for its whole object. */
     Optional<String> reason(PlacedFlaw found, Optional<Yaml> object) {
         var matching = Stream.concat(Stream.of(found.place()), object.stream())
-                .map(place -> new Scope(found.about().id(), place.file(), place.line()))
+                .map(place -> new AllowedLine(found.about().id(), place.file(), place.line()))
                 .filter(reasons::containsKey)
                 .toList();
         used.addAll(matching);
@@ -40,7 +41,7 @@ final class Allowances {
     /** A message for each allowance that has matched no finding. */
     List<String> unused(List<String> rules) {
         return justified.stream()
-                .filter(allowance -> !used.contains(Scope.of(allowance)))
+                .filter(allowance -> !used.contains(AllowedLine.of(allowance)))
                 .map(allowance -> allowance.place().place() + ": "
                         + (rules.contains(allowance.rule())
                                 ? "unused allowance: " + allowance.rule() + " reports nothing here"

@@ -30,9 +30,9 @@ public final class AuditBaseline {
     private static final String CREATE = "Add --update-baseline to create it from the current findings.";
 
     /** What stays the same while a finding exists. The text is not part of it, because it has numbers and may be reworded. */
-    private record Identity(String overlay, String namespace, String resource, String rule, String object) {}
+    private record FindingIdentity(String overlay, String namespace, String resource, String rule, String object) {}
 
-    private record Entry(Identity identity, Severity severity, String what) {}
+    private record BaselineEntry(FindingIdentity identity, Severity severity, String what) {}
 
     private final Path directory;
     private final Path file;
@@ -78,7 +78,7 @@ public final class AuditBaseline {
 
     /** The report with the accepted findings moved to {@link AuditReport#baselined()}. Each entry accepts one finding. */
     public AuditReport apply(AuditReport report) {
-        var unused = new HashMap<Entry, Integer>();
+        var unused = new HashMap<BaselineEntry, Integer>();
         read().forEach(entry -> unused.merge(entry, 1, Integer::sum));
         var baselined = new ArrayList<PlacedFlaw>();
         // Unchanged findings take their entries first, so that the one reported as new is the one that is new.
@@ -86,10 +86,11 @@ public final class AuditBaseline {
         for (var found : report.found()) {
             (unused.merge(entry(report, found), -1, Integer::sum) >= 0 ? baselined : changed).add(found);
         }
-        var left = new HashMap<Entry, Deque<Entry>>();
+        var left = new HashMap<BaselineEntry, Deque<BaselineEntry>>();
         unused.forEach((entry, count) -> {
             for (var i = 0; i < count; i++) {
-                left.computeIfAbsent(new Entry(entry.identity(), entry.severity(), ""), any -> new ArrayDeque<>())
+                left.computeIfAbsent(
+                                new BaselineEntry(entry.identity(), entry.severity(), ""), any -> new ArrayDeque<>())
                         .add(entry);
             }
         });
@@ -117,9 +118,9 @@ public final class AuditBaseline {
     }
 
     /** Uses up an entry of the same identity and at least the same severity. */
-    private static boolean take(Map<Entry, Deque<Entry>> left, Entry wanted) {
+    private static boolean take(Map<BaselineEntry, Deque<BaselineEntry>> left, BaselineEntry wanted) {
         for (var severity : List.of(Severity.INFO, Severity.WARNING, Severity.ERROR)) {
-            var entries = left.get(new Entry(wanted.identity(), severity, ""));
+            var entries = left.get(new BaselineEntry(wanted.identity(), severity, ""));
             if (severity.compareTo(wanted.severity()) <= 0 && entries != null && entries.poll() != null) {
                 return true;
             }
@@ -127,7 +128,7 @@ public final class AuditBaseline {
         return false;
     }
 
-    private Entry entry(AuditReport report, PlacedFlaw found) {
+    private BaselineEntry entry(AuditReport report, PlacedFlaw found) {
         var origin = report.origins().get(found);
         // Overlays of one base have objects of the same names: a finding accepted for one is still new for another.
         var overlay = report.renderedFrom(found)
@@ -135,8 +136,8 @@ public final class AuditBaseline {
                 .filter(source -> source.getFileName().toString().matches("kustomization\\.ya?ml|Kustomization"))
                 .map(source -> file.getParent().relativize(source.getParent()).toString())
                 .orElse("");
-        return new Entry(
-                new Identity(
+        return new BaselineEntry(
+                new FindingIdentity(
                         overlay.replace('\\', '/'),
                         origin.namespace(),
                         origin.resource(),
@@ -146,7 +147,7 @@ public final class AuditBaseline {
                 found.flaw().what());
     }
 
-    private static Map<String, String> fields(Entry entry) {
+    private static Map<String, String> fields(BaselineEntry entry) {
         var fields = new LinkedHashMap<String, String>();
         fields.put("overlay", entry.identity().overlay());
         fields.put("namespace", entry.identity().namespace());
@@ -173,7 +174,7 @@ public final class AuditBaseline {
         return root;
     }
 
-    private List<Entry> read() {
+    private List<BaselineEntry> read() {
         if (!Files.exists(file)) {
             throw new Problem("baseline " + name + " does not exist", CREATE);
         }
@@ -182,11 +183,11 @@ public final class AuditBaseline {
                 .toList();
     }
 
-    private static Entry read(Yaml entry) {
+    private static BaselineEntry read(Yaml entry) {
         entry.only(Set.of("overlay", "namespace", "resource", "rule", "severity", "object", "what"));
         var severity = entry.get("severity");
-        return new Entry(
-                new Identity(
+        return new BaselineEntry(
+                new FindingIdentity(
                         entry.textAt("overlay").orElse(""),
                         entry.textAt("namespace").orElse(""),
                         entry.textAt("resource").orElse(""),

@@ -46,12 +46,14 @@ import picocli.CommandLine.Spec;
         name = "audit",
         description = {
             "Find availability problems in manifests, without a cluster.",
-            "Examples are unschedulable pods, blocked node drains, and zone outages that break a quorum. Without PATH or --context, audits the built-in stack as its profile deploys it."
+            "Examples are unschedulable pods, blocked node drains, and zone outages that break a quorum."
+                    + " Without PATH or --context, audits the built-in stack as its profile deploys it."
         },
         footer = {
             "",
             "To allow a finding, add a comment on its line or above it: # chaos:allow RULE reason",
-            "Exit code: 0 no finding reaches --fail-on, 1 a finding does, 2 invalid usage, unreadable input or no workload to examine."
+            "Exit code: 0 no finding reaches --fail-on, 1 a finding does, 2 invalid usage,"
+                    + " unreadable input or no workload to examine."
         },
         synopsisSubcommandLabel = "[manifests | residue]",
         preprocessor = AuditArguments.class)
@@ -65,8 +67,8 @@ final class AuditCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "PATH",
-            description =
-                    "A manifest file, a directory, a Helm chart, a Kustomize overlay, a Markdown file with YAML blocks, or - for standard input.")
+            description = "A manifest file, a directory, a Helm chart, a Kustomize overlay, a Markdown file with YAML"
+                    + " blocks, or - for standard input.")
     private List<String> files = List.of();
 
     @Option(
@@ -81,15 +83,15 @@ final class AuditCommand implements Callable<Integer> {
     @Option(
             names = "--context",
             paramLabel = "NAME",
-            description =
-                    "Audit a live namespace in this kubeconfig context, using your kubectl. Changes nothing and reads no Secrets.")
+            description = "Audit a live namespace in this kubeconfig context, using your kubectl."
+                    + " Changes nothing and reads no Secrets.")
     private String context;
 
     @Option(
             names = "--namespace",
             paramLabel = "NAME",
-            description =
-                    "The namespace to audit with --context (default: the context's), or to render Helm charts for (default: default).")
+            description = "The namespace to audit with --context (default: the context's), or to"
+                    + " render Helm charts for (default: default).")
     private String namespace = "";
 
     @Option(
@@ -127,8 +129,8 @@ final class AuditCommand implements Callable<Integer> {
 
     @Option(
             names = "--checklist",
-            description =
-                    "Evaluate the checklist of Aeterna's HA requirements. Each item is met, not met, or decided by a scenario.")
+            description = "Evaluate the checklist of Aeterna's HA requirements."
+                    + " Each item is met, not met, or decided by a scenario.")
     private boolean checklist;
 
     @Mixin

@@ -154,7 +154,7 @@ public final class InputFiles {
     }
 
     private void search(Path top) {
-        var search = new Search(top);
+        var search = new ManifestSearch(top);
         try {
             Files.walkFileTree(top, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, search);
         } catch (IOException unreadable) {
@@ -168,12 +168,12 @@ public final class InputFiles {
         }
     }
 
-    private final class Search extends SimpleFileVisitor<Path> {
+    private final class ManifestSearch extends SimpleFileVisitor<Path> {
         private final Path top;
         private final Set<Path> found = new TreeSet<>();
         private boolean foundOther;
 
-        Search(Path top) {
+        ManifestSearch(Path top) {
             this.top = top;
         }
 
