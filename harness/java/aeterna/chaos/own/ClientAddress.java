@@ -83,10 +83,14 @@ record ClientAddress(String service, String port, String path) {
             return path;
         }
         if (protocol == Protocol.POSTGRES) {
-            if (path.isEmpty() || path.contains("?")) {
+            if (path.isEmpty() || path.startsWith("?")) {
                 throw address.problem(
-                        path.isEmpty() ? "the address has no database name" : "connection parameters are not supported",
-                        "Use SERVICE:PORT/DATABASE, such as \"db-rw:5432/shop\".");
+                        "the address has no database name", "Use SERVICE:PORT/DATABASE, such as \"db-rw:5432/shop\".");
+            }
+            // The JDBC driver gets the parameters, and lets these override the address.
+            if (path.matches("(?i).*[?&]((pg)?(host|port)|service)=.*")) {
+                throw address.problem(
+                        "a connection parameter cannot change the host or port", "Use SERVICE:PORT/DATABASE.");
             }
             return path;
         }
@@ -102,10 +106,10 @@ record ClientAddress(String service, String port, String path) {
 
     /** Checks that a path stays on the client's Service. A URL, or a path that starts with two slashes, names another host. */
     static String httpPath(Yaml place, String path) {
-        if (!path.matches("/(?![/\\\\])[^#\\p{Cntrl}]*")) {
+        if (!path.matches("/(?![/\\\\])\\P{Cntrl}*")) {
             throw place.problem(
                     "invalid path '" + path + "'",
-                    "Use a path on the client's Service that starts with a single slash and has no #, such as /orders.");
+                    "Use a path on the client's Service that starts with a single slash, such as /orders.");
         }
         return path;
     }

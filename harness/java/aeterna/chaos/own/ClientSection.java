@@ -48,7 +48,7 @@ final class ClientSection {
     private static final Duration MAX_DEADLINE = Duration.ofSeconds(30);
 
     /** The HTTP client sets these itself. */
-    private static final Set<String> MANAGED_HEADERS = Set.of("connection", "content-length", "transfer-encoding");
+    private static final Set<String> MANAGED_HEADERS = Set.of("content-length", "transfer-encoding");
 
     private static final String ID = TemplateEndpoint.ID;
 

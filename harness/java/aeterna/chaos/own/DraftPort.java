@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A port of a Service, and the protocol that its names, numbers and probes suggest. */
@@ -27,6 +28,9 @@ record DraftPort(DraftService service, Yaml port) {
     private static final Set<String> HTTP_WORDS = Set.of(
             "http", "web", "api", "ui", "rest", "ws", "80", "2379", "3000", "5000", "8000", "8080", "8081", "8888",
             "9200");
+
+    private static final Pattern LOCAL_URL =
+            Pattern.compile("(?<!https://)(?:localhost|127\\.0\\.0\\.1):(\\d+)(/[\\w./-]*)");
 
     String address() {
         return service.name() + ":" + number();
@@ -58,6 +62,17 @@ record DraftPort(DraftService service, Yaml port) {
                 .flatMap(
                         probe -> service.containers().stream().flatMap(container -> container.at(probe, type).stream()))
                 .filter(probe -> probe.textAt("port").filter(target::contains).isPresent())
+                .findFirst();
+    }
+
+    /** The path that a readiness probe requests on this port with a command such as {@code curl localhost:8080/ready}. */
+    Optional<String> commandPath() {
+        var target = target();
+        return service.containers().stream()
+                .flatMap(container -> container.at("readinessProbe", "exec").stream())
+                .flatMap(command -> LOCAL_URL.matcher(command.words()).results())
+                .filter(url -> target.contains(url.group(1)))
+                .map(url -> url.group(2))
                 .findFirst();
     }
 
@@ -93,7 +108,7 @@ record DraftPort(DraftService service, Yaml port) {
         if (scheme.map("HTTPS"::equalsIgnoreCase).orElseGet(() -> named("https|tls|ssl|wss|websecure|443|[689]443"))) {
             return Traffic.TLS;
         }
-        if (scheme.isPresent()) {
+        if (scheme.isPresent() || commandPath().isPresent()) {
             return Traffic.HTTP;
         }
         if (named("grpc.*|h2c|50051") || probe("grpc").isPresent()) {

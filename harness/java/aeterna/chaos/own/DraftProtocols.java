@@ -56,7 +56,10 @@ final class DraftProtocols {
                 .orElseGet(() -> DraftClient.of(
                         name,
                         Protocol.HTTP,
-                        List.of(Setting.of("http", port.address() + "/").guessed("a path that returns 2xx"))));
+                        List.of(Setting.of(
+                                        "http",
+                                        port.address() + port.commandPath().orElse("/"))
+                                .guessed("a path that returns 2xx"))));
     }
 
     private static DraftClient probed(DraftPort port, Yaml probe) {

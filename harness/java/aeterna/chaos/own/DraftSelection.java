@@ -69,11 +69,11 @@ final class DraftSelection {
         if (!service.name().matches("[a-z0-9][a-z0-9-]*")) {
             return Optional.of("its name is invalid");
         }
-        if (service.selector().isEmpty() || service.withoutPods()) {
-            return Optional.of("it selects no pods");
-        }
         if (service.selectsOnePod()) {
             return Optional.of("it selects a single pod");
+        }
+        if (service.selector().isEmpty() || service.withoutPods()) {
+            return Optional.of("it selects no pods");
         }
         var best = service.object().listAt("spec", "ports").stream()
                 .filter(port -> port.numberAt("port")

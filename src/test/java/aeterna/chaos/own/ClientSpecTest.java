@@ -90,6 +90,7 @@ class ClientSpecTest {
         http: 'web.shop.svc.cluster.local:8080/a'     | web   | 8080 | a
         http: 'web.shop:http?a=1'                     | web   | http | ?a=1
         postgres: 'postgresql://db.shop.svc/orders'   | db    | 5432 | orders
+        postgres: 'db/orders?prepareThreshold=0'      | db    | ""   | orders?prepareThreshold=0
         redis: 'redis://cache/0', secret: null        | cache | 6379 | ""
         tcp: 'tcp://mail:25', send: ~                 | mail  | 25   | ""
         """)
@@ -105,14 +106,7 @@ class ClientSpecTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "http://other.test/${id}",
-                "web:80/${id}",
-                "//other.test/${id}",
-                "/\\other.test/${id}",
-                "/a#${id}"
-            })
+    @ValueSource(strings = {"http://other.test/${id}", "web:80/${id}", "//other.test/${id}", "/\\other.test/${id}"})
     void aWriteAndItsReadBackStayOnTheService(String path) {
         for (var settings : List.of(
                 "http: web, write: {post: a, to: '%s'}, read: '/${id}'",
@@ -144,7 +138,7 @@ class ClientSpecTest {
         http: 'web:80/${id}'                        | does not write                | Add 'write'
         http: web, read: /health                    | no effect without 'write'     | path in its address
         postgres: 'postgres://a:b@db/shop'          | contains credentials          | secret: NAME
-        postgres: 'db/shop?sslmode=require'         | parameters are not supported  | SERVICE:PORT/DATABASE
+        postgres: 'db/shop?host=other'              | cannot change the host        | SERVICE:PORT/DATABASE
         redis: 'cache:6379/2'                       | only database 0               | SERVICE:PORT
         tcp: 'queue:1/a'                            | cannot have a path            | SERVICE:PORT
         tcp: queue, secret: login                   | does not apply to tcp         | Remove it

@@ -62,7 +62,7 @@ class StackDraftTest {
         path: /ready, port: http            | ready   | false
         path: healthz, port: 8080           | healthz | false
         path: /actuator/health, port: 9090  | ''      | true
-        path: "/a#b", port: 8080            | ''      | true
+        path: "/${id}", port: 8080           | ''      | true
         """)
     void aProbeGivesThePathOnlyForItsOwnPort(String probe, String path, boolean guessed) throws IOException {
         String[] objects = {
@@ -73,6 +73,18 @@ class StackDraftTest {
         assertThat(clients(draft(objects))).containsExactly("http web:80/" + path);
         assertThat(text(objects).lines().filter(line -> line.contains("web:80")))
                 .allMatch(line -> line.contains("# guessed") == guessed);
+    }
+
+    @Test
+    void takesThePathFromAProbeCommand() throws IOException {
+        var file = draft(
+                service("web", "app: web", "port: 9898"),
+                workload(
+                        "web",
+                        2,
+                        "readinessProbe: {exec: {command: [sh, -c, 'curl -f http://localhost:9898/readyz']}}"));
+
+        assertThat(clients(file)).containsExactly("http web:9898/readyz");
     }
 
     @Test
