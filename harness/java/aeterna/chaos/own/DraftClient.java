@@ -12,24 +12,24 @@ import java.util.stream.Collectors;
  * @param settings its keys, the protocol first
  * @param obstacle why it probably cannot run as written; it is then commented out, unless the stack has no other client
  */
-record DraftClient(String service, Protocol protocol, List<Setting> settings, Optional<String> obstacle) {
+record DraftClient(String service, Protocol protocol, List<DraftKey> settings, Optional<String> obstacle) {
     /**
      * One key of a client.
      *
      * @param value as YAML
      * @param comment a comment at the end of the line; may be empty
      */
-    record Setting(String key, String value, String comment) {
-        static Setting of(String key, String text) {
-            return new Setting(key, scalar(text), "");
+    record DraftKey(String key, String value, String comment) {
+        static DraftKey of(String key, String text) {
+            return new DraftKey(key, scalar(text), "");
         }
 
-        Setting guessed(String what) {
+        DraftKey guessed(String what) {
             return noted("guessed: " + what);
         }
 
-        Setting noted(String note) {
-            return new Setting(key, value, note);
+        DraftKey noted(String note) {
+            return new DraftKey(key, value, note);
         }
 
         @Override
@@ -38,7 +38,7 @@ record DraftClient(String service, Protocol protocol, List<Setting> settings, Op
         }
     }
 
-    static DraftClient of(String service, Protocol protocol, List<Setting> settings) {
+    static DraftClient of(String service, Protocol protocol, List<DraftKey> settings) {
         return new DraftClient(service, protocol, settings, Optional.empty());
     }
 

@@ -1,7 +1,7 @@
 package aeterna.chaos.own;
 
 import aeterna.chaos.client.EndpointSpec.Protocol;
-import aeterna.chaos.own.DraftClient.Setting;
+import aeterna.chaos.own.DraftClient.DraftKey;
 import aeterna.chaos.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -90,7 +90,7 @@ final class DraftOperators {
         clients.add(DraftClient.of(
                 service,
                 Protocol.POSTGRES,
-                List.of(Setting.of("postgres", service + ":5432/" + database), Setting.of("secret", secret))));
+                List.of(DraftKey.of("postgres", service + ":5432/" + database), DraftKey.of("secret", secret))));
     }
 
     private void dragonfly(String name, Yaml resource) {
@@ -98,10 +98,10 @@ final class DraftOperators {
             clients.add(DraftProtocols.unsupported(name, name + ":6379", TcpGreeting.TLS));
             return;
         }
-        var settings = new ArrayList<>(List.of(Setting.of("redis", name + ":6379")));
+        var settings = new ArrayList<>(List.of(DraftKey.of("redis", name + ":6379")));
         resource.at("spec", "authentication", "passwordFromSecret").ifPresent(reference -> {
-            reference.textAt("name").ifPresent(secret -> settings.add(Setting.of("secret", secret)));
-            reference.textAt("key").ifPresent(key -> settings.add(Setting.of("passwordKey", key)));
+            reference.textAt("name").ifPresent(secret -> settings.add(DraftKey.of("secret", secret)));
+            reference.textAt("key").ifPresent(key -> settings.add(DraftKey.of("passwordKey", key)));
         });
         clients.add(DraftClient.of(name, Protocol.REDIS, settings));
     }

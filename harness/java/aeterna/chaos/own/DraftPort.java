@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /** A port of a Service, and the protocol that its names, numbers and probes suggest. */
 record DraftPort(DraftService service, Yaml port) {
     /** In order of preference. */
-    enum Traffic {
+    enum PortUse {
         POSTGRES,
         REDIS,
         KNOWN_TCP,
@@ -93,36 +93,36 @@ record DraftPort(DraftService service, Yaml port) {
         return TcpGreeting.of(words());
     }
 
-    Traffic traffic() {
+    PortUse traffic() {
         if (!port.textAt("protocol").orElse("TCP").equals("TCP")) {
-            return Traffic.UDP;
+            return PortUse.UDP;
         }
         if (named(".*metrics?|exporter|telemetry|prom|monitoring|pprof")
                 || service.name().matches(".*-(metrics|exporter)(-service|-svc)?")) {
-            return Traffic.METRICS;
+            return PortUse.METRICS;
         }
         if (named("webhooks?|admission") || service.servesApiServer()) {
-            return Traffic.WEBHOOK;
+            return PortUse.WEBHOOK;
         }
         var scheme = probe("httpGet").map(probe -> probe.textAt("scheme").orElse("HTTP"));
         if (scheme.map("HTTPS"::equalsIgnoreCase).orElseGet(() -> named("https|tls|ssl|wss|websecure|443|[689]443"))) {
-            return Traffic.TLS;
+            return PortUse.TLS;
         }
         if (scheme.isPresent() || commandPath().isPresent()) {
-            return Traffic.HTTP;
+            return PortUse.HTTP;
         }
         if (named("grpc.*|h2c|50051") || probe("grpc").isPresent()) {
-            return Traffic.GRPC;
+            return PortUse.GRPC;
         }
         if (greeting().isPresent()) {
-            return Traffic.KNOWN_TCP;
+            return PortUse.KNOWN_TCP;
         }
         if (named("[56]432|postgres.*|pgbouncer")) {
-            return Traffic.POSTGRES;
+            return PortUse.POSTGRES;
         }
         if (named("6379|redis|valkey")) {
-            return Traffic.REDIS;
+            return PortUse.REDIS;
         }
-        return words().stream().anyMatch(HTTP_WORDS::contains) ? Traffic.HTTP : Traffic.UNKNOWN;
+        return words().stream().anyMatch(HTTP_WORDS::contains) ? PortUse.HTTP : PortUse.UNKNOWN;
     }
 }

@@ -2,7 +2,7 @@ package aeterna.chaos.own;
 
 import aeterna.chaos.client.EndpointSpec.Protocol;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.own.DraftClient.Setting;
+import aeterna.chaos.own.DraftClient.DraftKey;
 import aeterna.chaos.own.DraftEnvironment.Variable;
 import aeterna.chaos.yaml.Yaml;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ final class DraftProtocols {
                 DraftClient.of(
                                 name,
                                 Protocol.TCP,
-                                List.of(Setting.of("tcp", port.address()).guessed("the server sends first")))
+                                List.of(DraftKey.of("tcp", port.address()).guessed("the server sends first")))
                         .blockedBy(
                                 "its protocol is unknown. Use http, or add 'send' with a request that the server answers");
         };
@@ -41,10 +41,10 @@ final class DraftProtocols {
     }
 
     static DraftClient tcp(String service, String address, TcpGreeting greeting, String reason) {
-        var settings = new ArrayList<>(List.of(Setting.of("tcp", address)
+        var settings = new ArrayList<>(List.of(DraftKey.of("tcp", address)
                 .guessed("checks only that " + greeting.protocol() + " responds; " + reason)));
         if (!greeting.send().isEmpty()) {
-            settings.add(Setting.of("send", greeting.send()));
+            settings.add(DraftKey.of("send", greeting.send()));
         }
         return DraftClient.of(service, Protocol.TCP, settings);
     }
@@ -56,7 +56,7 @@ final class DraftProtocols {
                 .orElseGet(() -> DraftClient.of(
                         name,
                         Protocol.HTTP,
-                        List.of(Setting.of(
+                        List.of(DraftKey.of(
                                         "http",
                                         port.address() + port.commandPath().orElse("/"))
                                 .guessed("a path that returns 2xx"))));
@@ -64,13 +64,13 @@ final class DraftProtocols {
 
     private static DraftClient probed(DraftPort port, Yaml probe) {
         var path = probe.textAt("path").orElse("").replaceFirst("^/*", "/");
-        var settings = new ArrayList<>(List.of(Setting.of("http", port.address() + path)));
+        var settings = new ArrayList<>(List.of(DraftKey.of("http", port.address() + path)));
         var headers = probe.listAt("httpHeaders").stream()
                 .map(header -> DraftClient.scalar(header.textAt("name").orElse("")) + ": "
                         + DraftClient.scalar(header.textAt("value").orElse("")))
                 .collect(Collectors.joining(", "));
         if (!headers.isEmpty()) {
-            settings.add(new Setting("headers", "{" + headers + "}", ""));
+            settings.add(new DraftKey("headers", "{" + headers + "}", ""));
         }
         return DraftClient.of(port.service().name(), Protocol.HTTP, settings);
     }
@@ -108,15 +108,15 @@ final class DraftProtocols {
                 .filter(text -> text.matches("[\\w.-]+"));
         var userName = user.flatMap(Variable::text).filter(text -> text.matches("[\\w.-]+"));
         // The official image names the database after the user.
-        var address = Setting.of(
+        var address = DraftKey.of(
                 "postgres", port.address() + "/" + database.or(() -> userName).orElse("postgres"));
         var settings = new ArrayList<>(List.of(database.isPresent() ? address : address.guessed("the database name")));
         settings.addAll(secret(password.get(), known.isPresent()));
         if (user.isEmpty() || !user.get().secret().equals(password.get().secret())) {
-            var fixed = Setting.of("username", userName.orElse("postgres"));
+            var fixed = DraftKey.of("username", userName.orElse("postgres"));
             settings.add(userName.isPresent() ? fixed : fixed.guessed("the default superuser"));
         } else if (!user.get().key().equals("username")) {
-            settings.add(Setting.of("usernameKey", user.get().key()));
+            settings.add(DraftKey.of("usernameKey", user.get().key()));
         }
         return DraftClient.of(service.name(), Protocol.POSTGRES, settings);
     }
@@ -129,7 +129,7 @@ final class DraftProtocols {
         var environment = new DraftEnvironment(service);
         var known = environment.find("(REDIS|VALKEY)_PASSWORD|REDISCLI_AUTH");
         var password = known.or(() -> environment.find("AUTH|.*PASS(WORD)?"));
-        var settings = new ArrayList<>(List.of(Setting.of("redis", port.address())));
+        var settings = new ArrayList<>(List.of(DraftKey.of("redis", port.address())));
         if (password.flatMap(Variable::secret).isPresent()) {
             settings.addAll(secret(password.get(), known.isPresent()));
         } else if (known.isPresent()
@@ -142,11 +142,11 @@ final class DraftProtocols {
         return DraftClient.of(service.name(), Protocol.REDIS, settings);
     }
 
-    private static List<Setting> secret(Variable password, boolean certain) {
-        var secret = Setting.of("secret", password.secret().orElseThrow());
+    private static List<DraftKey> secret(Variable password, boolean certain) {
+        var secret = DraftKey.of("secret", password.secret().orElseThrow());
         var settings = new ArrayList<>(List.of(certain ? secret : secret.guessed("the Secret with the password")));
         if (!password.key().equals("password")) {
-            settings.add(Setting.of("passwordKey", password.key()));
+            settings.add(DraftKey.of("passwordKey", password.key()));
         }
         return settings;
     }

@@ -1,7 +1,7 @@
 package aeterna.chaos.own;
 
 import aeterna.chaos.client.EndpointSpec.Protocol;
-import aeterna.chaos.own.DraftPort.Traffic;
+import aeterna.chaos.own.DraftPort.PortUse;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -116,7 +116,7 @@ final class DraftSelection {
         var service = port.service();
         return chosen.stream()
                 .filter(other -> samePods(other.service(), service))
-                .filter(other -> (service.headless() && other.traffic() != Traffic.UNKNOWN)
+                .filter(other -> (service.headless() && other.traffic() != PortUse.UNKNOWN)
                         || !Collections.disjoint(other.target(), port.target()))
                 .findFirst()
                 .map(other -> "the Service " + other.service().name() + " reaches the same workload");

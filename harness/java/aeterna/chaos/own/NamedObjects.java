@@ -124,11 +124,10 @@ record NamedObjects(Cluster cluster, String namespace, String kubectl) {
 
     private String secret(ClientSpec client, String name, String key) {
         return found(name, key)
-                .orElseThrow(
-                        () -> client.place()
-                                .problem(
-                                        "no Secret '" + name + "' with the key '" + key + "' exists in the namespace "
-                                                + namespace,
-                                        "Check 'secret'. If the Secret has other keys, set 'passwordKey', and 'usernameKey' or 'username'."));
+                .orElseThrow(() -> client.place()
+                        .problem(
+                                "no Secret '" + name + "' with the key '" + key + "' exists in the namespace "
+                                        + namespace,
+                                "Check 'secret'. For other key names, set 'passwordKey' and 'usernameKey'."));
     }
 }

@@ -20,10 +20,9 @@ final class ProbeClients implements ClientSide {
         this.file = file;
         objects = NamedObjects.of(context);
         var image = Optional.ofNullable(context.settings().images().get(Probes.IMAGE))
-                .orElseThrow(
-                        () -> new Problem(
-                                "no image is specified for the client pods",
-                                "Pass --probe-image with an image that the cluster can pull. docs/custom-stack.md explains how to build it."));
+                .orElseThrow(() -> new Problem(
+                        "no image is specified for the client pods",
+                        "Pass --probe-image with an image that the cluster can pull. See docs/custom-stack.md."));
         probes = new Probes(
                 context.cluster(),
                 context.settings().testbed().topology(),

@@ -25,7 +25,7 @@ final class WriteProof implements SteadyCheck {
     }
 
     /**
-     * A value that was not visible at once.
+     * A written value that was not visible immediately.
      *
      * @param lagging whether the value before it became visible later
      */

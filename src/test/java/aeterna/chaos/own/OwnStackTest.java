@@ -129,7 +129,7 @@ class OwnStackTest {
 
         assertThat(stack.outdated()).isEmpty();
         cluster.objects.put("Secret/login", "{\"data\": {\"password\": \"b3RoZXI=\"}}");
-        assertThat(stack.outdated()).contains("the one with another Secret login");
+        assertThat(stack.outdated()).contains("the deployment with another Secret login");
         cluster.objects.remove("Secret/login");
         assertThat(stack.outdated()).isEmpty();
     }
