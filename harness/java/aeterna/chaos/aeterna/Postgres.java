@@ -113,7 +113,7 @@ public class Postgres
         led = new LedPods(pods, "standby of PostgreSQL", this::leader);
         cloudNativePg = new CloudNativePg(cluster, namespace);
         operator = new PostgresOperator(cluster);
-        operatorAtRest = new OperatorAtRest(cluster, pods, time);
+        operatorAtRest = new IdleOperator(cluster, pods, time);
         lostInstances = new LostInstances(cluster, pods, this::well, () -> askPrimary("select pg_current_xact_id()"));
         diagnosis = new PostgresDiagnosis(cloudNativePg, operator, pods, lostInstances, this::asSuperuser);
     }

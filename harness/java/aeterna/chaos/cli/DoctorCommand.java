@@ -2,7 +2,7 @@ package aeterna.chaos.cli;
 
 import aeterna.chaos.doctor.Diagnosis;
 import aeterna.chaos.doctor.Host;
-import aeterna.chaos.doctor.MachinePace;
+import aeterna.chaos.doctor.HostSpeedCheck;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.image.Images;
 import aeterna.chaos.model.Problem;
@@ -77,7 +77,7 @@ final class DoctorCommand implements Callable<Integer> {
                     "--speed cannot be combined with --context, because the stack and its clients run in that cluster",
                     "Omit one of the two options.");
         }
-        var objection = new MachinePace(
+        var objection = new HostSpeedCheck(
                         Host.ofProcess(cliContext.programs(), cliContext.environment()), cliContext.clock())
                 .objection();
         cliContext.console().out().println(objection.orElse("this machine is fast and idle enough for verdicts"));

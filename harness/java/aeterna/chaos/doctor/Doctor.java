@@ -103,7 +103,7 @@ public final class Doctor {
                         .outlook()
                         .orElse("not installed and cannot be built; only --provider kind needs it")));
         Optional<String> engine = engineVersion();
-        var which = new WhichEngine(host);
+        var which = new DockerDaemonCheck(host);
         diagnoses.add(docker(engine.isPresent() || which.named()));
         diagnoses.add(which.diagnosis(engine));
         proxies().ifPresent(diagnoses::add);

@@ -77,7 +77,7 @@ public final class Headroom {
      * @param stack whether the stack shall be deployed on them
      */
     public void require(int nodes, boolean stack, UpstreamShare upstream) {
-        if (!new WhichEngine(host).here()) {
+        if (!new DockerDaemonCheck(host).here()) {
             return;
         }
         var what = nodes + " nodes" + (stack ? " with the stack" : "");

@@ -21,11 +21,11 @@ public interface Healer {
 
     /** What that step needs. */
     static Needs needs(Undo undo) {
-        return undo.accept(new StepsBack()).needs();
+        return undo.accept(new RollbackSteps()).needs();
     }
 
     /** The healer that acts through a testbed's ports. */
     static Healer through(Testbed testbed) {
-        return undo -> undo.accept(new StepsBack()).act().accept(testbed);
+        return undo -> undo.accept(new RollbackSteps()).act().accept(testbed);
     }
 }

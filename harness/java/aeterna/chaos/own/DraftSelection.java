@@ -25,7 +25,7 @@ final class DraftSelection {
         leaders.putAll(operators.leaders());
         var services = manifests.ofKind("Service").stream()
                 .map(service -> new DraftService(service, manifests))
-                .filter(service -> !service.name().startsWith(TakenPorts.service("")))
+                .filter(service -> !service.name().startsWith(NodePortClaims.service("")))
                 .sorted(Comparator.comparing((DraftService service) -> !service.exposed())
                         .thenComparing(DraftService::headless)
                         .thenComparing(service -> service.leaderLabel().isEmpty()))

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Finds the leader pods of a custom stack. */
-record Leaders(NamedObjects objects, List<OwnEndpoint> ways) {
+record Leaders(StackObjects objects, List<OwnEndpoint> ways) {
     /** The Ready pods that are marked as leader now; normally one. */
     List<PodStatus> now(LeaderSpec leader) {
         var value = leader.value();

@@ -43,7 +43,7 @@ record NodePorts(OwnManifests manifests, List<ClientSpec> clients) {
         for (var number = 0; number < clients.size(); number++) {
             holders.put(
                     OwnPorts.all().get(number),
-                    TakenPorts.service(clients.get(number).name()));
+                    NodePortClaims.service(clients.get(number).name()));
         }
         for (var one : wanted()) {
             if (one.number() < FIRST || one.number() > LAST) {
@@ -62,7 +62,7 @@ record NodePorts(OwnManifests manifests, List<ClientSpec> clients) {
 
     private String about(String holder) {
         return clients.stream()
-                .filter(client -> TakenPorts.service(client.name()).equals(holder))
+                .filter(client -> NodePortClaims.service(client.name()).equals(holder))
                 .findFirst()
                 .map(client -> ", which the harness creates for the client '" + client.name() + "'")
                 .orElse("");
@@ -90,7 +90,7 @@ record NodePorts(OwnManifests manifests, List<ClientSpec> clients) {
                 objections.add(
                         clients.get(number).place(),
                         "the client '" + clients.get(number).name() + "' needs the Service '"
-                                + TakenPorts.service(clients.get(number).name()) + "', whose nodePort " + port
+                                + NodePortClaims.service(clients.get(number).name()) + "', whose nodePort " + port
                                 + " is taken by the Service '" + holder + "'",
                         "Delete that Service with `./chaos kubectl delete service " + parts[1] + " -n " + parts[0]
                                 + "`, and change its nodePort before you recreate it.");
@@ -101,7 +101,7 @@ record NodePorts(OwnManifests manifests, List<ClientSpec> clients) {
     /** The clients' Services are replaced, and a Service of this stack gets the port that its manifest says, or none. */
     private boolean isGivenBack(String holder, String namespace) {
         var name = holder.substring(holder.indexOf('/') + 1);
-        return name.startsWith(TakenPorts.service(""))
+        return name.startsWith(NodePortClaims.service(""))
                 || (holder.startsWith(namespace + "/")
                         && manifests
                                 .service(name)

@@ -24,7 +24,7 @@ final class OwnComponent implements Component, HasSteadyChecks, HasRoles, NeedsS
     private final StackFile file;
     private final List<String> controllers;
     private final List<String> deployments;
-    private final ClientSide clientSide;
+    private final ClientPlacement clientSide;
     private final Leaders leaders;
     private final List<SteadyCheck> proofs;
 
@@ -42,9 +42,9 @@ final class OwnComponent implements Component, HasSteadyChecks, HasRoles, NeedsS
                     .toList();
         }
         clientSide = context.settings().testbed().disposable()
-                ? new OutsideClients(context, file)
-                : new ProbeClients(context, file);
-        leaders = new Leaders(NamedObjects.of(context), clientSide.endpoints());
+                ? new NodePortClients(context, file)
+                : new PodClients(context, file);
+        leaders = new Leaders(StackObjects.of(context), clientSide.endpoints());
         var endpoints = clientSide.endpoints();
         proofs = file.clients().stream()
                 .filter(ClientSpec::writes)
@@ -74,7 +74,7 @@ final class OwnComponent implements Component, HasSteadyChecks, HasRoles, NeedsS
         return deployments;
     }
 
-    ClientSide clientSide() {
+    ClientPlacement clientSide() {
         return clientSide;
     }
 

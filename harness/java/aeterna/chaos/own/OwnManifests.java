@@ -72,7 +72,7 @@ public record OwnManifests(List<Yaml> objects) {
         var here = in(namespace);
         here.service(client.service())
                 .ifPresentOrElse(
-                        service -> objections.reading(() -> NamedObjects.port(client, service)),
+                        service -> objections.reading(() -> StackObjects.port(client, service)),
                         () -> objections.add(
                                 client.place(),
                                 "the manifests have no Service '" + client.service() + "' in the namespace "
@@ -200,7 +200,7 @@ public record OwnManifests(List<Yaml> objects) {
      */
     List<String> texts(String namespace, Map<String, String> replaced) {
         return objects.stream()
-                .sorted(Comparator.comparingInt(object -> Acceptance.FIRST.contains(kind(object)) ? 0 : 1))
+                .sorted(Comparator.comparingInt(object -> DeploymentPreflight.FIRST.contains(kind(object)) ? 0 : 1))
                 .map(object -> text(object, namespace, replaced))
                 .toList();
     }

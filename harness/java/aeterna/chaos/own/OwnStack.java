@@ -116,14 +116,14 @@ public final class OwnStack extends ComponentStack {
         }
         var cluster = settings().testbed().cluster();
         texts().stream()
-                .filter(text -> Acceptance.FIRST.contains(OwnManifests.kind(Yaml.parse("manifest", text))))
+                .filter(text -> DeploymentPreflight.FIRST.contains(OwnManifests.kind(Yaml.parse("manifest", text))))
                 .forEach(cluster::apply);
         // Those of a stack that was there before may be what this one's Services ask for.
-        new TakenPorts(cluster)
+        new NodePortClaims(cluster)
                 .take(
                         file.namespace(),
                         file.clients().stream().map(ClientSpec::name).toList());
-        new Acceptance(cluster, file, manifests, replaced).demand();
+        new DeploymentPreflight(cluster, file, manifests, replaced).demand();
     }
 
     private OwnComponent component() {
@@ -159,9 +159,7 @@ public final class OwnStack extends ComponentStack {
 
     /** The client pods in an existing cluster; empty on a testbed. */
     public Optional<Probes> probes() {
-        return component().clientSide() instanceof ProbeClients inside
-                ? Optional.of(inside.probes())
-                : Optional.empty();
+        return component().clientSide() instanceof PodClients inside ? Optional.of(inside.probes()) : Optional.empty();
     }
 
     @Override

@@ -27,7 +27,7 @@ record InsideProber(Probes probes) implements Prober {
                 }
             }
             var tries = own.isEmpty()
-                    ? List.<ProbeTry>of()
+                    ? List.<ConnectionAttempt>of()
                     : tries(pod, own.stream().map(attempts::get).toList());
             for (var i = 0; i < tries.size(); i++) {
                 contacts.set(
@@ -40,7 +40,7 @@ record InsideProber(Probes probes) implements Prober {
         return contacts;
     }
 
-    private static List<ProbeTry> tries(ProbePod pod, List<Attempt> attempts) {
+    private static List<ConnectionAttempt> tries(ProbePod pod, List<Attempt> attempts) {
         var answer = pod.ask(
                 "reach",
                 attempts.stream()

@@ -15,7 +15,8 @@ import java.util.Objects;
  * @param over whether nothing follows
  * @param tries what came of connecting, in the order of what was asked for
  */
-record ProbeAnswer(String process, long now, Reply reply, List<Entry> entries, boolean over, List<ProbeTry> tries) {
+record ProbeAnswer(
+        String process, long now, Reply reply, List<Entry> entries, boolean over, List<ConnectionAttempt> tries) {
     ProbeAnswer {
         // Images of earlier versions do not try.
         tries = List.copyOf(Objects.requireNonNullElse(tries, List.of()));

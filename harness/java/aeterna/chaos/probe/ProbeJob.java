@@ -96,7 +96,7 @@ record ProbeJob(String run, String name, List<String> avoided, Duration silence)
         return avoided.isEmpty()
                 ? "{}"
                 : "{nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: "
-                        + VictimsNodes.HOST + ", operator: NotIn, values: [\"" + String.join("\", \"", avoided)
+                        + TargetNodes.HOST + ", operator: NotIn, values: [\"" + String.join("\", \"", avoided)
                         + "\"]}]}]}}}";
     }
 

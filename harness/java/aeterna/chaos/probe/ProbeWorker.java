@@ -70,7 +70,7 @@ final class ProbeWorker implements AutoCloseable {
 
     private ProbeAnswer reach(String... addresses) {
         var tries = Stream.of(addresses)
-                .map(address -> ProbeTry.connect(address, time))
+                .map(address -> ConnectionAttempt.connect(address, time))
                 .toList();
         return new ProbeAnswer(process, time.nanos(), Reply.ok("", 0), List.of(), true, tries);
     }

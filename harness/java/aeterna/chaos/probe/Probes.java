@@ -37,7 +37,7 @@ public final class Probes implements AutoCloseable {
     private final Cluster cluster;
     private final Topology topology;
     private final String image;
-    private final VictimsNodes victims;
+    private final TargetNodes victims;
     private final Duration silence;
     private final String run = UUID.randomUUID().toString().substring(0, 8);
     private Optional<Supplier<List<PlannedClient>>> clients = Optional.empty();
@@ -59,7 +59,7 @@ public final class Probes implements AutoCloseable {
      * @param silence how long they go on when nobody asks them any more
      */
     public Probes(Cluster cluster, Topology topology, String image, String stack, Duration silence) {
-        victims = new VictimsNodes(cluster, stack);
+        victims = new TargetNodes(cluster, stack);
         this.cluster = cluster;
         this.topology = topology;
         this.image = image;

@@ -48,7 +48,7 @@ final class Run {
     private final RunningFault fault;
     private final RunningClients clients;
     private final List<Observer.Watch> watches = new ArrayList<>();
-    private final Inquiry inquiry;
+    private final WaitDiagnosis inquiry;
     private final Progress progress;
     private long landedAt;
 
@@ -91,7 +91,7 @@ final class Run {
         steadiness = new CheckWatch(experiment.steadyWhen(), time, WATCH, notes::record);
         fault = new RunningFault(experiment, testbed, time, journal, notes);
         clients = new RunningClients(experiment, time, notes, guard, health);
-        inquiry = new Inquiry(runContext.unserved(), time, notes);
+        inquiry = new WaitDiagnosis(runContext.unserved(), time, notes);
     }
 
     /** Where others need the cluster, it is asked less often. */

@@ -124,7 +124,7 @@ public interface Timekeeper extends Clock {
      */
     default <T> Repeating ask(
             Duration interval, Duration limit, Callable<T> question, Consumer<T> answered, Unanswered unanswered) {
-        var repeated = new Repeated(this, interval, new Question<>(this, limit, question, answered, unanswered));
+        var repeated = new Repeated(this, interval, new PollingTask<>(this, limit, question, answered, unanswered));
         repeated.run();
         return repeated;
     }

@@ -8,9 +8,9 @@ import aeterna.chaos.cluster.TestbedRequest;
 import aeterna.chaos.cluster.docker.TestbedLock;
 import aeterna.chaos.cluster.existing.ChaosMesh;
 import aeterna.chaos.cluster.existing.Conditions;
+import aeterna.chaos.cluster.existing.ExistingClusterApi;
 import aeterna.chaos.cluster.existing.ExistingProvider;
 import aeterna.chaos.cluster.existing.ExistingTestbed;
-import aeterna.chaos.cluster.existing.ForeignApi;
 import aeterna.chaos.cluster.existing.Scope;
 import aeterna.chaos.cluster.existing.Scope.Removal;
 import aeterna.chaos.cluster.kube.KubeContext;
@@ -78,14 +78,14 @@ public record ExistingCluster(String context, Map<String, String> environment, T
     }
 
     /** A connection without the safety checks, for inspecting permissions. */
-    public ForeignApi connect() {
+    public ExistingClusterApi connect() {
         var kubernetes = KubeContext.of(context, environment);
         var cluster = kubernetes.connect(time);
-        return new ForeignApi(context, kubernetes.files().get(0), cluster, cluster.access());
+        return new ExistingClusterApi(context, kubernetes.files().get(0), cluster, cluster.access());
     }
 
     /** The preconditions of a run with that stack. */
-    public Conditions conditions(ForeignApi api, OwnRequest stack) {
+    public Conditions conditions(ExistingClusterApi api, OwnRequest stack) {
         return new Conditions(api, scope(stack));
     }
 

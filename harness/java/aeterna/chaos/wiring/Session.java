@@ -6,7 +6,7 @@ import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.console.Console;
 import aeterna.chaos.console.ConsoleProgress;
 import aeterna.chaos.doctor.Host;
-import aeterna.chaos.doctor.MachinePace;
+import aeterna.chaos.doctor.HostSpeedCheck;
 import aeterna.chaos.expect.Expectations;
 import aeterna.chaos.expect.PromisePage;
 import aeterna.chaos.history.HistoryFile;
@@ -68,7 +68,7 @@ public final class Session implements AeternaSession {
     private final TestbedRepair repair;
     private final WatcherProcess watcher;
     private final Journal journal;
-    private final MachinePace pace;
+    private final HostSpeedCheck pace;
     private final SchedulingPriority priority;
     private ComponentStack stack;
     private ExperimentConditions conditions = ExperimentConditions.UNKNOWN;
@@ -100,7 +100,7 @@ public final class Session implements AeternaSession {
 
         watcher = harness.watcher(time);
         journal = harness.journal(time, watcher);
-        pace = new MachinePace(Host.ofProcess(programs, environment), time);
+        pace = new HostSpeedCheck(Host.ofProcess(programs, environment), time);
         repair = new TestbedRepair(setup, harness.leftovers(journal), time, console.out()::println);
         RememberedKeys.install();
         // Last: from here on release() ends it.

@@ -13,10 +13,10 @@ import tools.jackson.databind.JsonNode;
 final class ContainerResidue implements NodeResidue {
     private final DockerEngine dockerEngine;
     private final String testbed;
-    private final OwnNodes nodes;
+    private final VerifiedNodes nodes;
     private final Netops netops;
 
-    ContainerResidue(DockerEngine dockerEngine, String testbed, OwnNodes nodes, Netops netops) {
+    ContainerResidue(DockerEngine dockerEngine, String testbed, VerifiedNodes nodes, Netops netops) {
         this.dockerEngine = dockerEngine;
         this.testbed = testbed;
         this.nodes = nodes;

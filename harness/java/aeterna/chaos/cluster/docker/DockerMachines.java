@@ -39,10 +39,10 @@ final class DockerMachines implements Machines {
     private final DockerEngine dockerEngine;
     private final String testbed;
     private final Topology topology;
-    private final OwnNodes own;
+    private final VerifiedNodes own;
     private final Netops netops;
 
-    DockerMachines(DockerEngine dockerEngine, String testbed, Topology topology, OwnNodes own, Netops netops) {
+    DockerMachines(DockerEngine dockerEngine, String testbed, Topology topology, VerifiedNodes own, Netops netops) {
         this.dockerEngine = dockerEngine;
         this.testbed = testbed;
         this.topology = topology;

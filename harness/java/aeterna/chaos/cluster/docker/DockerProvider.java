@@ -90,7 +90,7 @@ public final class DockerProvider implements Provider {
         var topology = RequestLabel.topology(server.getLabels().get(Labels.TOPOLOGY));
         var distribution = blueprint(provider(server)).distribution();
         var identity = Identity.read(dockerEngine, server.getId());
-        var nodes = new OwnNodes(dockerEngine, testbed, topology, identity);
+        var nodes = new VerifiedNodes(dockerEngine, testbed, topology, identity);
         var netops = netops(testbed, nodes);
         var host = dockerEngine.address().host();
         return new DockerTestbed(
@@ -119,7 +119,7 @@ public final class DockerProvider implements Provider {
                 new RegistryMirror(dockerEngine, testbed, time));
     }
 
-    private Netops netops(String testbed, OwnNodes nodes) {
+    private Netops netops(String testbed, VerifiedNodes nodes) {
         // The same for all.
         var any = blueprints.get(0);
         return new Netops(dockerEngine, testbed, nodes, any.netops(), any.helpers());
@@ -223,7 +223,7 @@ public final class DockerProvider implements Provider {
         var digest = RequestLabel.digest(request, blueprint.fingerprint());
         var placed = new TestbedRequest(
                 request.name(), onFreePorts(request.topology()), request.timers(), request.provider());
-        var nodes = new OwnNodes(dockerEngine, request.name(), request.topology(), Optional.empty());
+        var nodes = new VerifiedNodes(dockerEngine, request.name(), request.topology(), Optional.empty());
         try (var netops = netops(request.name(), nodes)) {
             var testbedParts = new NewTestbed.TestbedParts(
                     dockerEngine, blueprint.distribution(), materials, digest, new KernelLimits(netops::run));

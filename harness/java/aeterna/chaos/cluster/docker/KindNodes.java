@@ -1,6 +1,6 @@
 package aeterna.chaos.cluster.docker;
 
-import aeterna.chaos.cluster.docker.OwnNodes.FoundNodes;
+import aeterna.chaos.cluster.docker.VerifiedNodes.FoundNodes;
 import aeterna.chaos.model.Node;
 import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.Network;

@@ -39,7 +39,7 @@ final class Netops implements AutoCloseable {
 
     private final DockerEngine dockerEngine;
     private final String testbed;
-    private final OwnNodes own;
+    private final VerifiedNodes own;
     private final String image;
     private final Runnable ensureImage;
 
@@ -50,7 +50,7 @@ final class Netops implements AutoCloseable {
      *
      * @param ensureImage sees to it that the image is in the engine
      */
-    Netops(DockerEngine dockerEngine, String testbed, OwnNodes own, String image, Runnable ensureImage) {
+    Netops(DockerEngine dockerEngine, String testbed, VerifiedNodes own, String image, Runnable ensureImage) {
         this.dockerEngine = dockerEngine;
         this.testbed = testbed;
         this.own = own;

@@ -114,7 +114,7 @@ final class NewTestbed {
     private void markComplete(Testbed testbed) {
         var ids = new TreeMap<String, String>();
         var addresses = new TreeMap<String, String>();
-        var nodes = new OwnNodes(testbedParts.engine(), request.name(), request.topology(), Optional.empty());
+        var nodes = new VerifiedNodes(testbedParts.engine(), request.name(), request.topology(), Optional.empty());
         nodes.byName().forEach((node, container) -> {
             ids.put(node, container.getId());
             addresses.put(node, nodes.address(node, container));

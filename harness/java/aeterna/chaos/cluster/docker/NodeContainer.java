@@ -50,7 +50,7 @@ public record NodeContainer(TestbedRequest request, Addresses addresses, Map<Str
                 .withAliases(node.name())
                 .withIpv4Address(addresses.of(node.name()))
                 .getHostConfig()
-                .withCpuShares(ProcessorShares.of(node));
+                .withCpuShares(CpuShares.of(node));
         if (node.equals(request.topology().controlPlane())) {
             create.withExposedPorts(published().map(PortBinding::getExposedPort).toList())
                     .getHostConfig()

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /** All containers of a pod killed by Chaos Mesh. Its own word that it has done so is not taken: the kubelet says how they ended. */
-record AbruptKill(ForeignApi api, PodStatus victim) {
+record AbruptKill(ExistingClusterApi api, PodStatus victim) {
     /** By then it has looked for its victims, and does not look again. */
     private static final Duration SELECTION = Duration.ofSeconds(10);
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * Chaos Mesh, where a cluster's owner has installed it: it does to pods what the Kubernetes API cannot. It is told by objects, each of
  * which names its victim, ends by itself, and belongs to the Job of the run's clients, with which Kubernetes removes it.
  */
-public record ChaosMesh(ForeignApi api) {
+public record ChaosMesh(ExistingClusterApi api) {
     static final String KILLS = "PodChaos";
     static final String NETWORK = "NetworkChaos";
 

@@ -27,16 +27,16 @@ public final class Conditions {
     private static final Pattern SERVERS_WORDS =
             Pattern.compile("^Failure executing: .*? Message: (.*?)\\. Received status: .*$");
 
-    private final ForeignApi api;
+    private final ExistingClusterApi api;
     private final Scope scope;
-    private final OwnersRules rules;
+    private final TargetPolicy rules;
     private final Map<String, Supplier<Condition>> checks = new LinkedHashMap<>();
 
     /** All of them, for a run of that scope. */
-    public Conditions(ForeignApi api, Scope scope) {
+    public Conditions(ExistingClusterApi api, Scope scope) {
         this.api = api;
         this.scope = scope;
-        rules = new OwnersRules(api, scope.namespace());
+        rules = new TargetPolicy(api, scope.namespace());
         checks.put("allowed", this::allowed);
         checks.put("permissions", this::rights);
         if (scope.removals().stream().anyMatch(Removal::byChaosMesh)) {

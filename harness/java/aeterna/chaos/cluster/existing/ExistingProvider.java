@@ -20,9 +20,9 @@ import java.util.function.Supplier;
  * @param lock keeps other processes of this machine from hitting it at the same time, by the testbed's name
  */
 public record ExistingProvider(
-        Supplier<ForeignApi> connect,
+        Supplier<ExistingClusterApi> connect,
         Scope scope,
-        Function<ForeignApi, Conditions> conditions,
+        Function<ExistingClusterApi, Conditions> conditions,
         BiFunction<String, ReservedFor, Reservation> lock)
         implements Provider {
     private static final Duration USUALLY = Duration.ofSeconds(3);
@@ -37,7 +37,7 @@ public record ExistingProvider(
         return Optional.of(open(connect.get()));
     }
 
-    private Testbed open(ForeignApi api) {
+    private Testbed open(ExistingClusterApi api) {
         try {
             return api.ask(() -> new ExistingTestbed(api, scope.namespace()));
         } catch (RuntimeException unreachable) {

@@ -33,8 +33,8 @@ public final class ExistingTestbed implements Testbed {
     private static final Map<String, Capability> BY_CHAOS_MESH =
             Map.of(ChaosMesh.KILLS, Capability.POD_KILL, ChaosMesh.NETWORK, Capability.POD_NETWORK);
 
-    private final ForeignApi api;
-    private final OwnersRules rules;
+    private final ExistingClusterApi api;
+    private final TargetPolicy rules;
     private final GuardedCluster guarded;
     private final Topology topology;
     private final String uid;
@@ -46,9 +46,9 @@ public final class ExistingTestbed implements Testbed {
      *
      * @param namespace the only one whose pods may be hit
      */
-    ExistingTestbed(ForeignApi api, String namespace) {
+    ExistingTestbed(ExistingClusterApi api, String namespace) {
         this.api = api;
-        rules = new OwnersRules(api, namespace);
+        rules = new TargetPolicy(api, namespace);
         guarded = new GuardedCluster(api, namespace);
         uid = guarded.uid();
         var mesh = new ChaosMesh(api);
@@ -150,9 +150,9 @@ public final class ExistingTestbed implements Testbed {
         if (removals.stream().noneMatch(Removal::byChaosMesh)) {
             return;
         }
-        try (var step = progress.begin("testing Chaos Mesh on the client pods", MeshTrial.USUALLY)) {
+        try (var step = progress.begin("testing Chaos Mesh on the client pods", ChaosMeshSelfTest.USUALLY)) {
             try {
-                new MeshTrial(api, prober(), time).carryOut(removals);
+                new ChaosMeshSelfTest(api, prober(), time).carryOut(removals);
             } catch (Problem failed) {
                 step.failed("see below");
                 throw new Problem(

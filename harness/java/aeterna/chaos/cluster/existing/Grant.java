@@ -33,7 +33,7 @@ public record Grant(String user, Scope scope) {
             metadata:
               name: %3$s
               labels: {pod-security.kubernetes.io/enforce: restricted}
-            """.formatted(scope.namespace(), OwnersRules.ALLOWED, Mark.NAMESPACE) + forTrials()));
+            """.formatted(scope.namespace(), TargetPolicy.ALLOWED, Mark.NAMESPACE) + forTrials()));
         Permissions.of(scope).stream()
                 .collect(Collectors.groupingBy(Permission::namespace, LinkedHashMap::new, Collectors.toList()))
                 .forEach((namespace, permissions) -> {

@@ -30,24 +30,24 @@ import java.util.stream.Stream;
 
 /**
  * The Kubernetes API of a cluster that is not the harness's own. It lets through: looks at one namespace and at the harness's own, Jobs
- * and Secrets in the latter, and the deletion, eviction and killing of pods in the former, by {@link OwnersRules}. All else is refused
+ * and Secrets in the latter, and the deletion, eviction and killing of pods in the former, by {@link TargetPolicy}. All else is refused
  * before it is sent, whoever asks for it. Thread-safe.
  */
 public final class GuardedCluster implements Cluster {
     private static final Set<String> MADE = Set.of("Job", "Secret");
 
-    private final ForeignApi api;
+    private final ExistingClusterApi api;
     private final Cluster cluster;
-    private final OwnersRules rules;
+    private final TargetPolicy rules;
     private final SeenPods pods;
     private final String context;
 
     /** @param namespace the only one whose pods may be hit */
-    public GuardedCluster(ForeignApi api, String namespace) {
+    public GuardedCluster(ExistingClusterApi api, String namespace) {
         this.api = api;
         cluster = api.cluster();
         context = api.context();
-        rules = new OwnersRules(api, namespace);
+        rules = new TargetPolicy(api, namespace);
         pods = new SeenPods(cluster, namespace);
     }
 

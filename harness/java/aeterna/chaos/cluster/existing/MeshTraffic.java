@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Packets in a cluster that is not the harness's own: Chaos Mesh has one pod at a time in hand, by {@link OwnersRules}. */
-record MeshTraffic(ForeignApi api, Cluster guarded, OwnersRules rules) implements Traffic {
+/** Packets in a cluster that is not the harness's own: Chaos Mesh has one pod at a time in hand, by {@link TargetPolicy}. */
+record MeshTraffic(ExistingClusterApi api, Cluster guarded, TargetPolicy rules) implements Traffic {
     /** Only for all that arrives at one pod. What it sends is dropped as well. */
     @Override
     public void block(String tag, Collection<Flow> flows) {

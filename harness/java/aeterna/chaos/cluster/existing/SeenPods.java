@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The pods that may be hit, as one watch has them from the first look on: to list ten thousand anew takes seconds. For looks and
- * choices only; {@link OwnersRules} ask the API server. Thread-safe.
+ * choices only; {@link TargetPolicy} ask the API server. Thread-safe.
  */
 final class SeenPods implements AutoCloseable {
     private final Cluster cluster;

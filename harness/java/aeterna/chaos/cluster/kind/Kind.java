@@ -2,10 +2,10 @@ package aeterna.chaos.cluster.kind;
 
 import aeterna.chaos.cluster.TestbedRequest;
 import aeterna.chaos.cluster.docker.Blueprint;
+import aeterna.chaos.cluster.docker.CpuShares;
 import aeterna.chaos.cluster.docker.Distribution;
 import aeterna.chaos.cluster.docker.KindNodes;
 import aeterna.chaos.cluster.docker.NodeContainer;
-import aeterna.chaos.cluster.docker.ProcessorShares;
 import aeterna.chaos.model.Image;
 import aeterna.chaos.model.Node;
 import aeterna.chaos.model.Problem;
@@ -133,10 +133,7 @@ public final class Kind implements Distribution {
         update.addAll(containers);
         demand(Invocation.of(update));
         nodes.forEach(node -> demand(Invocation.of(
-                "docker",
-                "update",
-                "--cpu-shares=" + ProcessorShares.of(node),
-                KindNodes.container(testbed, node.name()))));
+                "docker", "update", "--cpu-shares=" + CpuShares.of(node), KindNodes.container(testbed, node.name()))));
         containers.parallelStream().forEach(node -> inside(node, """
             mkdir -p /etc/containerd/certs.d/_default
             printf '[host."http://%s:5000"]\\n  capabilities = ["pull", "resolve"]\\n' >/etc/containerd/certs.d/_default/hosts.toml

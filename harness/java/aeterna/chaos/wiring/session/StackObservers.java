@@ -4,13 +4,13 @@ import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.model.Evidence;
 import aeterna.chaos.model.Observer;
 import aeterna.chaos.observe.ClusterEvidence;
+import aeterna.chaos.observe.CpuIdleWatch;
 import aeterna.chaos.observe.CpuWaitWatch;
 import aeterna.chaos.observe.EventWatch;
-import aeterna.chaos.observe.LastWords;
 import aeterna.chaos.observe.LeaderWatch;
 import aeterna.chaos.observe.PodWatch;
-import aeterna.chaos.observe.ProcessorWatch;
 import aeterna.chaos.observe.RouteWatch;
+import aeterna.chaos.observe.TerminationLogs;
 import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.time.Timekeeper;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ public record StackObservers(List<Observer> observers, List<Evidence> evidence) 
     /** Those for one trial: observers remember what they saw. */
     public static StackObservers of(Testbed testbed, ComponentStack stack, Timekeeper time) {
         var cluster = testbed.cluster();
-        var lastWords = new LastWords(cluster, stack.namespace(), time);
+        var lastWords = new TerminationLogs(cluster, stack.namespace(), time);
         var evidence = new ArrayList<>(ClusterEvidence.of(testbed, stack.namespace()));
         evidence.addAll(stack.evidence());
         evidence.add(lastWords);
@@ -39,7 +39,7 @@ public record StackObservers(List<Observer> observers, List<Evidence> evidence) 
                 lastWords));
         if (testbed.disposable()) {
             // Elsewhere this machine runs neither the stack nor its clients: its CPU load is irrelevant.
-            observers.add(new ProcessorWatch(Path.of("/proc/stat"), time));
+            observers.add(new CpuIdleWatch(Path.of("/proc/stat"), time));
             observers.add(new CpuWaitWatch(testbed, time));
         }
         observers.addAll(stack.observers(time));

@@ -2,7 +2,7 @@ package aeterna.chaos.wiring.watcher;
 
 import aeterna.chaos.journal.Watcher;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.process.Outliving;
+import aeterna.chaos.process.DetachedProcess;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.time.Timekeeper;
 import java.lang.management.ManagementFactory;
@@ -41,7 +41,7 @@ public final class WatcherProcess implements Watcher, AutoCloseable {
     private final Path log;
     private final Programs programs;
     private final Timekeeper time;
-    private Outliving running;
+    private DetachedProcess running;
     private boolean watching;
 
     public WatcherProcess(Path home, String testbed, Path log, Programs programs, Timekeeper time) {
@@ -56,7 +56,7 @@ public final class WatcherProcess implements Watcher, AutoCloseable {
     public synchronized void start() {
         if (running == null || !running.alive()) {
             watching = false;
-            running = Outliving.start(programs, command(), log);
+            running = DetachedProcess.start(programs, command(), log);
         }
     }
 

@@ -90,7 +90,7 @@ class ObserveTest {
     void anIntervalWithoutIdleTimeIsRecorded(@TempDir Path folder) throws Exception {
         var statistics = Files.writeString(folder.resolve("stat"), "cpu  100 0 100 800 0 0 0 10 7 0\ncpu0 1 2 3\n");
         var entries = new ArrayList<Entry>();
-        try (var watch = new ProcessorWatch(statistics, time).watch(entries::add)) {
+        try (var watch = new CpuIdleWatch(statistics, time).watch(entries::add)) {
             Files.writeString(statistics, "cpu  140 0 120 810 0 0 0 40 99 0\n");
             time.pass(Duration.ofMillis(500));
             Files.writeString(statistics, "cpu  190 0 169 810 0 0 0 41 99 0\n");
@@ -99,7 +99,7 @@ class ObserveTest {
             time.pass(Duration.ofMillis(500));
         }
         assertThat(entries).containsExactly(new Entry.Saturated(500_000_000, 1_000_000_000));
-        assertThat(new ProcessorWatch(folder.resolve("none"), time).watch(entries::add))
+        assertThat(new CpuIdleWatch(folder.resolve("none"), time).watch(entries::add))
                 .isNotNull();
     }
 
@@ -126,7 +126,7 @@ class ObserveTest {
         var gone = cluster.pod("api-1", "node-1", Map.of());
         cluster.pod("api-2", "node-2", Map.of());
         cluster.logs.putAll(Map.of("api-1", "started\n", "api-2", "started\n"));
-        var words = new LastWords(cluster, "aeterna", time);
+        var words = new TerminationLogs(cluster, "aeterna", time);
         try (var watch = words.watch(entry -> {})) {
             watch.beforeFault(BlastRadius.of(List.of(gone.id()), List.of(), List.of()));
             time.pass(Duration.ofMillis(1));
@@ -146,7 +146,7 @@ class ObserveTest {
     void keepsTheLogOfBeforeEveryRestart(@TempDir Path folder) throws Exception {
         cluster.pod("api-1", "node-1", Map.of());
         cluster.logs.put("api-1", "life 0\n");
-        var words = new LastWords(cluster, "aeterna", time);
+        var words = new TerminationLogs(cluster, "aeterna", time);
         try (var watch = words.watch(entry -> {})) {
             watch.beforeFault(BlastRadius.of(List.of(), List.of("node-1"), List.of()));
             for (var restarts = 1; restarts < 3; restarts++) {
@@ -167,7 +167,7 @@ class ObserveTest {
     @Test
     void followsABystanderOnceItIsTerminatingOrNotReady() {
         List.of("api-1", "api-2", "api-3").forEach(name -> cluster.pod(name, "node-1", Map.of()));
-        try (var watch = new LastWords(cluster, "aeterna", time).watch(entry -> {})) {
+        try (var watch = new TerminationLogs(cluster, "aeterna", time).watch(entry -> {})) {
             cluster.change("api-1", true, true, "api-1-1", 0);
             cluster.change("api-2", false, false, "api-2-1", 0);
             cluster.pods.values().forEach(cluster.listener::seen);
@@ -180,7 +180,7 @@ class ObserveTest {
     @Test
     void aTalkativePodFillsNeitherMemoryNorDisk(@TempDir Path folder) throws Exception {
         var gone = cluster.pod("api-1", "node-1", Map.of());
-        var words = new LastWords(cluster, "aeterna", time);
+        var words = new TerminationLogs(cluster, "aeterna", time);
         try (var watch = words.watch(entry -> {})) {
             watch.beforeFault(BlastRadius.of(List.of(gone.id()), List.of(), List.of()));
             for (var line = 0; line < 100_000; line++) {

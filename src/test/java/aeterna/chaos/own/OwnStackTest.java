@@ -99,7 +99,7 @@ class OwnStackTest {
 
     @Test
     void aStackWhoseClientsHaveOtherNamesNowGivesItsOldWaysInBack() {
-        var ports = new TakenPorts(cluster);
+        var ports = new NodePortClaims(cluster);
         cluster.objects.put(
                 "ConfigMap/aeterna-chaos-ways-in", "{\"data\": {\"namespace\": \"shop\", \"clients\": \"web db\"}}");
 
@@ -144,7 +144,7 @@ class OwnStackTest {
             """), Path.of("."))
                 .clients()
                 .get(0);
-        var objects = new NamedObjects(cluster, "shop", "kubectl");
+        var objects = new StackObjects(cluster, "shop", "kubectl");
 
         assertThat(objects.endpoint(client, "cart:6379").login()).contains(new Login("app", "secret", ""));
         cluster.objects.put("Secret/login", "{\"data\": {\"password\": \"c2VjcmV0\"}}");
@@ -166,7 +166,7 @@ class OwnStackTest {
         var client = ClientSection.read(
                 "db", Yaml.parse("stack.yaml", "{secret: login, " + settings + "}"), Optional.empty());
 
-        assertThat(new NamedObjects(cluster, "shop", "kubectl")
+        assertThat(new StackObjects(cluster, "shop", "kubectl")
                         .endpoint(client, "db:1")
                         .login())
                 .contains(new Login(user, "secret", database));

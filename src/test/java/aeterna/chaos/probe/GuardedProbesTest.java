@@ -3,7 +3,7 @@ package aeterna.chaos.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.cluster.Access;
-import aeterna.chaos.cluster.existing.ForeignApi;
+import aeterna.chaos.cluster.existing.ExistingClusterApi;
 import aeterna.chaos.cluster.existing.GuardedCluster;
 import aeterna.chaos.model.Op;
 import java.io.IOException;
@@ -22,7 +22,8 @@ class GuardedProbesTest {
                     Access.class.getClassLoader(), new Class<?>[] {Access.class}, (proxy, method, arguments) -> {
                         throw new AssertionError("the owner's rules are about pods that are hit");
                     });
-            var guarded = new GuardedCluster(new ForeignApi("staging", Path.of("none"), rig.cluster, asked), "shop");
+            var guarded =
+                    new GuardedCluster(new ExistingClusterApi("staging", Path.of("none"), rig.cluster, asked), "shop");
             try (var probes = new Probes(guarded, ProbeRig.ZONES, "registry/probe:1")) {
                 probes.open(() -> List.of(rig.orders()));
                 var running = probes.clients(List.of("orders")).start(rig.time, rig.entries::add);

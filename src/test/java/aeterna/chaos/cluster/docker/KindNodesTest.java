@@ -67,7 +67,7 @@ class KindNodesTest {
                 listed("t-worker", "t"),
                 listed("t-worker2", "t"),
                 listed("t-worker3", "t"));
-        new OwnNodes(DockerEngine.ofProcess(), "t", REQUEST.topology(), Optional.empty())
-                .check(nodes.stream().map(OwnNodes.FoundNodes::of).toList());
+        new VerifiedNodes(DockerEngine.ofProcess(), "t", REQUEST.topology(), Optional.empty())
+                .check(nodes.stream().map(VerifiedNodes.FoundNodes::of).toList());
     }
 }

@@ -37,12 +37,12 @@ class ChaosMeshTest {
     @TempDir
     private Path folder;
 
-    private ForeignCluster staging;
+    private FakeExistingCluster staging;
     private PodStatus victim;
 
     @BeforeEach
     void install() {
-        staging = new ForeignCluster(folder);
+        staging = new FakeExistingCluster(folder);
         staging.server.chaosMesh.installed = true;
         staging.server.grant(new Grant("jane", ABRUPTLY).manifest());
         victim = staging.server.pods.values().iterator().next();
@@ -144,7 +144,7 @@ class ChaosMeshTest {
 
     @Test
     void withoutItOrTheRightsToItNothingIsKilledAbruptly() {
-        staging.server.grant(new Grant("jane", ForeignCluster.SHOP).manifest());
+        staging.server.grant(new Grant("jane", FakeExistingCluster.SHOP).manifest());
         assertThat(capabilities()).isEmpty();
         staging.server.grantAll();
         assertThat(capabilities()).containsExactlyInAnyOrder(Capability.POD_KILL, Capability.POD_NETWORK);

@@ -34,11 +34,11 @@ class ConditionsTest {
     @TempDir
     private Path folder;
 
-    private ForeignCluster staging;
+    private FakeExistingCluster staging;
 
     @BeforeEach
     void make() {
-        staging = new ForeignCluster(folder);
+        staging = new FakeExistingCluster(folder);
     }
 
     @AfterEach
@@ -48,7 +48,7 @@ class ConditionsTest {
 
     private List<Condition> look() {
         try (var api = staging.connect()) {
-            return new Conditions(api, ForeignCluster.SHOP).look();
+            return new Conditions(api, FakeExistingCluster.SHOP).look();
         }
     }
 
@@ -65,7 +65,7 @@ class ConditionsTest {
                 .extracting(Object::toString)
                 .contains("delete pods in shop")
                 .noneMatch(one -> one.contains("eviction") || one.contains("secrets db-app"));
-        assertThat(Permissions.of(ForeignCluster.SHOP))
+        assertThat(Permissions.of(FakeExistingCluster.SHOP))
                 .hasSize(Permissions.of(kills).size() + 2);
         assertThat(Removal.of(List.of("freeze-node"))).isEmpty();
     }
@@ -73,7 +73,7 @@ class ConditionsTest {
     @Test
     void aServiceAccountIsBoundAsOneAndAnyNameStaysOneText() {
         var subjects = Stream.of("system:serviceaccount:ci:chaos", "jane \"}, {kind: Group")
-                .map(user -> Yaml.parseAll("roles", new Grant(user, ForeignCluster.SHOP).manifest()).stream()
+                .map(user -> Yaml.parseAll("roles", new Grant(user, FakeExistingCluster.SHOP).manifest()).stream()
                         .flatMap(document -> document.listAt("subjects").stream())
                         .map(subject -> subject.get("kind").text() + " "
                                 + subject.get("name").text())
@@ -101,13 +101,13 @@ class ConditionsTest {
                 flaw("other runs", "found chaos-probe-1", one -> one.server.jobs.add("aeterna-chaos/chaos-probe-1")));
     }
 
-    private static Arguments flaw(String subject, String seen, Consumer<ForeignCluster> make) {
+    private static Arguments flaw(String subject, String seen, Consumer<FakeExistingCluster> make) {
         return Arguments.of(subject, seen, make);
     }
 
     @ParameterizedTest(name = "{0}: {1}")
     @MethodSource("flaws")
-    void eachConditionCanFailAndThenNothingIsHit(String subject, String seen, Consumer<ForeignCluster> make) {
+    void eachConditionCanFailAndThenNothingIsHit(String subject, String seen, Consumer<FakeExistingCluster> make) {
         make.accept(staging);
         assertThat(look())
                 .filteredOn(one -> one.subject().equals(subject))
@@ -117,7 +117,7 @@ class ConditionsTest {
                     assertThat(one.seen()).contains(seen);
                     assertThat(one.remedy()).endsWith(".");
                 });
-        assertThatThrownBy(() -> staging.provider(ForeignCluster.SHOP).up(null, Progress.none()))
+        assertThatThrownBy(() -> staging.provider(FakeExistingCluster.SHOP).up(null, Progress.none()))
                 .isInstanceOf(Problem.class)
                 .hasMessageContaining(seen);
         assertThat(staging.server.acts).isEmpty();
@@ -136,7 +136,7 @@ class ConditionsTest {
     }
 
     private void tryOut(Fault fault) throws Exception {
-        try (var testbed = staging.provider(ForeignCluster.SHOP).up(null, Progress.none())) {
+        try (var testbed = staging.provider(FakeExistingCluster.SHOP).up(null, Progress.none())) {
             var prepared = fault.prepare(testbed, new Random(7));
             assertThat(prepared.witness().look().seen()).isEqualTo(Extent.NOTHING);
             prepared.inject(new FakeTime());

@@ -64,12 +64,12 @@ class MeshTrafficTest {
     @TempDir
     private Path folder;
 
-    private ForeignCluster staging;
+    private FakeExistingCluster staging;
     private PodStatus victim;
 
     @BeforeEach
     void install() {
-        staging = new ForeignCluster(folder);
+        staging = new FakeExistingCluster(folder);
         staging.server.chaosMesh.installed = true;
         victim = staging.server.pods.values().iterator().next();
     }

@@ -124,7 +124,7 @@ class NothingForbiddenTest {
         if (chance.nextInt(3) > 0) {
             staging.grantAll();
         } else {
-            staging.grant(new Grant("jane", chance.nextBoolean() ? scope : ForeignCluster.SHOP).manifest());
+            staging.grant(new Grant("jane", chance.nextBoolean() ? scope : FakeExistingCluster.SHOP).manifest());
         }
         production.grantAll();
         Files.writeString(folder.resolve("staging"), staging.kubeconfig("staging", "staging", "staging-eu"));
@@ -143,7 +143,8 @@ class NothingForbiddenTest {
         var provider = new ExistingProvider(
                 () -> {
                     var cluster = connections.computeIfAbsent(context.name(), name -> context.connect(new FakeTime()));
-                    return new ForeignApi(context.name(), context.files().get(0), staysOpen(cluster), cluster.access());
+                    return new ExistingClusterApi(
+                            context.name(), context.files().get(0), staysOpen(cluster), cluster.access());
                 },
                 scope,
                 api -> new Conditions(api, scope),

@@ -1,0 +1,140 @@
+package aeterna.chaos.cluster.docker;
+
+import aeterna.chaos.model.Node;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Topology;
+import com.github.dockerjava.api.model.Container;
+import com.github.dockerjava.api.model.ContainerNetwork;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The containers of a testbed's nodes, looked up anew before every act, and refused unless names, labels and ids agree:
+ * a container that the harness did not make is never touched, even under such a name or label. Thread-safe.
+ */
+final class VerifiedNodes {
+    private final DockerEngine dockerEngine;
+    private final String testbed;
+    private final Topology topology;
+    private final Optional<Identity> identity;
+
+    /**
+     * @param identity what was written down when the testbed was made; empty while it is being made
+     */
+    VerifiedNodes(DockerEngine dockerEngine, String testbed, Topology topology, Optional<Identity> identity) {
+        this.dockerEngine = dockerEngine;
+        this.testbed = testbed;
+        this.topology = topology;
+        this.identity = identity;
+    }
+
+    /** Every node's container. */
+    Map<String, Container> byName() {
+        var containers = dockerEngine.containers(testbed).stream()
+                .filter(container -> container.getLabels().containsKey(Labels.NODE))
+                .toList();
+        check(containers.stream().map(FoundNodes::of).toList());
+        var byName = new HashMap<String, Container>();
+        containers.forEach(container -> byName.put(container.getLabels().get(Labels.NODE), container));
+        return byName;
+    }
+
+    /** The address that a node has; one that is off keeps it. */
+    String address(String node, Container container) {
+        return container.getNetworkSettings().getNetworks().values().stream()
+                .findFirst()
+                .map(network -> given(network).orElse(network.getIpAddress()))
+                .filter(address -> !address.isEmpty())
+                .orElseGet(() -> kept(node).orElse(""));
+    }
+
+    /** The address that it was made with and that the engine may give to another container while it is off; empty where it may not. */
+    Optional<String> lent(String node, Container container) {
+        return kept(node)
+                .filter(address -> container.getNetworkSettings().getNetworks().values().stream()
+                        .allMatch(network -> given(network).isEmpty()));
+    }
+
+    private Optional<String> kept(String node) {
+        return identity.map(known -> known.addresses().get(node));
+    }
+
+    private static Optional<String> given(ContainerNetwork network) {
+        return Optional.ofNullable(network.getIpamConfig()).map(ContainerNetwork.Ipam::getIpv4Address);
+    }
+
+    /**
+     * A container as the engine lists it.
+     *
+     * @param name without the slash that the engine puts before it
+     */
+    record FoundNodes(String id, String name, Map<String, String> labels) {
+        static FoundNodes of(Container container) {
+            var names = container.getNames();
+            var name = names == null || names.length == 0 ? "" : names[0];
+            return new FoundNodes(
+                    container.getId(), name.startsWith("/") ? name.substring(1) : name, container.getLabels());
+        }
+    }
+
+    /** Throws a {@link Problem} unless these are exactly the testbed's own. */
+    void check(List<FoundNodes> containers) {
+        var byName = new HashMap<String, FoundNodes>();
+        var requests = containers.stream()
+                .map(container -> container.labels().getOrDefault(Labels.REQUEST, ""))
+                .distinct()
+                .toList();
+        for (FoundNodes container : containers) {
+            var node = container.labels().get(Labels.NODE);
+            var other = byName.put(node, container);
+            if (other != null) {
+                throw foreign("the containers " + other.name() + " and " + container.name()
+                        + " both carry the labels of " + node + " of testbed " + testbed);
+            }
+            var expected = container.labels().containsKey(KindNodes.CLUSTER)
+                    ? KindNodes.container(testbed, node)
+                    : NodeContainer.name(testbed, node);
+            if (!container.name().equals(expected)) {
+                throw foreign("the container " + container.name() + " carries the labels of " + node + " of testbed "
+                        + testbed + ", but is not named " + expected);
+            }
+            if (topology.nodes().stream().map(Node::name).noneMatch(node::equals)) {
+                throw foreign("the container " + container.name() + " carries the labels of testbed " + testbed
+                        + ", which has no " + node);
+            }
+            identity.ifPresent(known -> demandSameId(known, node, container));
+        }
+        if (requests.size() > 1) {
+            throw foreign("the containers of testbed " + testbed + " were not created together: their " + Labels.REQUEST
+                    + " labels are " + requests);
+        }
+        for (Node node : topology.nodes()) {
+            if (!byName.containsKey(node.name())) {
+                throw new Problem(
+                        "the container of " + node.name() + " is missing from testbed " + testbed,
+                        "Recreate the testbed with `./chaos down` and `./chaos up`.");
+            }
+        }
+    }
+
+    private static void demandSameId(Identity known, String node, FoundNodes container) {
+        if (!container.id().equals(known.containers().get(node))) {
+            throw foreign("the container " + container.name() + " is not the one that this harness created: its ID is "
+                    + shortened(container.id()) + ", not "
+                    + shortened(known.containers().getOrDefault(node, "none")));
+        }
+    }
+
+    private static String shortened(String id) {
+        return id.substring(0, Math.min(12, id.length()));
+    }
+
+    private static Problem foreign(String what) {
+        return new Problem(
+                what,
+                "Nothing was changed. Remove the containers that the harness did not create, or remove the testbed "
+                        + "with `./chaos down`.");
+    }
+}

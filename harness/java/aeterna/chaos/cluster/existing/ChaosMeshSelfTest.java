@@ -1,0 +1,174 @@
+package aeterna.chaos.cluster.existing;
+
+import aeterna.chaos.cluster.PodStatus;
+import aeterna.chaos.cluster.Prober;
+import aeterna.chaos.cluster.Prober.Attempt;
+import aeterna.chaos.cluster.Prober.Contact;
+import aeterna.chaos.cluster.existing.Scope.Removal;
+import aeterna.chaos.model.Degradation;
+import aeterna.chaos.model.Mark;
+import aeterna.chaos.model.Place;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.time.Timekeeper;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+/**
+ * Chaos Mesh tried on the harness's own pods, where a wrong socket, kernel or network plugin costs nobody anything; a pod of others
+ * could stay broken.
+ *
+ * @param prober connects from the pods in which a run's clients are to work
+ */
+record ChaosMeshSelfTest(ExistingClusterApi api, Prober prober, Timekeeper time) {
+    static final Duration USUALLY = Duration.ofSeconds(10);
+
+    /** Its own tests allow 15 s for a network to change. */
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+    private static final Duration LOOK = Duration.ofMillis(500);
+
+    /** The quickest of them counts: one may always be held up. */
+    private static final int TRIES = 3;
+
+    /** No program has to listen: a refusal is an answer. */
+    private static final int CLOSED = 1;
+
+    /**
+     * Tries what they take, as a run would do it.
+     *
+     * @throws Problem with what was seen instead
+     */
+    void carryOut(Set<Removal> removals) throws InterruptedException {
+        if (removals.contains(Removal.KILL_ABRUPTLY)) {
+            kill();
+        }
+        if (removals.stream().anyMatch(removal -> removal.kind().equals(ChaosMesh.NETWORK))) {
+            network(removals);
+        }
+    }
+
+    private void network(Set<Removal> removals) throws InterruptedException {
+        var pods = clients();
+        if (pods.size() < 2) {
+            throw new Problem(
+                    "ready client pods: " + pods.size() + "; two are required, so that one can observe the other",
+                    "See kubectl get pods -n " + Mark.NAMESPACE + ".");
+        }
+        var victim = pods.get(0);
+        var usual = quickest(victim, pods)
+                .orElseThrow(() -> new Problem(
+                        "the client pods cannot reach each other, so they cannot observe " + victim.id(),
+                        "NetworkPolicies must allow connections within the namespace " + Mark.NAMESPACE + "."));
+        if (removals.contains(Removal.ISOLATE)) {
+            hit(MeshObject.cutOff(name(), victim), "isolate", pods, Optional::isEmpty);
+        }
+        if (removals.contains(Removal.DELAY) || removals.contains(Removal.DROP)) {
+            // Both are the same part of the kernel, and a delay is seen at once.
+            var late = usual.plus(Degradation.LATE_POD.latency().multipliedBy(9).dividedBy(10));
+            hit(
+                    MeshObject.degrade(name(), victim, Degradation.LATE_POD),
+                    "slow down",
+                    pods,
+                    took -> took.filter(one -> one.compareTo(late) >= 0).isPresent());
+        }
+    }
+
+    private static String name() {
+        return "trial-" + UUID.randomUUID();
+    }
+
+    private List<PodStatus> clients() {
+        return api.cluster().pods(Mark.NAMESPACE, Map.of()).stream()
+                .filter(pod -> pod.labels().containsKey(Mark.RUN) && pod.ready() && !pod.terminating())
+                .toList();
+    }
+
+    /** @param shows by how long the quickest connection to the victim takes; empty when none is answered */
+    private void hit(MeshObject object, String what, List<PodStatus> pods, Predicate<Optional<Duration>> shows)
+            throws InterruptedException {
+        var mesh = new ChaosMesh(api);
+        var victim = object.victim();
+        var landed = false;
+        var word = "";
+        try {
+            mesh.make(object);
+            landed = time.until(PATIENCE, LOOK, () -> shows.test(quickest(victim, pods)));
+            word = landed ? "" : mesh.word(object);
+        } finally {
+            mesh.remove(object);
+        }
+        // One that is cut off is not Ready either, and the clients are to work in it.
+        var healed = time.until(
+                ChaosMesh.REMOVAL,
+                LOOK,
+                () -> !mesh.left().contains(object.id())
+                        && !shows.test(quickest(victim, pods))
+                        && clients().size() >= pods.size());
+        if (!landed || !healed) {
+            throw new Problem(
+                    landed
+                            ? "it did " + what + " " + victim.id() + ", but did not remove the fault"
+                            : "it did not " + what + " " + victim.id() + "; it reports " + word,
+                    healed
+                            ? ChaosMesh.demands(victim) + " The node's kernel must support iptables, ipset and netem."
+                            : ChaosMesh.cure(List.of(object.id())));
+        }
+    }
+
+    /** How long that takes from the others; empty when there is no answer. */
+    private Optional<Duration> quickest(PodStatus victim, List<PodStatus> pods) {
+        var attempts = pods.stream()
+                .filter(pod -> !pod.equals(victim))
+                .map(pod -> Attempt.connect(new Place(pod.node(), pod.uid()), victim.address(), CLOSED))
+                .flatMap(attempt -> Collections.nCopies(TRIES, attempt).stream())
+                .toList();
+        return prober.reach(attempts).stream()
+                .filter(Contact::answered)
+                .map(Contact::took)
+                .min(Duration::compareTo);
+    }
+
+    /** Of a pod made for it: the clients' own would not come back. */
+    private void kill() throws InterruptedException {
+        var clients = new ChaosMesh(api).run();
+        var name = name();
+        var trial = """
+            apiVersion: batch/v1
+            kind: Job
+            metadata:
+              name: %s
+              namespace: %s
+            %sspec:
+              backoffLimit: 0
+              activeDeadlineSeconds: 300
+              template:
+                spec:
+            """.formatted(name, Mark.NAMESPACE, MeshObject.ownedBy(clients))
+                + clients.get("spec").get("template").get("spec").document().indent(6);
+        try {
+            api.cluster().apply(trial);
+            var running = time.until(
+                    MeshObject.PATIENCE,
+                    LOOK,
+                    () -> api.cluster().pods(Mark.NAMESPACE, Map.of()).stream()
+                            .filter(pod ->
+                                    pod.controller().equals(name) && pod.phase().equals("Running"))
+                            .findFirst(),
+                    Optional::isPresent);
+            new AbruptKill(
+                            api,
+                            running.orElseThrow(() -> new Problem(
+                                    "the pod of the Job " + name + " did not start",
+                                    "See kubectl get events -n " + Mark.NAMESPACE + ".")))
+                    .carryOut(time);
+        } finally {
+            api.cluster().delete(trial);
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package aeterna.chaos.cluster.existing;
+
+import aeterna.chaos.cluster.PodStatus;
+import aeterna.chaos.cluster.Rollout;
+import aeterna.chaos.model.Mark;
+import aeterna.chaos.model.Problem;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * By what pods of a cluster that is not the harness's own may be taken away. Nothing is remembered: all of it is looked at anew for each
+ * pod.
+ *
+ * @param namespace the only one whose pods may be hit
+ */
+record TargetPolicy(ExistingClusterApi api, String namespace) {
+    /** The label by which a namespace's owner allows it; the harness never sets it. */
+    static final String ALLOWED = "aeterna.chaos/allowed";
+
+    /** One pod of a workload may be missing, or one of so many. */
+    private static final int OF = 3;
+
+    /** Refuses unless the owner of the namespace allows its pods to be hit now. */
+    void demandAllowed() {
+        if (namespace.startsWith("kube-") || namespace.equals(Mark.NAMESPACE)) {
+            throw new Problem(
+                    "faults never target the namespace " + namespace + ", regardless of its labels",
+                    "Specify another namespace in the stack file.");
+        }
+        var labels = api.access()
+                .labels(namespace)
+                .orElseThrow(() -> new Problem(
+                        "the namespace " + namespace + " does not exist",
+                        "Specify an existing namespace in the stack file."));
+        if (!"true".equals(labels.get(ALLOWED))) {
+            throw new Problem(
+                    "the namespace " + namespace + " has no label " + ALLOWED + "=true",
+                    "Ask its owner to allow faults: kubectl label namespace " + namespace + " " + ALLOWED + "=true.");
+        }
+    }
+
+    /**
+     * The pod, as it is now; empty when that incarnation is gone.
+     *
+     * @throws Problem when it may never be taken away
+     */
+    Optional<PodStatus> victim(String where, String pod, String uid) {
+        return victim(where, pod, uid, () -> api.cluster().pod(namespace, pod));
+    }
+
+    /** @param look finds the pod of that name */
+    Optional<PodStatus> victim(String where, String pod, String uid, Supplier<Optional<PodStatus>> look) {
+        if (!where.equals(namespace)) {
+            throw new Problem(
+                    where + "/" + pod + " is outside the namespace " + namespace
+                            + ", the only one that faults may target",
+                    "Nothing was changed.");
+        }
+        demandAllowed();
+        var victim = look.get().filter(there -> there.uid().equals(uid)).filter(TargetPolicy::alive);
+        if (victim.filter(there -> !there.replaced()).isPresent()) {
+            throw new Problem(
+                    where + "/" + pod + " cannot be a target, because it would not be replaced on another node",
+                    "Target a pod of a Deployment or StatefulSet.");
+        }
+        return victim;
+    }
+
+    /** Why that pod must stay for now; empty when it may go: one of a workload may be missing, or a third. */
+    Optional<String> tooMany(PodStatus victim) {
+        var rollout = api.cluster().rollouts(namespace).stream()
+                .filter(one ->
+                        one.name().equals(victim.controller()) && one.kind().equals(kind(victim)))
+                .findFirst();
+        var labels = rollout.map(Rollout::labels).orElse(Map.of());
+        var workload = api.cluster().pods(namespace, labels).stream()
+                .filter(TargetPolicy::alive)
+                .filter(pod -> pod.controller().equals(victim.controller())
+                        && kind(pod).equals(kind(victim)))
+                .filter(pod -> !pod.terminating())
+                .toList();
+        var wanted = rollout.map(Rollout::wanted).orElse(workload.size());
+        var left = (int) workload.stream()
+                .filter(pod -> pod.ready() && !pod.uid().equals(victim.uid()))
+                .count();
+        var most = Math.max(1, wanted / OF);
+        return wanted - left <= most
+                ? Optional.empty()
+                : Optional.of("without " + victim.name() + ", " + (wanted - left) + " of " + wanted + " pods of "
+                        + victim.controller() + " would be unavailable, and the limit is " + most);
+    }
+
+    private static String kind(PodStatus pod) {
+        var kind = pod.owner().replaceFirst("/.*", "");
+        return kind.equals("ReplicaSet") ? "Deployment" : kind;
+    }
+
+    private static boolean alive(PodStatus pod) {
+        return !pod.phase().equals("Succeeded") && !pod.phase().equals("Failed");
+    }
+}

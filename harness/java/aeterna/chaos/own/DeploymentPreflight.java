@@ -1,0 +1,90 @@
+package aeterna.chaos.own;
+
+import aeterna.chaos.cluster.Cluster;
+import aeterna.chaos.cluster.Refusal;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.yaml.Objections;
+import aeterna.chaos.yaml.Yaml;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Checks that a testbed accepts a stack's manifests, before any pod starts. The API server validates each object, and references that
+ * it does not validate are looked up.
+ *
+ * @param replaced substitute images by original reference; existing objects run them, and some of their fields are immutable
+ */
+record DeploymentPreflight(Cluster cluster, StackFile file, OwnManifests manifests, Map<String, String> replaced) {
+    /** What was tried on the cluster first: the others are refused without it. */
+    static final Set<String> FIRST = Set.of("CustomResourceDefinition", "Namespace");
+
+    /** The API server repeats the whole value, which may be a pod's, before it says what is wrong with it. */
+    private static final String REPEATED = "(?s)^Invalid value: (\\{.*\\}|\\[.*\\]): ";
+
+    private static final String FIX = "Fix the manifest.";
+
+    /** Throws a {@link Problem} with every objection, if there are any. */
+    void demand() {
+        var objections = new Objections();
+        new NodePorts(manifests, file.clients()).objectTo(cluster.nodePorts(), file.namespace(), objections);
+        new MissingReferences(manifests, cluster, file.namespace()).objectTo(objections);
+        var defined = manifests.ofKind("CustomResourceDefinition").stream()
+                .flatMap(kind -> kind.textAt("spec", "names", "kind").stream())
+                .collect(Collectors.toSet());
+        manifests.objects().stream()
+                .filter(object ->
+                        !FIRST.contains(OwnManifests.kind(object)) && !defined.contains(OwnManifests.kind(object)))
+                .forEach(object -> refusals(object, objections).forEach(refusal -> add(object, refusal, objections)));
+        objections.raise(
+                file.clients().get(0).place().file(),
+                "cannot be deployed on the testbed",
+                "Fix these errors, and run the command again.");
+    }
+
+    private List<Refusal> refusals(Yaml object, Objections objections) {
+        try {
+            return cluster.refusals(OwnManifests.text(object, file.namespace(), replaced));
+        } catch (Problem unreadable) {
+            objections.add(object, OwnManifests.title(object) + ": " + unreadable.getMessage(), FIX);
+            return List.of();
+        }
+    }
+
+    private void add(Yaml object, Refusal refusal, Objections objections) {
+        var said = refusal.said().replaceFirst(REPEATED, "");
+        // Who has it is known, and said already.
+        if (said.contains("provided port is already allocated")) {
+            return;
+        }
+        var where = FieldPath.in(object, refusal.field());
+        objections.add(
+                said.startsWith("namespaces ")
+                        ? object.at("metadata", "namespace").orElse(where)
+                        : where,
+                OwnManifests.title(object) + " was rejected: "
+                        + (refusal.field().isEmpty() || said.contains(refusal.field()) ? "" : refusal.field() + ": ")
+                        + said,
+                remedy(object, refusal.field(), said));
+    }
+
+    private String remedy(Yaml object, String field, String said) {
+        if (said.startsWith("namespaces ")) {
+            return "Remove the namespace to use " + file.namespace() + ", or add that Namespace to the manifests.";
+        }
+        if (said.contains("immutable") || said.contains("updates to statefulset spec")) {
+            return "Delete the object from the earlier run, so that it is recreated: `./chaos kubectl delete "
+                    + OwnManifests.kind(object).toLowerCase(Locale.ROOT) + " " + OwnManifests.name(object) + " -n "
+                    + object.textAt("metadata", "namespace").orElse(file.namespace()) + "`.";
+        }
+        if (said.contains("exceeded quota")) {
+            return "Raise the ResourceQuota, or lower the resource requests.";
+        }
+        if (field.equals("kind")) {
+            return "Add its CustomResourceDefinition and its operator to the manifests.";
+        }
+        return FIX;
+    }
+}

@@ -1,0 +1,108 @@
+package aeterna.chaos.cluster.existing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.cluster.existing.Scope.Removal;
+import aeterna.chaos.fakes.FakeChaosMesh.Behaviour;
+import aeterna.chaos.fakes.FakeTime;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Progress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Chaos Mesh tried on the harness's own pods before anything else is hit; with the printed roles and no others. */
+class ChaosMeshSelfTestTest {
+    @TempDir
+    private Path folder;
+
+    private FakeExistingCluster staging;
+
+    @BeforeEach
+    void install() {
+        staging = new FakeExistingCluster(folder);
+        staging.server.chaosMesh.installed = true;
+    }
+
+    @AfterEach
+    void close() {
+        staging.close();
+    }
+
+    private void tryOut(String... losses) throws InterruptedException {
+        var scope = new Scope("shop", Set.of(), Removal.of(List.of(losses)));
+        staging.server.grant(new Grant("jane", scope).manifest());
+        try (Testbed testbed = staging.provider(scope).up(null, Progress.none())) {
+            staging.server.jobs.add("aeterna-chaos/chaos-probe-1");
+            testbed.tryFrom(new InsideView(staging.server));
+            testbed.tryOut(List.of(losses), Progress.none(), new FakeTime());
+        }
+    }
+
+    /** Whatever came of it. */
+    private void assertNothingOfTheOwnersWasHit() {
+        assertThat(staging.server.acts).allMatch(act -> act.contains(" aeterna-chaos/"));
+        assertThat(staging.server.chaosMesh.made.values())
+                .allSatisfy(object -> assertThat(object.path("spec")
+                                .path("selector")
+                                .path("pods")
+                                .propertyNames())
+                        .containsExactly("aeterna-chaos"));
+        assertThat(staging.server.pods.values())
+                .noneMatch(pod -> pod.name().startsWith("trial-"))
+                .hasSize(5);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"kill-pod-abruptly[web], 1", "isolate-pod[web], 1", "latency[web], 1", "loss, 1"})
+    void whatARunNeedsIsTriedOnPodsOfItsOwnAndTakenBack(String loss, int objects) throws Exception {
+        tryOut("evict-node", loss);
+        assertThat(staging.server.chaosMesh.made).hasSize(objects);
+        assertThat(staging.server.chaosMesh.objects).isEmpty();
+        assertNothingOfTheOwnersWasHit();
+    }
+
+    @Test
+    void whatKubernetesDoesByItselfIsNotTried() throws Exception {
+        tryOut("evict-node", "kill-pod-gracefully[web]", "kill-leader[db]");
+        assertThat(staging.server.acts).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kill-pod-abruptly", "isolate-pod", "latency", "loss"})
+    void itsWordIsNotTakenHereEither(String loss) {
+        for (var behaviour : List.of(Behaviour.LIES, Behaviour.RECOVERS_WHAT_WAS_NEVER_INJECTED, Behaviour.MISSES)) {
+            staging.server.chaosMesh.behaviour = behaviour;
+            staging.server.jobs.clear();
+            assertThatThrownBy(() -> tryOut(loss))
+                    .as(behaviour.toString())
+                    .isInstanceOf(Problem.class)
+                    .hasMessageContaining(
+                            "no fault is injected in the cluster of the context staging, because Chaos Mesh failed")
+                    .hasMessageContaining("did not ")
+                    .satisfies(problem -> assertThat(((Problem) problem).remedy())
+                            .contains("may target the namespace aeterna-chaos, and that chaos-daemon runs on node-1"));
+            assertNothingOfTheOwnersWasHit();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kill-pod-abruptly", "isolate-pod", "latency"})
+    void whatHangsIsNamed(String loss) {
+        staging.server.chaosMesh.behaviour = Behaviour.HANGS;
+        assertThatThrownBy(() -> tryOut(loss))
+                .satisfies(problem -> assertThat(((Problem) problem).remedy())
+                        .contains("kubectl describe -n aeterna-chaos")
+                        .contains("Do not remove the finalizer"));
+        assertNothingOfTheOwnersWasHit();
+    }
+}
