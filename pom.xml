@@ -28,9 +28,9 @@
         <chaos.provider>auto</chaos.provider>
         <chaos.images>auto</chaos.images>
         <chaos.skipUnitTests>false</chaos.skipUnitTests>
-        <!-- The HA page, for the tests that audit it; without it they are skipped. -->
+        <!-- The path of Aeterna's HA requirements. Without it, the tests that audit them are skipped. -->
         <chaos.page/>
-        <!-- What the version tells beside its number; ./chaos package knows it. -->
+        <!-- The commit that the version command prints. ./chaos package sets it. -->
         <chaos.commit/>
     </properties>
 
@@ -64,8 +64,8 @@
     </dependencyManagement>
 
     <dependencies>
-        <!-- What is optional belongs to the command line: a project with scenarios of its own does without it. -->
-        <!-- The command line. The first: its classes are too old for an archive, and looking for them opens all libraries before it. -->
+        <!-- Only the command line needs the optional dependencies. -->
+        <!-- The command line. It comes first: its classes are too old for a CDS archive, and loading them opens every earlier jar. -->
         <dependency>
             <groupId>info.picocli</groupId>
             <artifactId>picocli</artifactId>
@@ -164,7 +164,7 @@
             <version>1.18.0</version>
         </dependency>
 
-        <!-- The front door for tests is part of the harness, and ./chaos run goes through it. -->
+        <!-- Scenarios are JUnit tests, and ./chaos run launches them through JUnit. -->
         <dependency>
             <groupId>org.junit.platform</groupId>
             <artifactId>junit-platform-launcher</artifactId>
@@ -172,6 +172,12 @@
         <dependency>
             <groupId>org.junit.jupiter</groupId>
             <artifactId>junit-jupiter</artifactId>
+        </dependency>
+        <!-- @API marks the public API. JUnit uses the same version. -->
+        <dependency>
+            <groupId>org.apiguardian</groupId>
+            <artifactId>apiguardian-api</artifactId>
+            <version>1.1.2</version>
         </dependency>
         <dependency>
             <groupId>org.assertj</groupId>
@@ -186,7 +192,7 @@
             <version>3.0.9</version>
             <scope>test</scope>
         </dependency>
-        <!-- A server for the tests of clients over HTTP and WebSockets; of the same make as the client. -->
+        <!-- A server for the tests of clients over HTTP and WebSockets. -->
         <dependency>
             <groupId>com.squareup.okhttp3</groupId>
             <artifactId>mockwebserver3</artifactId>
@@ -389,7 +395,7 @@
                 <version>3.10.0</version>
                 <executions>
                     <execution>
-                        <!-- In the order of this file, and all of them: by it the launcher sees whether a package is whole. -->
+                        <!-- The ordered class path. The launcher also uses it to check that a package is complete. -->
                         <id>package</id>
                         <phase>prepare-package</phase>
                         <goals>
@@ -406,7 +412,7 @@
                 </executions>
             </plugin>
             <plugin>
-                <!-- Projects with scenarios of their own get a pom of the dependencies alone. -->
+                <!-- The published POM contains only the dependencies. -->
                 <groupId>org.codehaus.mojo</groupId>
                 <artifactId>flatten-maven-plugin</artifactId>
                 <version>1.7.3</version>
@@ -431,6 +437,126 @@
                     <execution>
                         <goals>
                             <goal>jar-no-fork</goal>
+                        </goals>
+                    </execution>
+                </executions>
+            </plugin>
+            <plugin>
+                <!-- Javadoc for the public API only. PublicApiTest checks that these are the types with @API. -->
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-javadoc-plugin</artifactId>
+                <version>3.11.2</version>
+                <configuration>
+                    <doctitle>aeterna-chaos ${project.version}</doctitle>
+                    <bottom>Members annotated with @API(status = INTERNAL) are not part of the public API.</bottom>
+                    <sourcepath>${project.basedir}/harness/java</sourcepath>
+                    <show>public</show>
+                    <use>false</use>
+                    <quiet>true</quiet>
+                    <notimestamp>true</notimestamp>
+                    <doclint>none</doclint>
+                    <detectJavaApiLink>false</detectJavaApiLink>
+                    <detectOfflineLinks>false</detectOfflineLinks>
+                    <!-- Internal types are kept off the source path and stay unresolved. That is faster, and Javadoc 17 crashes on a type
+                         that is nested in an undocumented record. The resulting "does not exist" warning is expected. -->
+                    <additionalOptions>
+                        <option>-sourcepath .</option>
+                        <option>--ignore-source-errors</option>
+                        <option>-Xmaxerrs 1</option>
+                        <option>-Xmaxwarns 1</option>
+                    </additionalOptions>
+                    <additionalJOptions>
+                        <option>-J-XX:+UseSerialGC</option>
+                        <option>-J-XX:TieredStopAtLevel=1</option>
+                    </additionalJOptions>
+                    <sourceFileIncludes>
+                        <include>aeterna/chaos/aeterna/AeternaStack.java</include>
+                        <include>aeterna/chaos/aeterna/Api.java</include>
+                        <include>aeterna/chaos/aeterna/Backup.java</include>
+                        <include>aeterna/chaos/aeterna/Cache.java</include>
+                        <include>aeterna/chaos/aeterna/Monitoring.java</include>
+                        <include>aeterna/chaos/aeterna/Opal.java</include>
+                        <include>aeterna/chaos/aeterna/Pooler.java</include>
+                        <include>aeterna/chaos/aeterna/Postgres.java</include>
+                        <include>aeterna/chaos/aeterna/Qdrant.java</include>
+                        <include>aeterna/chaos/aeterna/RestoredDatabase.java</include>
+                        <include>aeterna/chaos/check/LatencyPeriod.java</include>
+                        <include>aeterna/chaos/check/Promises.java</include>
+                        <include>aeterna/chaos/client/Alert.java</include>
+                        <include>aeterna/chaos/client/Alertmanager.java</include>
+                        <include>aeterna/chaos/client/ClientSession.java</include>
+                        <include>aeterna/chaos/client/Endpoint.java</include>
+                        <include>aeterna/chaos/client/Prometheus.java</include>
+                        <include>aeterna/chaos/client/Reply.java</include>
+                        <include>aeterna/chaos/client/RestoredCopy.java</include>
+                        <include>aeterna/chaos/client/SqlEndpoint.java</include>
+                        <include>aeterna/chaos/fault/ControlPlaneOutage.java</include>
+                        <include>aeterna/chaos/fault/DegradeNetwork.java</include>
+                        <include>aeterna/chaos/fault/DnsLoss.java</include>
+                        <include>aeterna/chaos/fault/DrainNode.java</include>
+                        <include>aeterna/chaos/fault/Fault.java</include>
+                        <include>aeterna/chaos/fault/FillVolume.java</include>
+                        <include>aeterna/chaos/fault/FreezeNode.java</include>
+                        <include>aeterna/chaos/fault/FreezePod.java</include>
+                        <include>aeterna/chaos/fault/FreezeProcess.java</include>
+                        <include>aeterna/chaos/fault/HeldFault.java</include>
+                        <include>aeterna/chaos/fault/IsolateNode.java</include>
+                        <include>aeterna/chaos/fault/KillContainer.java</include>
+                        <include>aeterna/chaos/fault/KillPod.java</include>
+                        <include>aeterna/chaos/fault/LoseVolume.java</include>
+                        <include>aeterna/chaos/fault/OneShotFault.java</include>
+                        <include>aeterna/chaos/fault/Partition.java</include>
+                        <include>aeterna/chaos/fault/PauseNode.java</include>
+                        <include>aeterna/chaos/fault/PowerOffNode.java</include>
+                        <include>aeterna/chaos/fault/Repeatedly.java</include>
+                        <include>aeterna/chaos/fault/RollOut.java</include>
+                        <include>aeterna/chaos/fault/StressCpu.java</include>
+                        <include>aeterna/chaos/fault/StressMemory.java</include>
+                        <include>aeterna/chaos/fault/Targets.java</include>
+                        <include>aeterna/chaos/fault/Together.java</include>
+                        <include>aeterna/chaos/fault/TruncateTable.java</include>
+                        <include>aeterna/chaos/junit/ChaosScenario.java</include>
+                        <include>aeterna/chaos/junit/EachOf.java</include>
+                        <include>aeterna/chaos/junit/FromPage.java</include>
+                        <include>aeterna/chaos/junit/Uses.java</include>
+                        <include>aeterna/chaos/junit/Verdicts.java</include>
+                        <include>aeterna/chaos/model/BlastRadius.java</include>
+                        <include>aeterna/chaos/model/BlastRadiusLimit.java</include>
+                        <include>aeterna/chaos/model/Degradation.java</include>
+                        <include>aeterna/chaos/model/Finding.java</include>
+                        <include>aeterna/chaos/model/JudgeSettings.java</include>
+                        <include>aeterna/chaos/model/Node.java</include>
+                        <include>aeterna/chaos/model/Observer.java</include>
+                        <include>aeterna/chaos/model/Op.java</include>
+                        <include>aeterna/chaos/model/Problem.java</include>
+                        <include>aeterna/chaos/model/Promise.java</include>
+                        <include>aeterna/chaos/model/SteadyCheck.java</include>
+                        <include>aeterna/chaos/model/Target.java</include>
+                        <include>aeterna/chaos/model/Topology.java</include>
+                        <include>aeterna/chaos/model/Verdict.java</include>
+                        <include>aeterna/chaos/model/Zone.java</include>
+                        <include>aeterna/chaos/own/OwnStack.java</include>
+                        <include>aeterna/chaos/run/Experiment.java</include>
+                        <include>aeterna/chaos/run/Result.java</include>
+                        <include>aeterna/chaos/run/Runner.java</include>
+                        <include>aeterna/chaos/stack/Component.java</include>
+                        <include>aeterna/chaos/stack/ComponentStack.java</include>
+                        <include>aeterna/chaos/stack/Profile.java</include>
+                        <include>aeterna/chaos/stack/ReplicatedComponent.java</include>
+                        <include>aeterna/chaos/time/Clock.java</include>
+                        <include>aeterna/chaos/time/Timekeeper.java</include>
+                        <include>aeterna/chaos/workload/AckedWrites.java</include>
+                        <include>aeterna/chaos/workload/Clients.java</include>
+                        <include>aeterna/chaos/workload/Meanwhile.java</include>
+                        <include>aeterna/chaos/workload/Reads.java</include>
+                        <include>aeterna/chaos/workload/RestoredWrites.java</include>
+                        <include>aeterna/chaos/workload/Workload.java</include>
+                    </sourceFileIncludes>
+                </configuration>
+                <executions>
+                    <execution>
+                        <goals>
+                            <goal>jar</goal>
                         </goals>
                     </execution>
                 </executions>
@@ -481,7 +607,7 @@
                     <trimStackTrace>false</trimStackTrace>
                     <!-- One testbed, one scenario at a time: nothing here may run in parallel. -->
                     <forkCount>1</forkCount>
-                    <!-- As in ./chaos: the optimizing compiler takes the processors from the testbed that is being measured. -->
+                    <!-- As in ./chaos: the optimizing compiler takes CPU from the testbed that is being measured. -->
                     <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Duser.language=en</argLine>
                     <environmentVariables>
                         <!-- The containers are found again and removed by our own labels, also after kill -9;
@@ -490,7 +616,7 @@
                         <TESTCONTAINERS_REUSE_ENABLE>true</TESTCONTAINERS_REUSE_ENABLE>
                         <TESTCONTAINERS_CHECKS_DISABLE>true</TESTCONTAINERS_CHECKS_DISABLE>
                         <TESTCONTAINERS_HOST_OVERRIDE>127.0.0.1</TESTCONTAINERS_HOST_OVERRIDE>
-                        <!-- The engine of the docker command, not the one that Testcontainers remembers from another project. -->
+                        <!-- The Docker daemon that the docker command uses, not the one that Testcontainers remembers from another project. -->
                         <TESTCONTAINERS_DOCKER_CLIENT_STRATEGY>aeterna.chaos.cluster.docker.SameEngine</TESTCONTAINERS_DOCKER_CLIENT_STRATEGY>
                     </environmentVariables>
                     <systemPropertyVariables>

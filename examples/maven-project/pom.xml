@@ -9,6 +9,8 @@
     <properties>
         <maven.compiler.release>17</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+        <!-- One run tests one stack: Aeterna's, unless -Dchaos.stack is set. The other stack's scenarios are excluded. -->
+        <other.scenarios>**/WebsiteIT.java</other.scenarios>
     </properties>
 
     <dependencies>
@@ -33,13 +35,16 @@
                 <version>3.5.6</version>
             </plugin>
             <plugin>
-                <!-- Runs the classes that are called *IT. -->
+                <!-- Runs the classes named *IT. -->
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-failsafe-plugin</artifactId>
                 <version>3.5.6</version>
                 <configuration>
-                    <!-- The optimizing compiler would take processors from the testbed that is being measured. -->
+                    <!-- The optimizing compiler would take CPU from the testbed. -->
                     <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+                    <excludes>
+                        <exclude>${other.scenarios}</exclude>
+                    </excludes>
                 </configuration>
                 <executions>
                     <execution>
@@ -52,4 +57,18 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <id>custom-stack</id>
+            <activation>
+                <property>
+                    <name>chaos.stack</name>
+                </property>
+            </activation>
+            <properties>
+                <other.scenarios>**/PoolerLossIT.java</other.scenarios>
+            </properties>
+        </profile>
+    </profiles>
 </project>

@@ -2,7 +2,7 @@ package aeterna.chaos.model;
 
 /** Gives {@link Node} the nested name {@code Node.Role} of the first release. */
 @Deprecated
-interface FirstReleaseNode {
+public interface FirstReleaseNode {
     /** @deprecated use {@link Node.NodeRole} */
     @Deprecated
     interface Role {

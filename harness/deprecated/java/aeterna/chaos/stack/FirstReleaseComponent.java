@@ -13,7 +13,7 @@ import java.util.concurrent.Callable;
  * {@link HasRoles}, overrides them. The methods are not deprecated individually, because the compiler would warn about each override.
  */
 @Deprecated
-interface FirstReleaseComponent {
+public interface FirstReleaseComponent {
     /** The images of the component with this id in Aeterna's stack, the only stack of the first release. */
     default List<String> images() {
         return AeternaStack.DEFINITION.components().stream()

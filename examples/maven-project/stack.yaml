@@ -1,0 +1,7 @@
+stack: website
+deploy: {manifests: website.yaml}
+clients:
+  visitor: {http: "web:80/"}
+promises:
+  recoveryTime: 20s
+  redundancyTime: 2m

@@ -1,0 +1,65 @@
+package aeterna.chaos.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import aeterna.chaos.own.StackFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** docs/java-scenarios.md shows the example project as it is, and all of its code compiles. */
+class JavaScenariosPageTest {
+    private static final Path PAGE = Path.of("docs/java-scenarios.md");
+    private static final Path SCENARIO = ExampleProject.HOME.resolve("src/test/java/org/example/WebsiteIT.java");
+    private static final Path STACK = ExampleProject.HOME.resolve("stack.yaml");
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void thePageShowsTheFilesOfTheExample() throws IOException {
+        assertThat(Files.readString(PAGE))
+                .contains(
+                        "```java\n" + Files.readString(SCENARIO) + "```",
+                        "```yaml\n" + Files.readString(STACK) + "```");
+    }
+
+    @Test
+    void theExampleCompilesAndItsStackFileIsValid() throws IOException {
+        ExampleProject.compile(ExampleProject.HOME.resolve("src"), directory);
+
+        assertThat(directory.resolve("org/example/WebsiteIT.class")).exists();
+        assertThat(directory.resolve("org/example/PoolerLossIT.class")).exists();
+        assertThat(StackFile.read(STACK).clients())
+                .singleElement()
+                .matches(client -> client.name().equals("visitor"));
+    }
+
+    @Test
+    void theVariationsCompile() throws IOException {
+        var calls = Pattern.compile("\\| `(\\.\\w+\\(.*)` \\|")
+                .matcher(Files.readString(PAGE))
+                .results()
+                .map(call -> call.group(1))
+                .toList();
+        assertThat(calls).hasSizeGreaterThan(3);
+        Files.writeString(directory.resolve("Variations.java"), """
+            import static java.time.Duration.*;
+            import aeterna.chaos.fault.*;
+            import aeterna.chaos.model.*;
+            import aeterna.chaos.workload.*;
+            class Variations {
+                Object all(aeterna.chaos.run.Experiment experiment, aeterna.chaos.own.OwnStack stack, Targets targets) {
+                    return experiment%s;
+                }
+            }
+            """.formatted(String.join("", calls)));
+
+        ExampleProject.compile(directory, directory);
+
+        assertThat(directory.resolve("Variations.class")).exists();
+    }
+}
