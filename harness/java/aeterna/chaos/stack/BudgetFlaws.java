@@ -41,12 +41,12 @@ final class BudgetFlaws {
                             .map(DisruptionBudget::name)
                             .toList();
                     if (over.size() > 1) {
-                        flaws.add(
-                                new Flaw(
-                                        Flaw.Kind.BUDGETS_OVERLAP,
-                                        workload,
-                                        "its pods are selected by " + String.join(" and ", over)
-                                                + ", and the API server refuses to evict a pod that has more than one PodDisruptionBudget"));
+                        flaws.add(new Flaw(
+                                Flaw.Kind.BUDGETS_OVERLAP,
+                                workload,
+                                "its pods are selected by " + String.join(" and ", over)
+                                        + ", and the API server refuses to evict a pod"
+                                        + " that has more than one PodDisruptionBudget"));
                     }
                 });
         return flaws;

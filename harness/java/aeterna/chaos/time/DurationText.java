@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 
 /** Formats and parses durations: {@code 0.4 s}, {@code 47 s}, {@code 5 min 12 s}, {@code 1 h 3 min}. */
 public final class DurationText {
-    private static final Pattern PART = Pattern.compile(
-            "\\G *(\\d{1,7}(?:\\.\\d{1,6})?|\\.\\d{1,6}) *(?:(ms|msecs?|milliseconds?)|(s|secs?|seconds?)|(m|mins?|minutes?)|h|hrs?|hours?)(?![a-z])");
+    private static final Pattern PART = Pattern.compile("\\G *(\\d{1,7}(?:\\.\\d{1,6})?|\\.\\d{1,6}) *"
+            + "(?:(ms|msecs?|milliseconds?)|(s|secs?|seconds?)|(m|mins?|minutes?)|h|hrs?|hours?)(?![a-z])");
 
     /** What {@link #of} writes. */
     private static final Pattern SAID =

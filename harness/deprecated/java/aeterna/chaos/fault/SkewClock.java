@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
 /**
  * A node's wall clock is wrong, which no testbed can do: a run with it says so and is VOID.
  *
- * @deprecated containers share the clock of the machine below
+ * @deprecated containers share the host's clock
  */
 @Deprecated
 public final class SkewClock implements HeldFault {
@@ -33,7 +33,7 @@ public final class SkewClock implements HeldFault {
      */
     public static SkewClock of(Target target, Duration ahead) {
         if (ahead.isZero()) {
-            throw new IllegalArgumentException("a clock that is right is no fault");
+            throw new IllegalArgumentException("the clock offset must not be zero");
         }
         return new SkewClock(target, ahead);
     }
@@ -46,8 +46,8 @@ public final class SkewClock implements HeldFault {
     @Override
     public PreparedFault prepare(Testbed testbed, RandomGenerator chance) {
         throw new Problem(
-                "not applicable: nodes share the clock of the machine below, so that no single one can be wrong",
-                "Leave this experiment out.");
+                "not applicable: nodes share the host's clock, so one node's clock cannot be skewed",
+                "Remove this experiment.");
     }
 
     @Override

@@ -65,6 +65,6 @@ class ApiTest {
         cluster.exec = command -> command.contains("/dev/tcp/") && command.endsWith(address) ? address + "\n" : "";
         assertThat(api.policyEnforced().look().steady()).isFalse();
         assertThat(api.policyEnforced().look().seen())
-                .startsWith("aeterna-postgres-1 is let in by aeterna-1: this cluster's network does not enforce");
+                .startsWith("aeterna-postgres-1 is admitted by aeterna-1: this cluster's network does not enforce");
     }
 }

@@ -59,7 +59,7 @@ class ProbeImageTest {
                     assertThat(answer.reply().error()).as("%s", protocol).isNotEmpty();
                 }
                 var started = JsonText.read(ask(port, "/key/start/1/zone-a"), ProbeAnswer.class);
-                assertThat(started.reply().error()).contains("cannot work through the postgres from zone-a");
+                assertThat(started.reply().error()).contains("cannot connect to the postgres from zone-a");
             } finally {
                 probe.destroyForcibly();
             }

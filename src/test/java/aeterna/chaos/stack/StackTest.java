@@ -208,6 +208,6 @@ class StackTest {
                 .hasMessageContaining("unknown profile 'as-documentd'");
         assertThatThrownBy(() -> stack.profile().with("postgres.tll", "5"))
                 .isInstanceOf(Problem.class)
-                .hasMessageContaining("does not say postgres.tll");
+                .hasMessageContaining("does not define postgres.tll");
     }
 }
