@@ -1,5 +1,8 @@
 package aeterna.chaos.aeterna;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.model.Observer;
 import aeterna.chaos.observe.AlertWatch;
 import aeterna.chaos.observe.ZoneClients;
@@ -15,13 +18,16 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /** Aeterna's HA stack on a testbed. */
+@API(status = STABLE)
 public class AeternaStack extends ComponentStack {
     /** The stack's namespace. */
     public static final String NAMESPACE = "aeterna";
 
     /** The stack's components, in dependency order. */
+    @API(status = INTERNAL)
     public static final StackDefinition DEFINITION = new StackDefinition(
             NAMESPACE,
             List.of(
@@ -41,6 +47,7 @@ public class AeternaStack extends ComponentStack {
     private final ComponentAccess access;
 
     /** Creates the stack without deploying it. */
+    @API(status = INTERNAL)
     public AeternaStack(StackSettings settings) {
         this(DEFINITION, settings);
     }

@@ -1,5 +1,8 @@
 package aeterna.chaos.aeterna;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.aeterna.client.HttpEndpoint;
 import aeterna.chaos.aeterna.client.MemoryEndpoint;
 import aeterna.chaos.client.Endpoint;
@@ -30,8 +33,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /** The Aeterna API. As an endpoint, it sends tenant requests through the gateway. */
+@API(status = STABLE)
 public class Api extends ReplicatedComponent implements HasSteadyChecks, KeepsWrites, HasMetrics, ReachedFromZones {
     /** The component id, as used in {@code @Uses} and in profiles. */
     public static final String ID = "api";
@@ -68,6 +73,7 @@ public class Api extends ReplicatedComponent implements HasSteadyChecks, KeepsWr
     private final String address;
 
     /** Created by the stack. */
+    @API(status = INTERNAL)
     public Api(StackContext context) {
         this(
                 context.cluster(),
@@ -173,12 +179,14 @@ public class Api extends ReplicatedComponent implements HasSteadyChecks, KeepsWr
     }
 
     @Override
+    @API(status = INTERNAL)
     public List<ProbedService> probedFromZones() {
         return List.of(new ProbedService(ID, NAME_LABEL, CONTROLLER, PORT));
     }
 
     /** For a tenant that is always there. */
     @Override
+    @API(status = INTERNAL)
     public List<AskedService> askedFromZones() {
         return List.of(new AskedService(
                 "api read",

@@ -1,5 +1,8 @@
 package aeterna.chaos.aeterna;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.ManifestTemplates;
@@ -29,10 +32,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import org.apiguardian.api.API;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** PostgreSQL's WAL archive and base backups in an object store, for point-in-time recovery. */
+@API(status = STABLE)
 public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEvidence {
     /** The component id, as used in {@code @Uses} and in profiles. */
     public static final String ID = "backup";
@@ -69,6 +74,7 @@ public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEviden
     private final Selection restored;
 
     /** Created by the stack. */
+    @API(status = INTERNAL)
     public Backup(StackContext context) {
         this(
                 context.cluster(),
@@ -133,6 +139,7 @@ public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEviden
 
     /** Only a restore needs a base backup. */
     @Override
+    @API(status = INTERNAL)
     public List<SteadyCheck> usable(Profile profile) {
         return List.of(archiving());
     }
@@ -205,6 +212,7 @@ public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEviden
      * @throws Problem while WAL is not archived
      */
     @Override
+    @API(status = INTERNAL)
     public void settle(Profile profile) {
         var look = archiving().look();
         if (!look.steady()) {
@@ -310,6 +318,7 @@ public class Backup implements Component, HasSteadyChecks, NeedsSetup, HasEviden
 
     /** The recovery window and the status of the last backup. */
     @Override
+    @API(status = INTERNAL)
     public List<Evidence> evidence() {
         return List.of(Evidence.named("the backups", folder -> {
             Files.writeString(

@@ -1,5 +1,8 @@
 package aeterna.chaos.aeterna;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.client.CacheEndpoint;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.cluster.Cluster;
@@ -35,8 +38,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /** The cache: a primary with asynchronous replicas. An operator promotes a replica and sets the label that the Service selects. */
+@API(status = STABLE)
 public class Cache
         implements Component,
                 HasRoles,
@@ -91,6 +96,7 @@ public class Cache
     }
 
     /** Created by the stack. */
+    @API(status = INTERNAL)
     public Cache(StackContext context) {
         this(
                 context.cluster(),
@@ -132,6 +138,7 @@ public class Cache
     }
 
     @Override
+    @API(status = INTERNAL)
     public List<AskedService> askedFromZones() {
         return List.of(new AskedService("cache ping", NAME, 6379, "PING\r\n", "+PONG"));
     }
@@ -164,6 +171,7 @@ public class Cache
     }
 
     @Override
+    @API(status = INTERNAL)
     public void tellWaits(Consumer<Wait> told) {
         // Without an operator no pod ever has a role, and each serves by itself.
         if (operator != By.NONE && !roles().containsValue("primary")) {
@@ -322,6 +330,7 @@ public class Cache
     }
 
     @Override
+    @API(status = INTERNAL)
     public List<Evidence> evidence() {
         return List.of(Evidence.named("the cache's INFO output", folder -> {
             var text = new StringBuilder();

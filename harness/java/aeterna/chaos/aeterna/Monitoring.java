@@ -1,5 +1,8 @@
 package aeterna.chaos.aeterna;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.client.AlertRule;
 import aeterna.chaos.client.Alertmanager;
 import aeterna.chaos.client.Endpoint;
@@ -30,8 +33,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /** Prometheus, its alerting rules and Alertmanager. They run on the control plane, so faults on zones and workers do not affect them. */
+@API(status = STABLE)
 public class Monitoring implements Component, HasSteadyChecks, HasFlaws, HasEvidence {
     /** The component id, as used in {@code @Uses} and in profiles. */
     public static final String ID = "monitoring";
@@ -60,6 +65,7 @@ public class Monitoring implements Component, HasSteadyChecks, HasFlaws, HasEvid
     private final Map<String, Map<String, String>> perPod;
 
     /** Created by the stack. */
+    @API(status = INTERNAL)
     public Monitoring(StackContext context) {
         this(
                 context.cluster(),
@@ -124,6 +130,7 @@ public class Monitoring implements Component, HasSteadyChecks, HasFlaws, HasEvid
 
     /** A new pod is scraped up to 25 s after it is Ready, and only scenarios about alerts need to wait for that. */
     @Override
+    @API(status = INTERNAL)
     public List<SteadyCheck> usable(Profile profile) {
         return checks(SteadyCheck.named(
                 ID + ": every job is scraped", () -> unknown(unwatchedJobs(), "every job has a target that is up")));
@@ -180,6 +187,7 @@ public class Monitoring implements Component, HasSteadyChecks, HasFlaws, HasEvid
     }
 
     @Override
+    @API(status = INTERNAL)
     public List<Flaw> flaws() {
         var flaws = new ArrayList<Flaw>();
         // Of many pods of one sort one line is enough.
@@ -274,6 +282,7 @@ public class Monitoring implements Component, HasSteadyChecks, HasFlaws, HasEvid
 
     /** Which alerts were pending and fired lately, and what the rules are. */
     @Override
+    @API(status = INTERNAL)
     public List<Evidence> evidence() {
         return List.of(Evidence.named("alerts", folder -> {
             var lines = new ArrayList<String>(prometheus.history(RECENTLY));

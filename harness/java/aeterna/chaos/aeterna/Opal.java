@@ -1,5 +1,8 @@
 package aeterna.chaos.aeterna;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.aeterna.client.OpalEndpoint;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.cluster.Cluster;
@@ -16,8 +19,10 @@ import aeterna.chaos.stack.StackContext;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.apiguardian.api.API;
 
 /** The OPAL servers. Each serves its own clients, and they broadcast updates to each other through PostgreSQL. */
+@API(status = STABLE)
 public class Opal extends ReplicatedComponent implements HasSteadyChecks, KeepsWrites {
     /** The component id, as used in {@code @Uses} and in profiles. */
     public static final String ID = "opal";
@@ -37,6 +42,7 @@ public class Opal extends ReplicatedComponent implements HasSteadyChecks, KeepsW
     private final ExpectedFlaws known;
 
     /** Created by the stack. */
+    @API(status = INTERNAL)
     public Opal(StackContext context) {
         this(
                 context.cluster(),

@@ -1,5 +1,8 @@
 package aeterna.chaos.aeterna;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.client.SqlEndpoint;
 import aeterna.chaos.observe.ZoneClients.AskedService;
 import aeterna.chaos.stack.ComponentSpec;
@@ -9,8 +12,10 @@ import aeterna.chaos.stack.Selection;
 import aeterna.chaos.stack.StackContext;
 import java.util.List;
 import java.util.Map;
+import org.apiguardian.api.API;
 
 /** PgBouncer in front of the PostgreSQL primary. */
+@API(status = STABLE)
 public class Pooler extends ReplicatedComponent implements ReachedFromZones {
     /** The component id, as used in {@code @Uses} and in profiles. */
     public static final String ID = "pooler";
@@ -26,6 +31,7 @@ public class Pooler extends ReplicatedComponent implements ReachedFromZones {
     private final boolean there;
 
     /** Created by the stack. */
+    @API(status = INTERNAL)
     public Pooler(StackContext context) {
         this(context, context.profile().number("pooler.replicas") > 0);
     }
@@ -50,6 +56,7 @@ public class Pooler extends ReplicatedComponent implements ReachedFromZones {
      * handshake, and log an error each time.
      */
     @Override
+    @API(status = INTERNAL)
     public List<AskedService> askedFromZones() {
         return List.of(new AskedService("pooler answer", NAME, 5432, "\0\0\0\b\u0004\u00d2\u00160", "N"));
     }

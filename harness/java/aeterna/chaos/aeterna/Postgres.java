@@ -1,5 +1,8 @@
 package aeterna.chaos.aeterna;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.SqlEndpoint;
 import aeterna.chaos.cluster.Cluster;
@@ -38,8 +41,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /** PostgreSQL, managed by CloudNativePG: one primary and streaming standbys. */
+@API(status = STABLE)
 public class Postgres
         implements Component,
                 HasRoles,
@@ -94,6 +99,7 @@ public class Postgres
     private final PostgresDiagnosis diagnosis;
 
     /** Created by the stack. */
+    @API(status = INTERNAL)
     public Postgres(StackContext context) {
         this(
                 context.cluster(),
@@ -145,17 +151,20 @@ public class Postgres
     }
 
     @Override
+    @API(status = INTERNAL)
     public List<ProbedService> probedFromZones() {
         return List.of(new ProbedService(ID, "cnpg.io/podRole", "instance", 5432));
     }
 
     @Override
+    @API(status = INTERNAL)
     public boolean handsOver(DisruptionBudget budget) {
         return budget.name().equals(CloudNativePg.PRIMARY_BUDGET);
     }
 
     /** Waiting for as many standbys as there are makes each of them as critical as the primary. */
     @Override
+    @API(status = INTERNAL)
     public List<Flaw> flaws() {
         var leader = leader().name();
         var waitedFor = PostgresWaits.waitedFor(synchronousStandbys(leader)).orElse(0);
@@ -173,6 +182,7 @@ public class Postgres
     }
 
     @Override
+    @API(status = INTERNAL)
     public void tellWaits(Consumer<Wait> told) {
         diagnosis.tell(ready(), told);
     }
@@ -359,6 +369,7 @@ public class Postgres
     }
 
     @Override
+    @API(status = INTERNAL)
     public Optional<String> help() {
         return cloudNativePg
                 .holder()
@@ -368,6 +379,7 @@ public class Postgres
     }
 
     @Override
+    @API(status = INTERNAL)
     public List<Evidence> evidence() {
         return List.of(
                 Evidence.named("the CloudNativePG Cluster resource", cloudNativePg::record),

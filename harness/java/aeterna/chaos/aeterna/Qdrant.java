@@ -1,5 +1,8 @@
 package aeterna.chaos.aeterna;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.aeterna.client.QdrantEndpoint;
 import aeterna.chaos.aeterna.client.QdrantPeer;
 import aeterna.chaos.aeterna.client.QdrantPeer.ShardReplica;
@@ -46,8 +49,10 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apiguardian.api.API;
 
 /** Qdrant, the vector store. Its peers agree on membership through Raft, and replicate shards of points. */
+@API(status = STABLE)
 public class Qdrant
         implements Component,
                 HasRoles,
@@ -89,6 +94,7 @@ public class Qdrant
     private final ExpectedFlaws known;
 
     /** Created by the stack. */
+    @API(status = INTERNAL)
     public Qdrant(StackContext context) {
         this(
                 context.cluster(),
@@ -146,6 +152,7 @@ public class Qdrant
     }
 
     @Override
+    @API(status = INTERNAL)
     public List<AskedService> askedFromZones() {
         return List.of(
                 new AskedService("qdrant ready", CONTROLLER, 6333, ReachedFromZones.get("/readyz"), "HTTP/1.1 200"));
@@ -175,6 +182,7 @@ public class Qdrant
     }
 
     @Override
+    @API(status = INTERNAL)
     public void tellWaits(Consumer<Wait> told) {
         var views = views();
         if (views.leader(peers.size()).isEmpty()) {
@@ -250,6 +258,7 @@ public class Qdrant
 
     /** A shard of which there is one copy alone. */
     @Override
+    @API(status = INTERNAL)
     public List<Flaw> flaws() {
         for (var ordinal : ordinals()) {
             try {
@@ -332,6 +341,7 @@ public class Qdrant
     }
 
     @Override
+    @API(status = INTERNAL)
     public void settle(Profile profile) {
         try {
             new QdrantSetup(peers, COLLECTION, profile).carryOut(views());
@@ -344,6 +354,7 @@ public class Qdrant
     }
 
     @Override
+    @API(status = INTERNAL)
     public Optional<String> help() {
         return new QdrantLostVolumes(pods, peers).removeOldId();
     }
@@ -362,6 +373,7 @@ public class Qdrant
 
     /** The cluster and its replicas, as every peer sees them. */
     @Override
+    @API(status = INTERNAL)
     public List<Evidence> evidence() {
         return List.of(Evidence.named("the cluster status of each Qdrant peer", folder -> {
             var text = new StringBuilder();

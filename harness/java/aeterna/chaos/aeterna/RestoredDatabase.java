@@ -1,12 +1,16 @@
 package aeterna.chaos.aeterna;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.client.RestoredCopy;
 import aeterna.chaos.client.SqlEndpoint;
 import aeterna.chaos.cluster.Cluster;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /** A database that was restored from the archive into a separate pod. Closing it deletes the pod. */
+@API(status = STABLE)
 public class RestoredDatabase implements RestoredCopy {
     private final Cluster cluster;
     private final String namespace;

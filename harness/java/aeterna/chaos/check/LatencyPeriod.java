@@ -1,12 +1,16 @@
 package aeterna.chaos.check;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Op;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.apiguardian.api.API;
 
 /** A part of an experiment for which latency is reported and can be promised. */
+@API(status = STABLE)
 public enum LatencyPeriod {
     /** From the fault to the end of the observation. */
     THROUGHOUT,

@@ -1,13 +1,17 @@
 package aeterna.chaos.check;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.Topology;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /** Creates the promises that an experiment can assert. {@code docs/promise-reference.md} says when each is BROKEN or VOID. */
+@API(status = STABLE)
 public final class Promises {
     private Promises() {}
 

@@ -1,13 +1,18 @@
 package aeterna.chaos.client;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.download.ProxyVariables;
 import aeterna.chaos.model.Problem;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /** A client for the Alertmanager API. A failed request throws a {@link Problem}. Thread-safe. */
+@API(status = STABLE)
 public final class Alertmanager {
     private final MonitoringApi api;
 
@@ -17,6 +22,7 @@ public final class Alertmanager {
     }
 
     /** A client for a server outside the testbed. */
+    @API(status = INTERNAL)
     public Alertmanager(String address, ProxyVariables proxies) {
         api = MonitoringApi.ofOthers("Alertmanager", address, proxies);
     }

@@ -1,9 +1,13 @@
 package aeterna.chaos.client;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.time.Duration;
+import org.apiguardian.api.API;
 
 /** The requests of one client. Each request blocks, and releases its connection before it returns. Thread-safe. */
 @SuppressWarnings("deprecation") // Session is its name in the first release.
+@API(status = STABLE)
 public interface ClientSession extends Session {
     /** Writes a new key, without retries. {@code within} is the timeout. */
     @Override

@@ -1,14 +1,19 @@
 package aeterna.chaos.client;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.model.Op;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.apiguardian.api.API;
 
 /**
  * An address of the stack that clients read from and write to. {@code toString} returns its name in reports, such as {@code api}.
  * Implement it to test a protocol that the harness does not support. Implementations must be thread-safe.
  */
 @SuppressWarnings("deprecation") // Programs of the first release name it so.
+@API(status = STABLE)
 public interface Endpoint extends Entrance {
     /**
      * Prepares the storage for writes, such as a table, and opens a session.
@@ -37,6 +42,7 @@ public interface Endpoint extends Entrance {
     }
 
     /** The limits of its protocol. */
+    @API(status = INTERNAL)
     default EndpointTraits traits() {
         return EndpointTraits.DEFAULT;
     }

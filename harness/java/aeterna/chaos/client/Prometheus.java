@@ -1,5 +1,8 @@
 package aeterna.chaos.client;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.download.ProxyVariables;
 import aeterna.chaos.model.Problem;
 import java.time.Duration;
@@ -11,9 +14,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
+import org.apiguardian.api.API;
 import tools.jackson.databind.JsonNode;
 
 /** A client for the Prometheus HTTP API. Results are not cached, and a failed request throws a {@link Problem}. Thread-safe. */
+@API(status = STABLE)
 public final class Prometheus {
     private final MonitoringApi api;
 
@@ -23,11 +28,13 @@ public final class Prometheus {
     }
 
     /** A client for a server outside the testbed. */
+    @API(status = INTERNAL)
     public Prometheus(String address, ProxyVariables proxies) {
         api = MonitoringApi.ofOthers("Prometheus", address, proxies);
     }
 
     /** The current scrape targets. */
+    @API(status = INTERNAL)
     public List<ScrapeTarget> targets() {
         return list(get("targets", Map.of("state", "active")).path("activeTargets")).stream()
                 .map(target -> new ScrapeTarget(
@@ -39,6 +46,7 @@ public final class Prometheus {
     }
 
     /** Every alerting rule. */
+    @API(status = INTERNAL)
     public List<AlertRule> rules() {
         return list(get("rules", Map.of("type", "alert")).path("groups")).stream()
                 .flatMap(group -> list(group.path("rules")).stream())

@@ -1,6 +1,9 @@
 package aeterna.chaos.client;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.model.Op.Outcome;
+import org.apiguardian.api.API;
 
 /**
  * The result of a request.
@@ -10,6 +13,7 @@ import aeterna.chaos.model.Op.Outcome;
  * @param instance the database instance that served the request; empty if unknown
  * @param timeline the instance's timeline; 0 if unknown
  */
+@API(status = STABLE)
 public record Reply(Outcome outcome, String error, String instance, int timeline) {
     /** A request that succeeded. */
     public static Reply ok(String instance, int timeline) {

@@ -1,5 +1,8 @@
 package aeterna.chaos.client;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.model.Op;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -13,6 +16,7 @@ import java.util.Objects;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import org.apiguardian.api.API;
 import org.postgresql.Driver;
 
 /**
@@ -21,6 +25,7 @@ import org.postgresql.Driver;
  * <p>Statements are never cancelled, because PostgreSQL reports a cancelled wait for a standby as a successful commit. After a timeout
  * the client closes its connection instead.
  */
+@API(status = STABLE)
 public class SqlEndpoint implements OwnEndpoint {
     /** The table that clients write to, with the column {@code key}. Keys are not unique, so that duplicated writes can be detected. */
     public static final String TABLE = "chaos_write";
@@ -69,6 +74,7 @@ public class SqlEndpoint implements OwnEndpoint {
     public record Login(String user, String password, String database) {}
 
     @Override
+    @API(status = INTERNAL)
     public EndpointTraits traits() {
         return EndpointTraits.DATABASE;
     }

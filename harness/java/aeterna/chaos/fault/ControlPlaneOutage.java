@@ -1,5 +1,8 @@
 package aeterna.chaos.fault;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.cluster.Flow;
 import aeterna.chaos.cluster.NodeStatus;
 import aeterna.chaos.cluster.Prober.Attempt;
@@ -20,11 +23,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import org.apiguardian.api.API;
 
 /**
  * Blocks the Kubernetes API port, also for the cluster's own controllers. The control-plane node keeps running and keeps forwarding
  * client traffic. Not applicable on upstream k3s, whose controllers bypass that port.
  */
+@API(status = STABLE)
 public final class ControlPlaneOutage implements HeldFault {
     /** Where the API listens on its machine, with every distribution that a testbed can be made of. */
     private static final int API = 6443;
@@ -39,11 +44,13 @@ public final class ControlPlaneOutage implements HeldFault {
     }
 
     @Override
+    @API(status = INTERNAL)
     public Set<Capability> requires() {
         return Set.of(Capability.TRAFFIC, Capability.API_OUTAGE);
     }
 
     @Override
+    @API(status = INTERNAL)
     public PreparedFault prepare(Testbed testbed, RandomGenerator chance) {
         var node = testbed.topology().controlPlane().name();
         var all = testbed.cluster().nodes();

@@ -1,5 +1,8 @@
 package aeterna.chaos.fault;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.cluster.Flow;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.parts.BlastRadiusCheck;
@@ -23,8 +26,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /** Adds latency, packet loss or a bandwidth limit between two zones or two sets of nodes, in both directions. */
+@API(status = STABLE)
 public final class DegradeNetwork implements HeldFault {
     private final Target one;
     private final Target other;
@@ -42,11 +47,13 @@ public final class DegradeNetwork implements HeldFault {
     }
 
     @Override
+    @API(status = INTERNAL)
     public Set<Capability> requires() {
         return Set.of(Capability.TRAFFIC);
     }
 
     @Override
+    @API(status = INTERNAL)
     public PreparedFault prepare(Testbed testbed, RandomGenerator chance) {
         var near = NetworkSide.of(testbed, one, chance);
         var far = NetworkSide.of(testbed, other, chance);

@@ -1,5 +1,8 @@
 package aeterna.chaos.fault;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.cluster.Flow;
 import aeterna.chaos.cluster.PodStatus;
 import aeterna.chaos.cluster.Prober.Attempt;
@@ -21,8 +24,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import org.apiguardian.api.API;
 
 /** Drops all DNS queries of the target pods. Their other network traffic is not affected. */
+@API(status = STABLE)
 public final class DnsLoss implements HeldFault {
     private static final int DNS = 53;
 
@@ -41,11 +46,13 @@ public final class DnsLoss implements HeldFault {
     }
 
     @Override
+    @API(status = INTERNAL)
     public Set<Capability> requires() {
         return Set.of(Capability.TRAFFIC);
     }
 
     @Override
+    @API(status = INTERNAL)
     public PreparedFault prepare(Testbed testbed, RandomGenerator chance) {
         var victims = TargetResolver.pods(testbed, target, chance);
         var tag = Tag.draw(chance);

@@ -1,5 +1,8 @@
 package aeterna.chaos.fault;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.cluster.NodeStatus;
 import aeterna.chaos.cluster.PodStatus;
 import aeterna.chaos.cluster.Testbed;
@@ -27,11 +30,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import org.apiguardian.api.API;
 
 /**
  * Cordons a node, or every node of a zone, and evicts its pods one node at a time. Evictions respect PodDisruptionBudgets. As with {@code
  * kubectl drain --ignore-daemonsets --delete-emptydir-data}, DaemonSet pods stay and emptyDir data is lost. Rollback uncordons the nodes.
  */
+@API(status = STABLE)
 public final class DrainNode implements HeldFault {
     private final Target target;
     private final Duration deadline;
@@ -61,16 +66,19 @@ public final class DrainNode implements HeldFault {
     }
 
     @Override
+    @API(status = INTERNAL)
     public Set<Capability> requires() {
         return Set.of(Capability.POD_PROCESSES);
     }
 
     @Override
+    @API(status = INTERNAL)
     public Optional<Floor> floor() {
         return target.floor(FailureMode.DRAINED);
     }
 
     @Override
+    @API(status = INTERNAL)
     public PreparedFault prepare(Testbed testbed, RandomGenerator chance) {
         var nodes = TargetResolver.nodes(testbed, target, chance);
 

@@ -1,5 +1,8 @@
 package aeterna.chaos.fault;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.cluster.PodStatus;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.parts.BlastRadiusCheck;
@@ -18,11 +21,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import org.apiguardian.api.API;
 
 /**
  * Fills a pod's volume, and fills it again whenever the pod frees space. The volume must have its own file system of at most 8 GiB.
  * Otherwise the run is not applicable, because the fault would fill the host's disk.
  */
+@API(status = STABLE)
 public final class FillVolume implements HeldFault {
     /** A larger file system is refused: it is a real disk of this machine. */
     private static final long LARGEST = 8L << 30;
@@ -48,11 +53,13 @@ public final class FillVolume implements HeldFault {
     }
 
     @Override
+    @API(status = INTERNAL)
     public Set<Capability> requires() {
         return Set.of(Capability.VOLUMES);
     }
 
     @Override
+    @API(status = INTERNAL)
     public PreparedFault prepare(Testbed testbed, RandomGenerator chance) {
         var all = testbed.cluster().pods();
         var victims = PodsGoneWitness.victims(target.resolve(chance).pods(), all, target);

@@ -1,5 +1,8 @@
 package aeterna.chaos.fault;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.parts.HangingProcesses;
 import aeterna.chaos.fault.parts.PreparedFault;
@@ -10,11 +13,13 @@ import aeterna.chaos.model.Target;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import org.apiguardian.api.API;
 
 /**
  * Suspends all processes of a pod, including exec probes that start later. They keep their memory and connections. The kubelet can still
  * kill them, which ends the fault.
  */
+@API(status = STABLE)
 public final class FreezePod implements HeldFault {
     private final Target target;
 
@@ -28,16 +33,19 @@ public final class FreezePod implements HeldFault {
     }
 
     @Override
+    @API(status = INTERNAL)
     public Set<Capability> requires() {
         return Set.of(Capability.POD_PROCESSES);
     }
 
     @Override
+    @API(status = INTERNAL)
     public Optional<Floor> floor() {
         return target.floor(FailureMode.HUNG);
     }
 
     @Override
+    @API(status = INTERNAL)
     public PreparedFault prepare(Testbed testbed, RandomGenerator chance) {
         return HangingProcesses.of(testbed, target, chance, "");
     }

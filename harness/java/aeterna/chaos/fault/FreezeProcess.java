@@ -1,5 +1,8 @@
 package aeterna.chaos.fault;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.parts.HangingProcesses;
 import aeterna.chaos.fault.parts.PreparedFault;
@@ -10,11 +13,13 @@ import aeterna.chaos.model.Target;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import org.apiguardian.api.API;
 
 /**
  * Suspends one program in a pod, with its child processes. They keep their memory and connections. Other processes in the pod keep
  * running, such as a supervisor that answers the kubelet's probes.
  */
+@API(status = STABLE)
 public final class FreezeProcess implements HeldFault {
     private final Target target;
     private final String program;
@@ -34,16 +39,19 @@ public final class FreezeProcess implements HeldFault {
     }
 
     @Override
+    @API(status = INTERNAL)
     public Set<Capability> requires() {
         return Set.of(Capability.POD_PROCESSES);
     }
 
     @Override
+    @API(status = INTERNAL)
     public Optional<Floor> floor() {
         return target.floor(FailureMode.HUNG_INSIDE);
     }
 
     @Override
+    @API(status = INTERNAL)
     public PreparedFault prepare(Testbed testbed, RandomGenerator chance) {
         return HangingProcesses.of(testbed, target, chance, program);
     }

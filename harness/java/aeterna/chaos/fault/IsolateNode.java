@@ -1,5 +1,8 @@
 package aeterna.chaos.fault;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.parts.BlastRadiusCheck;
 import aeterna.chaos.fault.parts.NodeFault;
@@ -15,11 +18,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /**
  * Disconnects a node, or every node of a zone, from the network. An isolated node reaches no other node, even in its own zone. Its pods
  * keep running.
  */
+@API(status = STABLE)
 public final class IsolateNode implements HeldFault {
     private final Target target;
 
@@ -33,16 +38,19 @@ public final class IsolateNode implements HeldFault {
     }
 
     @Override
+    @API(status = INTERNAL)
     public Set<Capability> requires() {
         return Set.of(Capability.MACHINE_NETWORK, Capability.TRAFFIC);
     }
 
     @Override
+    @API(status = INTERNAL)
     public Optional<Floor> floor() {
         return target.floor(FailureMode.SILENT);
     }
 
     @Override
+    @API(status = INTERNAL)
     public PreparedFault prepare(Testbed testbed, RandomGenerator chance) {
         var nodes = TargetResolver.nodes(testbed, target, chance);
         var matrix = Reachability.ofNodes(testbed);

@@ -1,5 +1,8 @@
 package aeterna.chaos.fault;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.parts.BlastRadiusCheck;
 import aeterna.chaos.fault.parts.PodsGoneWitness;
@@ -22,8 +25,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import org.apiguardian.api.API;
 
 /** Kills all processes of one container at once. The pod stays, and the kubelet restarts the container. */
+@API(status = STABLE)
 public final class KillContainer implements OneShotFault {
     private final Target target;
     private final String container;
@@ -43,16 +48,19 @@ public final class KillContainer implements OneShotFault {
     }
 
     @Override
+    @API(status = INTERNAL)
     public Set<Capability> requires() {
         return Set.of(Capability.POD_PROCESSES);
     }
 
     @Override
+    @API(status = INTERNAL)
     public Optional<Floor> floor() {
         return target.floor(FailureMode.RESTARTED);
     }
 
     @Override
+    @API(status = INTERNAL)
     public PreparedFault prepare(Testbed testbed, RandomGenerator chance) {
         var all = testbed.cluster().pods();
         var victims = PodsGoneWitness.victims(target.resolve(chance).pods(), all, target);

@@ -1,5 +1,8 @@
 package aeterna.chaos.fault;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.cluster.PodStatus;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.parts.PodsGoneWitness;
@@ -16,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import org.apiguardian.api.API;
 
 /**
  * Kills a pod. A graceful kill deletes it, so its preStop hooks and its termination grace period apply. An abrupt kill sends SIGKILL to
@@ -24,6 +28,7 @@ import java.util.random.RandomGenerator;
  * <p>Deleting the object with a grace period of zero is not abrupt: the kubelet still runs hooks and sends SIGTERM first, and a database
  * would hand over cleanly.
  */
+@API(status = STABLE)
 public final class KillPod implements OneShotFault {
     private final Target target;
     private final FailureMode failureMode;
@@ -52,16 +57,19 @@ public final class KillPod implements OneShotFault {
     }
 
     @Override
+    @API(status = INTERNAL)
     public Set<Capability> requires() {
         return failureMode == FailureMode.ABRUPT ? Set.of(Capability.POD_KILL) : Set.of();
     }
 
     @Override
+    @API(status = INTERNAL)
     public Optional<Floor> floor() {
         return target.floor(failureMode);
     }
 
     @Override
+    @API(status = INTERNAL)
     public PreparedFault prepare(Testbed testbed, RandomGenerator chance) {
         var hit = target.resolve(chance).pods();
         var all = testbed.cluster().pods();

@@ -1,5 +1,8 @@
 package aeterna.chaos.fault;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.cluster.PodStatus;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.parts.BlastRadiusCheck;
@@ -23,8 +26,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import org.apiguardian.api.API;
 
 /** Deletes a pod's PersistentVolumeClaims and kills the pod. Its controller recreates it with empty volumes. */
+@API(status = STABLE)
 public final class LoseVolume implements OneShotFault {
     private final Target target;
 
@@ -38,11 +43,13 @@ public final class LoseVolume implements OneShotFault {
     }
 
     @Override
+    @API(status = INTERNAL)
     public Set<Capability> requires() {
         return Set.of(Capability.POD_PROCESSES);
     }
 
     @Override
+    @API(status = INTERNAL)
     public Optional<Floor> floor() {
         return target.floor(FailureMode.ABRUPT);
     }
@@ -50,6 +57,7 @@ public final class LoseVolume implements OneShotFault {
     private record Claim(String namespace, String name, String uid) {}
 
     @Override
+    @API(status = INTERNAL)
     public PreparedFault prepare(Testbed testbed, RandomGenerator chance) {
         var all = testbed.cluster().pods();
         var victims = PodsGoneWitness.victims(target.resolve(chance).pods(), all, target);

@@ -1,5 +1,8 @@
 package aeterna.chaos.fault;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.cluster.Flow;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.TrafficCount;
@@ -24,11 +27,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /**
  * Silently drops the packets between two sides, in one direction or both. A side is a zone, a set of nodes or a set of pods. Each side
  * still reaches the rest of the cluster. A one-way partition also prevents new TCP connections in both directions.
  */
+@API(status = STABLE)
 public final class Partition implements HeldFault {
     private final Target one;
     private final Target other;
@@ -51,11 +56,13 @@ public final class Partition implements HeldFault {
     }
 
     @Override
+    @API(status = INTERNAL)
     public Set<Capability> requires() {
         return Set.of(Capability.TRAFFIC);
     }
 
     @Override
+    @API(status = INTERNAL)
     public PreparedFault prepare(Testbed testbed, RandomGenerator chance) {
         var sender = NetworkSide.of(testbed, one, chance);
         var receiver = NetworkSide.of(testbed, other, chance);

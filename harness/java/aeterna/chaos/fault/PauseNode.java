@@ -1,5 +1,8 @@
 package aeterna.chaos.fault;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.parts.PreparedFault;
 import aeterna.chaos.fault.parts.TargetResolver;
@@ -12,11 +15,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import org.apiguardian.api.API;
 
 /**
  * Freezes and isolates a node, or every node of a zone, as a hypervisor does for a snapshot or a migration. Nothing on the node runs or
  * responds, not even its kernel. Kernel timers do continue, so connections with unsent data may time out.
  */
+@API(status = STABLE)
 public final class PauseNode implements HeldFault {
     private final Target target;
 
@@ -30,17 +35,20 @@ public final class PauseNode implements HeldFault {
     }
 
     @Override
+    @API(status = INTERNAL)
     public Set<Capability> requires() {
         return Set.of(
                 Capability.MACHINE_FREEZE, Capability.MACHINE_NETWORK, Capability.POD_PROCESSES, Capability.TRAFFIC);
     }
 
     @Override
+    @API(status = INTERNAL)
     public Optional<Floor> floor() {
         return target.floor(FailureMode.SILENT);
     }
 
     @Override
+    @API(status = INTERNAL)
     public PreparedFault prepare(Testbed testbed, RandomGenerator chance) {
         var nodes = TargetResolver.nodes(testbed, target, chance);
         var chosen = new Target() {

@@ -1,5 +1,8 @@
 package aeterna.chaos.fault;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.parts.PreparedActs;
 import aeterna.chaos.fault.parts.PreparedFault;
@@ -24,11 +27,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /**
  * Repeats a one-shot fault. The target is resolved again each time, so the fault follows a role such as the primary. Each injection must
  * be verified before the next one starts.
  */
+@API(status = STABLE)
 public final class Repeatedly implements OneShotFault {
     /** Between two looks at whether one has landed. */
     private static final Duration LOOK = Duration.ofMillis(100);
@@ -96,12 +101,14 @@ public final class Repeatedly implements OneShotFault {
     }
 
     @Override
+    @API(status = INTERNAL)
     public Set<Capability> requires() {
         return faults.stream().flatMap(fault -> fault.requires().stream()).collect(Collectors.toSet());
     }
 
     /** Of several, chance may draw the same one every time: the one that costs least. */
     @Override
+    @API(status = INTERNAL)
     public Optional<Floor> floor() {
         var floors = faults.stream().flatMap(fault -> fault.floor().stream()).toList();
         return floors.size() < faults.size()
@@ -110,6 +117,7 @@ public final class Repeatedly implements OneShotFault {
     }
 
     @Override
+    @API(status = INTERNAL)
     public PreparedFault prepare(Testbed testbed, RandomGenerator chance) {
         var turns = turns(chance);
         var current = new AtomicReference<>(turns.get().prepare(testbed, chance));

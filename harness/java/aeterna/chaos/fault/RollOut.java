@@ -1,5 +1,8 @@
 package aeterna.chaos.fault;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.cluster.PodStatus;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.parts.BlastRadiusCheck;
@@ -17,8 +20,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /** Restarts a Deployment, as {@code kubectl rollout restart} does. The fault is complete when no pod of the old revision is left. */
+@API(status = STABLE)
 public final class RollOut implements OneShotFault {
     private final Target target;
 
@@ -32,11 +37,13 @@ public final class RollOut implements OneShotFault {
     }
 
     @Override
+    @API(status = INTERNAL)
     public Set<Capability> requires() {
         return Set.of(Capability.POD_PROCESSES);
     }
 
     @Override
+    @API(status = INTERNAL)
     public PreparedFault prepare(Testbed testbed, RandomGenerator chance) {
         var one = TargetResolver.pods(testbed, target, chance).get(0);
         if (!one.owner().startsWith("ReplicaSet/")) {

@@ -1,5 +1,8 @@
 package aeterna.chaos.fault;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.cluster.NodeLoad;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.parts.BlastRadiusCheck;
@@ -17,8 +20,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
+import org.apiguardian.api.API;
 
 /** Limits a node's CPU and runs busy threads that compete for it. The limit protects the host and the other nodes. */
+@API(status = STABLE)
 public final class StressCpu implements HeldFault {
     private final Target target;
     private final int threads;
@@ -45,11 +50,13 @@ public final class StressCpu implements HeldFault {
     }
 
     @Override
+    @API(status = INTERNAL)
     public Set<Capability> requires() {
         return Set.of(Capability.STRAIN);
     }
 
     @Override
+    @API(status = INTERNAL)
     public PreparedFault prepare(Testbed testbed, RandomGenerator chance) {
         var nodes = TargetResolver.nodes(testbed, target, chance);
         var tag = Tag.draw(chance);

@@ -1,5 +1,8 @@
 package aeterna.chaos.fault;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.cluster.NodeLoad;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.parts.BlastRadiusCheck;
@@ -17,8 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import org.apiguardian.api.API;
 
 /** Allocates memory on a node. The fault is refused if the host would have less than 2 GiB left. */
+@API(status = STABLE)
 public final class StressMemory implements HeldFault {
     /** What the machine below must have left for everybody else. */
     private static final long SPARE = 2L << 30;
@@ -45,11 +50,13 @@ public final class StressMemory implements HeldFault {
     }
 
     @Override
+    @API(status = INTERNAL)
     public Set<Capability> requires() {
         return Set.of(Capability.STRAIN);
     }
 
     @Override
+    @API(status = INTERNAL)
     public PreparedFault prepare(Testbed testbed, RandomGenerator chance) {
         var nodes = TargetResolver.nodes(testbed, target, chance);
         var tag = Tag.draw(chance);

@@ -1,5 +1,8 @@
 package aeterna.chaos.fault;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.cluster.NodeTimersInForce;
 import aeterna.chaos.cluster.PodStatus;
 import aeterna.chaos.cluster.Testbed;
@@ -21,6 +24,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * Builds targets by location, such as the node of the primary or the zone with the most replicas. A target is resolved just before the
@@ -28,8 +32,10 @@ import java.util.stream.Stream;
  *
  * @param testbed the testbed whose nodes and zones are meant
  */
-public record Targets(Testbed testbed) {
+@API(status = STABLE)
+public record Targets(@API(status = INTERNAL) Testbed testbed) {
     /** The targets of that testbed. */
+    @API(status = INTERNAL)
     public static Targets on(Testbed testbed) {
         return new Targets(testbed);
     }

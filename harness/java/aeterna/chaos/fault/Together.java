@@ -1,5 +1,8 @@
 package aeterna.chaos.fault;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.parts.CombinedWitness;
 import aeterna.chaos.fault.parts.PreparedActs;
@@ -15,11 +18,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /**
  * Combines faults, either at once or in sequence. The runner removes them together, in reverse order. At least one must be a {@link
  * HeldFault}.
  */
+@API(status = STABLE)
 public final class Together implements HeldFault {
     private final List<Fault> faults;
     private final Duration between;
@@ -58,12 +63,14 @@ public final class Together implements HeldFault {
     }
 
     @Override
+    @API(status = INTERNAL)
     public Set<Capability> requires() {
         return faults.stream().flatMap(fault -> fault.requires().stream()).collect(Collectors.toSet());
     }
 
     /** Recovery from all of them is no faster than from the slowest; an act without a floor may take away what another would hit. */
     @Override
+    @API(status = INTERNAL)
     public Optional<Floor> floor() {
         var floors = faults.stream().flatMap(fault -> fault.floor().stream()).toList();
         return floors.size() < faults.size()
@@ -72,6 +79,7 @@ public final class Together implements HeldFault {
     }
 
     @Override
+    @API(status = INTERNAL)
     public PreparedFault prepare(Testbed testbed, RandomGenerator chance) {
         var combinedParts = faults.stream()
                 .map(fault ->

@@ -1,5 +1,8 @@
 package aeterna.chaos.fault;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.cluster.PodStatus;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.parts.BlastRadiusCheck;
@@ -17,11 +20,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import org.apiguardian.api.API;
 
 /**
  * Truncates a PostgreSQL table, as an operator error would. Replication empties it on every standby too, so only a backup still has the
  * rows.
  */
+@API(status = STABLE)
 public final class TruncateTable implements OneShotFault {
     private final Target target;
     private final String database;
@@ -48,11 +53,13 @@ public final class TruncateTable implements OneShotFault {
     }
 
     @Override
+    @API(status = INTERNAL)
     public Set<Capability> requires() {
         return Set.of();
     }
 
     @Override
+    @API(status = INTERNAL)
     public PreparedFault prepare(Testbed testbed, RandomGenerator chance) {
         var all = testbed.cluster().pods();
         var victims = PodsGoneWitness.victims(target.resolve(chance).pods(), all, target);

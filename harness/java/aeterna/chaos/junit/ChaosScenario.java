@@ -1,10 +1,13 @@
 package aeterna.chaos.junit;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.apiguardian.api.API;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
@@ -15,6 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith({ShardCondition.class, ScenarioExtension.class})
+@API(status = STABLE)
 public @interface ChaosScenario {
     /** The required topology, a file in {@code kind-config/}; one with as many zones also qualifies. Empty for any topology. */
     String topology() default "";

@@ -1,11 +1,15 @@
 package aeterna.chaos.junit;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.run.Result;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /** Converts verdicts to JUnit results. */
+@API(status = STABLE)
 public final class Verdicts {
     private Verdicts() {}
 

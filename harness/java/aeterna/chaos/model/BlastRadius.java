@@ -1,10 +1,13 @@
 package aeterna.chaos.model;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.apiguardian.api.API;
 
 /**
  * The pods, nodes and zones that a fault hits.
@@ -13,7 +16,9 @@ import java.util.TreeSet;
  * @param nodes node names
  * @param zones zone names
  */
-public record BlastRadius(SortedSet<String> pods, SortedSet<String> nodes, SortedSet<String> zones) {
+@SuppressWarnings("deprecation") // Keeps a name of the first release.
+@API(status = STABLE)
+public record BlastRadius(SortedSet<String> pods, SortedSet<String> nodes, SortedSet<String> zones) implements Hit {
     public BlastRadius {
         pods = Collections.unmodifiableSortedSet(new TreeSet<>(pods));
         nodes = Collections.unmodifiableSortedSet(new TreeSet<>(nodes));

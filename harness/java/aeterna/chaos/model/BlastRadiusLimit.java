@@ -1,7 +1,10 @@
 package aeterna.chaos.model;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.ArrayList;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * The largest blast radius that an experiment allows. The runner checks it before the injection.
@@ -10,6 +13,7 @@ import java.util.Optional;
  * @param nodes the number of nodes, zero or more
  * @param zones the number of entire zones, zero or more
  */
+@API(status = STABLE)
 public record BlastRadiusLimit(int pods, int nodes, int zones) {
     /** The default: 8 pods, 4 nodes and 2 zones. That is enough to break any quorum in three zones, and leaves one zone running. */
     public static final BlastRadiusLimit USUAL = new BlastRadiusLimit(8, 4, 2);

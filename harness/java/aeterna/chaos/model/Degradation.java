@@ -1,7 +1,10 @@
 package aeterna.chaos.model;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.time.Duration;
 import java.util.ArrayList;
+import org.apiguardian.api.API;
 
 /**
  * Latency, packet loss and a bandwidth limit to apply to a network.
@@ -11,6 +14,7 @@ import java.util.ArrayList;
  * @param lossPercent the packet loss, 0 to 100
  * @param kilobitsPerSecond the bandwidth of each node, at least 8; zero for no limit
  */
+@API(status = STABLE)
 public record Degradation(Duration latency, Duration jitter, double lossPercent, int kilobitsPerSecond) {
     private static final Duration LONGEST = Duration.ofSeconds(10);
 

@@ -1,8 +1,12 @@
 package aeterna.chaos.model;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * The result of one promise.
@@ -17,6 +21,7 @@ import java.util.Optional;
  * @param id the promise's {@linkplain Promise#id() id}
  * @param reason the reason code if it is not HELD
  */
+@API(status = STABLE)
 public record Finding(
         String promise,
         Verdict verdict,
@@ -24,9 +29,9 @@ public record Finding(
         Optional<Duration> measured,
         Duration error,
         String because,
-        List<Outage> outages,
+        @API(status = INTERNAL) List<Outage> outages,
         String id,
-        Reason reason)
+        @API(status = INTERNAL) Reason reason)
         implements Entry {
     public Finding {
         outages = List.copyOf(outages);
@@ -36,6 +41,7 @@ public record Finding(
     }
 
     /** A finding whose id follows from the promise's text. */
+    @API(status = INTERNAL)
     public Finding(
             String promise,
             Verdict verdict,
@@ -88,11 +94,13 @@ public record Finding(
     }
 
     /** The same with that reason. */
+    @API(status = INTERNAL)
     public Finding withReason(Reason why) {
         return new Finding(promise, verdict, limit, measured, error, because, outages, id, why);
     }
 
     /** The same with that reason if it is BROKEN. */
+    @API(status = INTERNAL)
     public Finding whenBroken(Reason why) {
         return verdict == Verdict.BROKEN ? withReason(why) : this;
     }
@@ -103,6 +111,7 @@ public record Finding(
     }
 
     /** The same with the outages that it rests on. */
+    @API(status = INTERNAL)
     public Finding withOutages(List<Outage> others) {
         return new Finding(promise, verdict, limit, measured, error, because, others, id, reason);
     }

@@ -1,8 +1,12 @@
 package aeterna.chaos.model;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * The thresholds for observing and judging an experiment; {@code docs/verdicts.md} explains each.
@@ -15,6 +19,7 @@ import java.util.List;
  * @param slowMargin and also above the baseline's plus this margin
  * @param cpuExcuse the largest share of an outage that waiting for a CPU can excuse, from 0 to 1
  */
+@API(status = STABLE)
 public record JudgeSettings(
         Duration window,
         double errorBudget,
@@ -50,16 +55,19 @@ public record JudgeSettings(
     }
 
     /** That client's window: long enough for one bad request to fit into the budget. */
+    @API(status = INTERNAL)
     public Duration window(Client client) {
         return Collections.max(List.of(window, client.spacing().multipliedBy(Math.round(1 / errorBudget))));
     }
 
     /** How many of that client's requests may be bad in one window; at least 1. */
+    @API(status = INTERNAL)
     public int allowed(Client client) {
         return (int) Math.max(1, errorBudget * window(client).dividedBy(client.spacing()));
     }
 
     /** How long that client must be within budget before the observation ends: at least one of its windows. */
+    @API(status = INTERNAL)
     public Duration quiet(Client client) {
         return Collections.max(List.of(quiet, window(client)));
     }

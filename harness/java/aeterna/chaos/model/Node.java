@@ -1,8 +1,11 @@
 package aeterna.chaos.model;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * One machine of a {@link Topology}.
@@ -12,14 +15,17 @@ import java.util.Optional;
  * @param labels Kubernetes labels it registers with, the zone's among them
  * @param taints Kubernetes taints it registers with, as {@code key=value:Effect}
  */
-public record Node(String name, NodeRole role, Map<String, String> labels, List<String> taints) {
+@SuppressWarnings("deprecation") // Keeps a name of the first release.
+@API(status = STABLE)
+public record Node(String name, NodeRole role, Map<String, String> labels, List<String> taints)
+        implements FirstReleaseNode {
     public Node {
         labels = Map.copyOf(labels);
         taints = List.copyOf(taints);
     }
 
     /** What a machine is for. */
-    public enum NodeRole {
+    public enum NodeRole implements FirstReleaseNode.Role {
         /** Runs the Kubernetes API, is in no zone and is never broken: it stands for the load balancer's side. */
         CONTROL_PLANE,
         /** Runs the stack; may be broken. */

@@ -1,9 +1,16 @@
 package aeterna.chaos.model;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /** Watches the cluster during a run and records what it sees, such as {@link Entry.PodSeen}. */
 @FunctionalInterface
+@API(status = STABLE)
 public interface Observer {
     /** Records the current state and then every change, until the returned watch is closed. */
+    @API(status = INTERNAL)
     Watch watch(Recorder recorder);
 
     /** A watch under way. */

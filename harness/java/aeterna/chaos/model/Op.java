@@ -1,5 +1,9 @@
 package aeterna.chaos.model;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /**
  * One request of a client, as the client saw it. Moments are nanoseconds on the run's monotonic clock.
  *
@@ -15,6 +19,7 @@ package aeterna.chaos.model;
  * @param instance which instance acknowledged it, such as a pod's name; empty when the answer did not say
  * @param timeline that instance's timeline; 0 when the answer did not say, {@link #SOLE_LEADER} for a store without timelines
  */
+@API(status = STABLE)
 public record Op(
         String client,
         Kind kind,

@@ -1,10 +1,15 @@
 package aeterna.chaos.model;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /**
  * An error in the input or the environment that the user must fix. It ends the command with exit code 2.
  *
  * <p>The message says what is wrong and where, and {@link #remedy()} says how to fix it.
  */
+@API(status = STABLE)
 public final class Problem extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

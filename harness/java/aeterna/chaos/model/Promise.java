@@ -1,9 +1,14 @@
 package aeterna.chaos.model;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.time.Duration;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /** An assertion about a run, created by {@code check.Promises}. Histories store its {@code toString}; reports show its label. */
+@API(status = STABLE)
 public interface Promise {
     /** Its name in expectations, baselines and {@code summary.json}. It does not change with the wording or the limit. */
     default String id() {
@@ -21,11 +26,13 @@ public interface Promise {
     }
 
     /** Why that client cannot show whether the promise is kept within the timeout, and the fix; empty if it can. */
+    @API(status = INTERNAL)
     default Optional<String> unjudgeable(Client client, JudgeSettings settings, Duration timeout) {
         return Optional.empty();
     }
 
     /** How long that client must be observed after the fault, and again after its removal, to judge the promise. */
+    @API(status = INTERNAL)
     default Duration observation(Client client, JudgeSettings settings) {
         return Duration.ZERO;
     }
@@ -34,6 +41,7 @@ public interface Promise {
      * How long a fault that is held until clients are served must stay for the promise to be judged, given the history so far. It is zero
      * once the promise has seen what it waits for.
      */
+    @API(status = INTERNAL)
     default Duration hold(History soFar) {
         return Duration.ZERO;
     }
@@ -47,5 +55,6 @@ public interface Promise {
     }
 
     /** Judges a finished run. The result must depend only on the history: no I/O and no clock. */
+    @API(status = INTERNAL)
     Finding judge(History history);
 }

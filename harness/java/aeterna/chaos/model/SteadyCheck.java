@@ -1,8 +1,12 @@
 package aeterna.chaos.model;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.function.Supplier;
+import org.apiguardian.api.API;
 
 /** A health check that passes while the stack is in its steady state. Progress lines and reports show its {@code toString}. */
+@API(status = STABLE)
 public interface SteadyCheck {
     /** Runs the check once. An exception counts as a failed check. */
     Look look();

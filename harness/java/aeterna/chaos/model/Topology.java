@@ -1,5 +1,8 @@
 package aeterna.chaos.model;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -12,6 +15,7 @@ import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /**
  * The nodes and zones of a testbed.
@@ -21,7 +25,12 @@ import java.util.stream.Collectors;
  * @param nodes the control-plane node, then the workers in the order of the file
  * @param ports further ports published on 127.0.0.1
  */
-public record Topology(String name, int apiPort, List<Node> nodes, List<PortMapping> ports) {
+@API(status = STABLE)
+public record Topology(
+        String name,
+        int apiPort,
+        List<Node> nodes,
+        @API(status = INTERNAL) List<PortMapping> ports) {
     private static final Pattern ORDINAL = Pattern.compile("zone-[a-z]");
 
     /** With so many zones the loss of one leaves a majority. */
@@ -51,6 +60,7 @@ public record Topology(String name, int apiPort, List<Node> nodes, List<PortMapp
     }
 
     /** A copy in which each port that is in use on 127.0.0.1 is replaced by the next free one. */
+    @API(status = INTERNAL)
     public Topology onFreePorts(IntPredicate free) {
         var given = ports.stream().map(PortMapping::hostPort).collect(Collectors.toCollection(HashSet::new));
         given.add(apiPort);
@@ -92,6 +102,7 @@ public record Topology(String name, int apiPort, List<Node> nodes, List<PortMapp
     }
 
     /** True if scenarios for the other topology can run on this one: both have the same number of zones, or at least three. */
+    @API(status = INTERNAL)
     public boolean standsFor(Topology other) {
         return Math.min(MAJORITY, zones().size())
                 == Math.min(MAJORITY, other.zones().size());

@@ -1,6 +1,11 @@
 package aeterna.chaos.model;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /** The outcome of a run. {@code docs/verdicts.md} explains how it is decided. */
+@API(status = STABLE)
 public enum Verdict {
     /** The fault verifiably happened, and the promise was kept. */
     HELD,

@@ -1,5 +1,8 @@
 package aeterna.chaos.own;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.cluster.PodStatus;
 import aeterna.chaos.model.Nearest;
@@ -23,8 +26,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /** A custom stack on a testbed or in an existing cluster. A scenario receives it as a parameter. */
+@API(status = STABLE)
 public final class OwnStack extends ComponentStack {
     private final StackFile file;
     private final OwnManifests manifests;
@@ -36,6 +41,7 @@ public final class OwnStack extends ComponentStack {
      * @param manifests empty if the stack is already deployed
      * @param replaced replacement images, by the reference in the manifests
      */
+    @API(status = INTERNAL)
     public OwnStack(StackFile file, OwnManifests manifests, Map<String, String> replaced, StackSettings settings) {
         super(
                 new StackDefinition(
@@ -55,6 +61,7 @@ public final class OwnStack extends ComponentStack {
     }
 
     /** The only profile of a custom stack. It is named after the stack, and has the stack file's node timers. */
+    @API(status = INTERNAL)
     public static Profile profile(StackFile file) {
         var testbed = file.nodeTimers().map(timers -> Map.of("timers", timers)).orElse(Map.of());
         return new Profile(
@@ -69,6 +76,7 @@ public final class OwnStack extends ComponentStack {
     }
 
     /** The stack file. */
+    @API(status = INTERNAL)
     public StackFile file() {
         return file;
     }
@@ -158,6 +166,7 @@ public final class OwnStack extends ComponentStack {
     }
 
     /** The client pods in an existing cluster; empty on a testbed. */
+    @API(status = INTERNAL)
     public Optional<Probes> probes() {
         return component().clientSide() instanceof PodClients inside ? Optional.of(inside.probes()) : Optional.empty();
     }

@@ -1,5 +1,7 @@
 package aeterna.chaos.run;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.check.ImplicitChecks;
 import aeterna.chaos.fault.Fault;
 import aeterna.chaos.fault.HeldFault;
@@ -17,11 +19,13 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * A chaos experiment: a hypothesis, a steady state, clients, a fault and promises. It is immutable. Each method returns a copy, and
  * calling a method again replaces the earlier value.
  */
+@API(status = STABLE)
 public final class Experiment {
     private final String hypothesis;
     private List<SteadyCheck> steadyWhen = List.of();

@@ -1,10 +1,14 @@
 package aeterna.chaos.run;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Verdict;
 import java.util.List;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /**
  * The result of an experiment.
@@ -15,8 +19,13 @@ import java.util.Optional;
  * @param history everything that was recorded
  * @param cause the exception that made the run VOID, if any
  */
+@API(status = STABLE)
 public record Result(
-        Verdict verdict, String because, List<Finding> findings, History history, Optional<Throwable> cause) {
+        Verdict verdict,
+        String because,
+        List<Finding> findings,
+        @API(status = INTERNAL) History history,
+        Optional<Throwable> cause) {
     public Result {
         findings = List.copyOf(findings);
     }

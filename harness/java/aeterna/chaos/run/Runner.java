@@ -1,5 +1,8 @@
 package aeterna.chaos.run;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.journal.Journal;
@@ -20,8 +23,10 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.apiguardian.api.API;
 
 /** Runs experiments on a testbed, one at a time. Every run goes through the same {@linkplain Phase phases}. */
+@API(status = STABLE)
 public final class Runner {
     private final Testbed testbed;
     private final Timekeeper time;
@@ -46,6 +51,7 @@ public final class Runner {
      *
      * @param time the clock that the observers also use
      */
+    @API(status = INTERNAL)
     public Runner(
             Testbed testbed,
             Timekeeper time,
@@ -61,6 +67,7 @@ public final class Runner {
      *
      * @param runContext creates a new context for each trial, because observers keep state
      */
+    @API(status = INTERNAL)
     public Runner(
             Testbed testbed,
             Timekeeper time,
@@ -117,6 +124,7 @@ public final class Runner {
     }
 
     /** A copy that aborts when a stop condition fails, and then starts no further experiment. Used for existing clusters. */
+    @API(status = INTERNAL)
     public Runner stoppedBy(StopConditions conditions) {
         return new Runner(testbed, time, journal, histories, runContext, progress, repetition, dry, change, conditions);
     }
@@ -192,6 +200,7 @@ public final class Runner {
     }
 
     /** Judges a finished history by an experiment's promises, without running anything. */
+    @API(status = INTERNAL)
     public static Verdict judge(Experiment experiment, History history) {
         return Judgement.of(experiment, history).verdict();
     }
@@ -202,6 +211,7 @@ public final class Runner {
      *
      * @return false if the experiment had not ended within the limit
      */
+    @API(status = INTERNAL)
     public boolean end(Duration limit) throws InterruptedException {
         var working = worker;
         if (working != null) {

@@ -1,11 +1,15 @@
 package aeterna.chaos.stack;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.Entrance;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /** One deployed part of a stack, such as its database. The harness provides the implementations. Thread-safe. */
 @SuppressWarnings("deprecation") // Released programs call the inherited methods.
+@API(status = STABLE)
 public interface Component extends FirstReleaseComponent {
     /** The component id, such as {@code postgres}. */
     String id();

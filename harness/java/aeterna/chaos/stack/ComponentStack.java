@@ -1,5 +1,8 @@
 package aeterna.chaos.stack;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.client.OperatorManifest;
 import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.ConfigurationChecksum;
@@ -30,8 +33,10 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /** A stack on a testbed: the components that a {@link StackDefinition} lists, with their health checks. */
+@API(status = STABLE)
 public class ComponentStack {
     private final StackDefinition definition;
     private final StackSettings settings;
@@ -44,6 +49,7 @@ public class ComponentStack {
     private final ComponentAccess access;
 
     /** Creates the stack without deploying it. */
+    @API(status = INTERNAL)
     public ComponentStack(StackDefinition definition, StackSettings settings) {
         this(definition, settings, ComponentAccess.ALL);
     }
@@ -72,6 +78,7 @@ public class ComponentStack {
     }
 
     /** The stack's testbed, profile and images. */
+    @API(status = INTERNAL)
     public final StackSettings settings() {
         return settings;
     }
@@ -82,6 +89,7 @@ public class ComponentStack {
     }
 
     /** The components that implement an interface, in dependency order. */
+    @API(status = INTERNAL)
     public final <T> List<T> having(Class<T> ability) {
         return components.stream()
                 .filter(ability::isInstance)
@@ -150,6 +158,7 @@ public class ComponentStack {
     }
 
     /** The evidence that the components collect after an experiment. */
+    @API(status = INTERNAL)
     public final List<Evidence> evidence() {
         return having(HasEvidence.class).stream()
                 .flatMap(component -> component.evidence().stream())
@@ -270,6 +279,7 @@ public class ComponentStack {
      *
      * @return the pods that are evicted; empty when all are evenly spread, or a budget forbids it
      */
+    @API(status = INTERNAL)
     public final List<String> evenOut() {
         var rebalancer =
                 new Rebalancer(settings.testbed().topology(), readiness().pods());
@@ -283,11 +293,13 @@ public class ComponentStack {
     }
 
     /** Applies the manual repairs of a stack that does not recover by itself, and returns one line for each. */
+    @API(status = INTERNAL)
     public final List<String> help() {
         return NeedsHelp.helpAll(components);
     }
 
     /** Deletes the data that clients wrote in earlier experiments, so that every experiment starts with stores of the same size. */
+    @API(status = INTERNAL)
     public final void deleteEarlierWrites() {
         having(KeepsWrites.class).forEach(KeepsWrites::deleteEarlierWrites);
     }
@@ -297,11 +309,13 @@ public class ComponentStack {
     }
 
     /** The profile's known issues on this testbed. */
+    @API(status = INTERNAL)
     public final ExpectedFlaws known() {
         return known;
     }
 
     /** The findings in the running stack. */
+    @API(status = INTERNAL)
     public final List<Flaw> flaws() {
         var readiness = readiness();
         var flaws = new ArrayList<>(readiness.placeless());
@@ -326,6 +340,7 @@ public class ComponentStack {
      * @param timeout how long to wait
      * @throws Problem when it does not become steady: which check, since when, the last log lines, events
      */
+    @API(status = INTERNAL)
     public final void deploy(Progress progress, Duration timeout) {
         var deployer = new StackDeployer(definition, settings, progress, timeout, known);
         deployer.makeRoom(StackManifests.software(upstream, settings.images()), outdated());
@@ -373,6 +388,7 @@ public class ComponentStack {
     }
 
     /** The stack's manifests. */
+    @API(status = INTERNAL)
     public final StackManifests manifests() {
         return definition.manifests(settings.folder(), profile, settings.images());
     }

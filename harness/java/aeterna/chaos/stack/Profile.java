@@ -1,5 +1,8 @@
 package aeterna.chaos.stack;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.yaml.Yaml;
@@ -13,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 
 /**
  * The configuration of a stack: the values for its manifest templates, and patches to the resulting objects.
@@ -27,12 +31,13 @@ import java.util.TreeMap;
  * @param testbed the default testbed options: {@code topology} and {@code timers}
  * @param leftOut the ids of the components that are not deployed, because no selected scenario uses them
  */
+@API(status = STABLE)
 public record Profile(
         String name,
         SortedMap<String, String> values,
-        List<ManifestChange> changes,
-        List<Workaround> workarounds,
-        ExpectedFlaws expected,
+        @API(status = INTERNAL) List<ManifestChange> changes,
+        @API(status = INTERNAL) List<Workaround> workarounds,
+        @API(status = INTERNAL) ExpectedFlaws expected,
         Map<String, String> flavours,
         List<String> components,
         Map<String, String> testbed,
@@ -51,6 +56,7 @@ public record Profile(
     }
 
     /** One that deploys all of its components. */
+    @API(status = INTERNAL)
     public Profile(
             String name,
             SortedMap<String, String> values,
@@ -64,6 +70,7 @@ public record Profile(
     }
 
     /** Values alone: nothing else is said. */
+    @API(status = INTERNAL)
     public Profile(String name, SortedMap<String, String> values) {
         this(name, values, List.of(), List.of(), ExpectedFlaws.none(), Map.of(), List.of(), Map.of());
     }
@@ -73,6 +80,7 @@ public record Profile(
      *
      * @param stack the directory {@code stack/}
      */
+    @API(status = INTERNAL)
     public static Profile read(Path stack, String name) {
         var folder = stack.resolve("profiles");
         var known = names(folder);
@@ -143,6 +151,7 @@ public record Profile(
     }
 
     /** A copy that leaves out exactly these components. */
+    @API(status = INTERNAL)
     public Profile without(Set<String> ids) {
         return new Profile(name, values, changes, workarounds, expected, flavours, components, testbed, ids);
     }

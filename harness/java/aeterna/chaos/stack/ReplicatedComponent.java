@@ -1,5 +1,8 @@
 package aeterna.chaos.stack;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.EndpointTraits;
@@ -11,8 +14,10 @@ import aeterna.chaos.model.Target;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /** A component of identical stateless replicas. It is also its own endpoint. */
+@API(status = STABLE)
 public abstract class ReplicatedComponent implements Component, HasPlacement, Endpoint {
     private final String id;
     private final String one;
@@ -71,6 +76,7 @@ public abstract class ReplicatedComponent implements Component, HasPlacement, En
     }
 
     @Override
+    @API(status = INTERNAL)
     public final EndpointTraits traits() {
         return endpoint.traits();
     }

@@ -1,5 +1,7 @@
 package aeterna.chaos.time;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.model.Problem;
 import java.time.Duration;
 import java.util.Optional;
@@ -7,8 +9,10 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.apiguardian.api.API;
 
 /** A clock that can also wait, poll and schedule tasks. A scenario receives the run's clock as a parameter. Thread-safe. */
+@API(status = STABLE)
 public interface Timekeeper extends Clock {
     /** Runs a task on its own thread at that value of {@link #nanos()}, or immediately if that time has passed. */
     void at(long nanos, Runnable act);

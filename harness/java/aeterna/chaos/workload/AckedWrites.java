@@ -1,11 +1,15 @@
 package aeterna.chaos.workload;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.Entrance;
 import aeterna.chaos.model.Op.Kind;
 import java.time.Duration;
+import org.apiguardian.api.API;
 
 /** Clients that write unique keys. The ledger records each acknowledged key, and the runner reads all keys back at the end. */
+@API(status = STABLE)
 public final class AckedWrites {
     private AckedWrites() {}
 

@@ -1,5 +1,8 @@
 package aeterna.chaos.workload;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.EndpointTraits;
@@ -22,12 +25,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 
 /**
  * The clients of one kind at one endpoint: one opens a connection for each request, and one reuses connections. Immutable.
  *
  * <pre>AckedWrites.to(endpoint).every(ofMillis(200)).deadline(ofSeconds(5)).latencyLimit(ofSeconds(4))</pre>
  */
+@API(status = STABLE)
 public final class Clients implements Workload {
     /** The default request timeout. */
     public static final Duration DEFAULT_DEADLINE = Duration.ofSeconds(2);
@@ -115,6 +120,7 @@ public final class Clients implements Workload {
 
     /** The endpoint is asked for its traits only now: it may not be reachable while a scenario is declared. */
     @Override
+    @API(status = INTERNAL)
     public Running start(Timekeeper time, Recorder recorder) {
         return Workload.together(Arrays.stream(Connection.values())
                         .filter(connection -> connection == Connection.NEW
@@ -140,6 +146,7 @@ public final class Clients implements Workload {
     }
 
     /** How many requests may be in flight: all that start within one deadline, and some more. */
+    @API(status = INTERNAL)
     public static int cap(Duration deadline, Duration spacing) {
         return (int) Math.max(LEAST_CAP, deadline.plus(HICCUP).dividedBy(spacing));
     }

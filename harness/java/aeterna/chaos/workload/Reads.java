@@ -1,13 +1,17 @@
 package aeterna.chaos.workload;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.Entrance;
 import aeterna.chaos.model.Op.Connection;
 import aeterna.chaos.model.Op.Kind;
 import aeterna.chaos.model.SteadyCheck;
 import java.time.Duration;
+import org.apiguardian.api.API;
 
 /** Clients that read data that always exists. */
+@API(status = STABLE)
 public final class Reads {
     /** Of a thousand requests a second the clients themselves would take most of a core. */
     private static final int MOST_WAVES = 3;

@@ -1,5 +1,7 @@
 package aeterna.chaos.workload;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.Entrance;
 import aeterna.chaos.client.RestoredCopy;
@@ -14,8 +16,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import org.apiguardian.api.API;
 
 /** Clients whose writes are read back from a point-in-time restore. */
+@API(status = STABLE)
 public final class RestoredWrites {
     /** A little less than one attempt to read back may take; a restore takes longer, and is waited for by the next one. */
     private static final Duration ATTEMPT = Duration.ofSeconds(20);

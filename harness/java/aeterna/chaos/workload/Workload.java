@@ -1,13 +1,19 @@
 package aeterna.chaos.workload;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Recorder;
 import aeterna.chaos.time.Timekeeper;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /** Clients that send requests during an experiment. Reports show its {@code toString}. */
+@API(status = STABLE)
 public interface Workload {
     /** Starts the clients. Each records {@link Entry.ClientBegan}, and then an {@link aeterna.chaos.model.Op} for each request. */
+    @API(status = INTERNAL)
     Running start(Timekeeper time, Recorder recorder);
 
     /** Combines several workloads. */
@@ -24,6 +30,7 @@ public interface Workload {
         boolean idle();
 
         /** Reads the writes back from every instance that must or may have them; empty for reading clients. */
+        @API(status = INTERNAL)
         List<Entry.ReadBack> readBack() throws Exception;
 
         /** The parts that {@link LedgerReader} reads back independently. A wrapper must return those of what it wraps. */
