@@ -43,6 +43,11 @@ public final class Outages {
     /** When its requests were due, in order. */
     private final long[] due;
 
+    /** The requests that were sent, and when they were due: a fast client sheds thousands in a row. */
+    private final List<Op> unshed;
+
+    private final long[] unshedDue;
+
     /** When they were answered well, in order. */
     private final long[] answers;
 
@@ -57,6 +62,8 @@ public final class Outages {
         this.stalls = stalls;
         var latencies = latencies(ops, injectedAt);
         due = ops.stream().mapToLong(Op::scheduled).toArray();
+        unshed = ops.stream().filter(op -> op.outcome() != Op.Outcome.SHED).toList();
+        unshedDue = unshed.stream().mapToLong(Op::scheduled).toArray();
         answers = ops.stream().filter(Op::ok).mapToLong(Op::ended).sorted().toArray();
         this.prompt = Math.max(client.spacing().toNanos(), 4 * quantile(latencies, 0.5));
         // Nearly every request was answered in this time while all was well: one that was not shows the outage from
@@ -293,24 +300,19 @@ public final class Outages {
 
     /** Whether no request was answered for more than half of the time that this one waited. */
     private boolean waitedInSilence(Op op) {
-        var silence = 0L;
-        var before = op.sent();
-        for (var i = by(op.sent(), answers); i < answers.length && answers[i] <= op.ended(); i++) {
-            silence = Math.max(silence, answers[i] - before);
-            before = answers[i];
-        }
-        return silence > (op.ended() - op.sent()) / 2;
+        // Such a silence contains the middle of the wait.
+        var half = (op.ended() - op.sent()) / 2;
+        var next = by(op.sent() + half, answers);
+        var from = next == 0 ? op.sent() : Math.max(op.sent(), answers[next - 1]);
+        return next < answers.length && answers[next] <= op.ended() && answers[next] - from > half;
     }
 
     /** Whether a request hung at that moment that no stall explains: then it is the stack that fills the client's room. */
     private boolean hungAt(long moment) {
         var earliest = moment - client.deadline().toNanos();
-        for (var i = by(moment, due) - 1; i >= 0 && ops.get(i).scheduled() >= earliest; i--) {
-            var op = ops.get(i);
-            if (op.outcome() != Op.Outcome.SHED
-                    && op.sent() <= moment
-                    && op.ended() > moment
-                    && evidence(op) == RequestLight.DARK) {
+        for (var i = by(moment, unshedDue) - 1; i >= 0 && unshedDue[i] >= earliest; i--) {
+            var op = unshed.get(i);
+            if (op.sent() <= moment && op.ended() > moment && evidence(op) == RequestLight.DARK) {
                 return true;
             }
         }

@@ -199,6 +199,16 @@ public final class Promises {
         return new RestoredExactly();
     }
 
+    /** The check with that name in the stack file passes after the observation. The stack's clients evaluate it. */
+    public static Promise checkPassesAtEnd(String check) {
+        return new CheckPasses(check, Optional.empty());
+    }
+
+    /** As {@link #checkPassesAtEnd}, and also at every evaluation after the fault. {@code every} is the check's interval. */
+    public static Promise checkPassesThroughout(String check, Duration every) {
+        return new CheckPasses(check, Optional.of(every));
+    }
+
     /** @deprecated use {@link #rescheduledWithin} */
     @Deprecated
     public static Promise wholeElsewhereWithin(Duration limit, List<String> workloads) {

@@ -165,6 +165,11 @@ public interface Testbed extends AutoCloseable {
         throw lacks("access to pod volumes");
     }
 
+    /** Runs the user's images where no fault hits them; empty if it cannot. */
+    default Optional<UserContainers> userContainers() {
+        return Optional.empty();
+    }
+
     private Problem lacks(String power) {
         return new Problem(
                 "the testbed " + name() + " (" + provider() + ") does not support " + power,

@@ -55,6 +55,10 @@ public enum Reason {
     WATCH_GAP,
     /** Acknowledged writes could not be read back. */
     UNREADABLE,
+    /** A container client exited, went silent, stalled or violated its protocol. */
+    CLIENT_FAILED,
+    /** A background load ended before the experiment. */
+    LOAD_FAILED,
     /** The history has too little to judge the promise. */
     NO_EVIDENCE,
     INTERRUPTED,

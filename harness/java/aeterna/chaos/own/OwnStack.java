@@ -21,6 +21,7 @@ import aeterna.chaos.stack.StackSettings;
 import aeterna.chaos.workload.Workload;
 import aeterna.chaos.yaml.Yaml;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -204,7 +205,7 @@ public final class OwnStack extends ComponentStack {
         return Selection.target(
                 "a pod of " + file.name(),
                 chance -> {
-                    var pods = pods(controllers());
+                    var pods = controllers().isEmpty() ? replaceablePods() : pods(controllers());
                     return List.of(pods.get(chance.nextInt(pods.size())));
                 },
                 failureMode -> Optional.empty());
@@ -221,6 +222,19 @@ public final class OwnStack extends ComponentStack {
                 "the leader of " + group,
                 chance -> List.of(component().leaders().one(leader)),
                 failureMode -> Optional.empty());
+    }
+
+    /** For a stack without Deployments and StatefulSets, such as a database whose pods an operator creates. */
+    private List<PodStatus> replaceablePods() {
+        var pods = settings().testbed().cluster().pods(file.namespace(), Map.of()).stream()
+                .filter(pod -> pod.ready() && !pod.terminating() && pod.replaced())
+                .sorted(Comparator.comparing(PodStatus::name))
+                .toList();
+        if (pods.isEmpty()) {
+            throw new Problem(
+                    "no pod of " + file.name() + " is Ready", "Check the pods with `./chaos status --stack FILE`.");
+        }
+        return pods;
     }
 
     /** The Ready ones of those workloads, one workload after the other: a seed chooses the same one again. */

@@ -4,6 +4,7 @@ import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.RunEvent;
+import aeterna.chaos.model.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -97,6 +98,7 @@ record TimelineEvent(long at, EventMark mark, String source, String subject, Str
         });
         history.all(RunEvent.class).flatMap(event -> of(event).stream()).forEach(timelineEvents::add);
         timelineEvents.addAll(primaries(history));
+        timelineEvents.addAll(checks(history));
         timelineEvents.sort(Comparator.comparingLong(TimelineEvent::at));
         return timelineEvents;
     }
@@ -123,6 +125,25 @@ record TimelineEvent(long at, EventMark mark, String source, String subject, Str
             shown = new TimelineEvent(event.at(), EventMark.WARNING, "watch", resumed.watch(), "resumed");
         }
         return Optional.ofNullable(shown);
+    }
+
+    /** The first result of each custom check, and each change of its verdict. */
+    private static List<TimelineEvent> checks(History history) {
+        var events = new ArrayList<TimelineEvent>();
+        var last = new HashMap<String, Verdict>();
+        history.all(RunEvent.Checked.class).forEach(result -> {
+            if (last.put(result.check(), result.verdict()) != result.verdict()) {
+                var passed = result.verdict() == Verdict.HELD;
+                var what = passed ? "passed" : result.verdict() == Verdict.BROKEN ? "failed" : "no result";
+                events.add(new TimelineEvent(
+                        result.at(),
+                        passed ? EventMark.OTHER : EventMark.WARNING,
+                        "check",
+                        result.check(),
+                        what + ": " + result.seen()));
+            }
+        });
+        return events;
     }
 
     /** Who acknowledges writes, as often as that changes: told by the acknowledgements themselves. */

@@ -2,6 +2,7 @@ package aeterna.chaos.run;
 
 import aeterna.chaos.check.ServiceMeter;
 import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.cluster.UserContainers;
 import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.journal.Journal;
 import aeterna.chaos.model.Entry;
@@ -37,6 +38,7 @@ final class Run {
     private static final Duration STAYS = Duration.ofSeconds(3);
 
     private final Experiment experiment;
+    private final Testbed testbed;
     private final Timekeeper time;
     private final RunContext runContext;
     private final StopConditions stops;
@@ -67,6 +69,7 @@ final class Run {
             Progress progress,
             StopConditions stops) {
         this.experiment = experiment;
+        this.testbed = testbed;
         this.time = time;
         this.runContext = runContext;
         this.stops = stops;
@@ -126,6 +129,7 @@ final class Run {
     // 1
     void healLeftovers() throws Exception {
         fault.healLeftovers();
+        testbed.userContainers().ifPresent(UserContainers::removeAll);
     }
 
     // 2

@@ -37,6 +37,7 @@ final class RunGuard {
             throws InconclusiveException, InterruptedException {
         return time.until(patience, INTERVAL, () -> {
             notes.demandWritten();
+            notes.demandWorkloads();
             steps.demandInBudget();
             if (watchingTestbed && time.since(lookedForTestbed).compareTo(THERE) >= 0) {
                 demandTestbed();

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Writes down what happens in a run, and does for it what may fail or hang: such trouble is noted and ends nothing. */
 final class RunNotes implements Recorder {
@@ -24,6 +25,7 @@ final class RunNotes implements Recorder {
     private final Recording recording;
     private final Recorder alsoTo;
     private final Timekeeper time;
+    private final AtomicReference<Entry.Voided> workloadFailure = new AtomicReference<>();
 
     /**
      * @param alsoTo sees every entry as it is written
@@ -38,6 +40,18 @@ final class RunNotes implements Recorder {
     public void record(Entry entry) {
         recording.record(entry);
         alsoTo.record(entry);
+        if (entry instanceof Entry.Voided voided
+                && (voided.reason() == Reason.CLIENT_FAILED || voided.reason() == Reason.LOAD_FAILED)) {
+            workloadFailure.compareAndSet(null, voided);
+        }
+    }
+
+    /** Ends the run once a container client or a load has failed, because waiting for a recovery is then pointless. */
+    void demandWorkloads() throws InconclusiveException {
+        var failure = workloadFailure.get();
+        if (failure != null) {
+            throw new InconclusiveException(failure.reason(), failure.because());
+        }
     }
 
     /** Everything written down so far. */

@@ -74,6 +74,8 @@ final class DockerMachines implements Machines {
     public Usage usage() {
         var all = dockerEngine.containers(testbed).parallelStream()
                 .filter(container -> power(container) != Power.OFF)
+                .filter(container ->
+                        !Labels.USER_CONTAINER.equals(container.getLabels().get(Labels.ROLE)))
                 .map(container -> dockerEngine.usage(container.getId()))
                 .toList();
         return new Usage(

@@ -116,7 +116,8 @@ public final class DockerProvider implements Provider {
                 new PodVolumes(netops),
                 new ContainerResidue(dockerEngine, testbed, nodes, netops),
                 netops,
-                new RegistryMirror(dockerEngine, testbed, time));
+                new RegistryMirror(dockerEngine, testbed, time),
+                new DockerUserContainers(dockerEngine, testbed, server.getId()));
     }
 
     private Netops netops(String testbed, VerifiedNodes nodes) {

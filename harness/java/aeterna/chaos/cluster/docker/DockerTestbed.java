@@ -10,6 +10,7 @@ import aeterna.chaos.cluster.Strain;
 import aeterna.chaos.cluster.Subscription;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.Traffic;
+import aeterna.chaos.cluster.UserContainers;
 import aeterna.chaos.cluster.Volumes;
 import aeterna.chaos.model.Capability;
 import aeterna.chaos.model.Image;
@@ -41,7 +42,8 @@ record DockerTestbed(
         Volumes volumes,
         NodeResidue nodeResidue,
         Netops netops,
-        RegistryMirror registry)
+        RegistryMirror registry,
+        UserContainers containers)
         implements Testbed {
     @Override
     public String variant() {
@@ -76,6 +78,11 @@ record DockerTestbed(
     @Override
     public Subscription watchCpuWaits(Clock clock, CpuWaitListener listener) {
         return NodeCpuWaits.watch(netops, clock, listener);
+    }
+
+    @Override
+    public Optional<UserContainers> userContainers() {
+        return Optional.of(containers);
     }
 
     @Override

@@ -8,7 +8,7 @@ final class Labels {
     /** The provider that made it; k3s where it is missing. */
     static final String PROVIDER = "aeterna.chaos/provider";
 
-    /** {@code node}, {@code registry} or {@link #RESIDENT}. */
+    /** {@code node}, {@code registry}, {@link #USER_CONTAINER} or {@link #RESIDENT}. */
     static final String ROLE = "aeterna.chaos/role";
 
     /** The node's name. */
@@ -25,6 +25,9 @@ final class Labels {
 
     /** The role of the helper that stays as long as the testbed. */
     static final String RESIDENT = "netops-resident";
+
+    /** The role of a container client, a load or a check. */
+    static final String USER_CONTAINER = "user-container";
 
     private Labels() {}
 }

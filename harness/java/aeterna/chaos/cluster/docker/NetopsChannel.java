@@ -8,19 +8,16 @@ import com.github.dockerjava.api.model.Frame;
 import com.github.dockerjava.api.model.StreamType;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -36,7 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class NetopsChannel extends ResultCallback.Adapter<Frame> {
     private static final JsonMapper JSON = JsonMapper.shared();
 
-    private final Questions questions = new Questions();
+    private final LineInput questions = new LineInput();
     private final Map<Long, Pending> pending = new ConcurrentHashMap<>();
     private final AtomicLong last = new AtomicLong();
     private final ByteArrayOutputStream half = new ByteArrayOutputStream();
@@ -184,50 +181,6 @@ final class NetopsChannel extends ResultCallback.Adapter<Frame> {
             close();
         } catch (IOException closedAlready) {
             // That is what was wanted.
-        }
-    }
-
-    /** What is asked, as the engine reads it. */
-    private static final class Questions extends InputStream {
-        private static final byte[] END = new byte[0];
-
-        private final BlockingQueue<byte[]> lines = new LinkedBlockingQueue<>();
-        private byte[] line = {};
-        private int at;
-
-        void add(String question) {
-            lines.add((question + "\n").getBytes(StandardCharsets.UTF_8));
-        }
-
-        void end() {
-            lines.add(END);
-        }
-
-        @Override
-        public int read() {
-            var one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-        }
-
-        @Override
-        public int read(byte[] into, int offset, int length) {
-            try {
-                while (at == line.length) {
-                    line = lines.take();
-                    at = 0;
-                    if (line == END) {
-                        lines.add(END);
-                        return -1;
-                    }
-                }
-            } catch (InterruptedException stopped) {
-                Thread.currentThread().interrupt();
-                return -1;
-            }
-            var count = Math.min(length, line.length - at);
-            System.arraycopy(line, at, into, offset, count);
-            at += count;
-            return count;
         }
     }
 }

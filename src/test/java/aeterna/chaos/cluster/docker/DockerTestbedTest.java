@@ -39,6 +39,7 @@ class DockerTestbedTest {
                 null,
                 null,
                 null,
+                null,
                 null);
         var expectations = Expectations.read(Path.of("scenarios/expected.yaml"));
 

@@ -1,0 +1,106 @@
+package aeterna.chaos.check;
+
+import aeterna.chaos.model.Finding;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.Phase;
+import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.RunEvent;
+import aeterna.chaos.model.Verdict;
+import aeterna.chaos.model.Words;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Judges the recorded results of a custom check.
+ *
+ * @param every the pause between its evaluations during the observation; empty if only the last evaluation counts
+ */
+record CheckPasses(String name, Optional<Duration> every) implements Promise {
+    /** How much later than scheduled an evaluation may begin. */
+    private static final Duration DELAY = Duration.ofSeconds(5);
+
+    @Override
+    public String id() {
+        return "check." + name;
+    }
+
+    @Override
+    public Optional<Duration> limit() {
+        return Optional.empty();
+    }
+
+    @Override
+    public Finding judge(History history) {
+        if (history.injectedAt().isEmpty() || history.began(Phase.READ_BACK).isEmpty()) {
+            return Finding.of(this, Verdict.VOID, "no fault was injected, or the run is incomplete");
+        }
+        var fault = history.injectedAt().getAsLong();
+        var end = history.began(Phase.READ_BACK).getAsLong();
+        var all = history.all(RunEvent.Checked.class)
+                .filter(result -> result.check().equals(name))
+                .sorted(Comparator.comparingLong(RunEvent.Checked::began))
+                .toList();
+        var before = all.stream().filter(result -> result.at() <= fault).reduce((earlier, later) -> later);
+        if (before.filter(result -> result.verdict() == Verdict.HELD).isEmpty()) {
+            var seen = before.map(RunEvent.Checked::seen).orElse("it was not evaluated");
+            return Finding.of(this, Verdict.VOID, "it did not pass before the fault: " + seen)
+                    .withReason(Reason.UNSTEADY);
+        }
+        var judged = all.stream()
+                .filter(result -> every.isPresent() ? result.at() > fault : result.began() >= end)
+                .toList();
+        return first(Verdict.BROKEN, judged, fault)
+                .or(() -> first(Verdict.VOID, judged, fault))
+                .or(() -> missing(judged, fault, end))
+                .orElseGet(() -> Finding.of(
+                        this,
+                        Verdict.HELD,
+                        (every.isPresent() ? "all " + judged.size() + " evaluations passed; at the end, " : "")
+                                + judged.get(judged.size() - 1).seen()));
+    }
+
+    private Optional<Finding> first(Verdict verdict, List<RunEvent.Checked> judged, long fault) {
+        return judged.stream()
+                .filter(result -> result.verdict() == verdict)
+                .findFirst()
+                .map(result -> Finding.of(
+                        this,
+                        verdict,
+                        Words.of(Duration.ofNanos(result.at() - fault)) + " after the fault, " + result.seen()));
+    }
+
+    private Optional<Finding> missing(List<RunEvent.Checked> judged, long fault, long end) {
+        if (judged.stream().noneMatch(result -> result.began() >= end)) {
+            return Optional.of(Finding.of(this, Verdict.VOID, "it has no result from the end of the experiment"));
+        }
+        if (every.isEmpty()) {
+            return Optional.empty();
+        }
+        if (judged.get(0).began() >= end) {
+            return gap(end - fault);
+        }
+        var previous = fault;
+        for (var result : judged) {
+            var pause = Math.min(end, result.began()) - previous;
+            if (pause > every.get().plus(DELAY).toNanos()) {
+                return gap(pause);
+            }
+            previous = Math.max(previous, result.at());
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Finding> gap(long nanos) {
+        return Optional.of(
+                Finding.of(this, Verdict.VOID, "it was not evaluated for " + Words.of(Duration.ofNanos(nanos)))
+                        .withReason(Reason.WATCH_GAP));
+    }
+
+    @Override
+    public String toString() {
+        return "the check " + name + " passes " + (every.isPresent() ? "throughout" : "at the end");
+    }
+}

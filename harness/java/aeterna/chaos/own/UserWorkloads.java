@@ -1,0 +1,111 @@
+package aeterna.chaos.own;
+
+import aeterna.chaos.client.PromqlApi;
+import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.cluster.UserContainers;
+import aeterna.chaos.cluster.UserProgram;
+import aeterna.chaos.download.ProxyVariables;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Recorder;
+import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.workload.BackgroundLoad;
+import aeterna.chaos.workload.CheckSchedule;
+import aeterna.chaos.workload.CommandCheck;
+import aeterna.chaos.workload.ContainerClient;
+import aeterna.chaos.workload.CustomCheck;
+import aeterna.chaos.workload.QueryCheck;
+import aeterna.chaos.workload.Workload;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Turns a stack file's container clients, loads and checks into workloads. The containers' Services and Secrets are read when the
+ * workloads start, so that a fault that blocks the Kubernetes API does not affect them.
+ *
+ * @param replaced replacement images, by the reference in the stack file
+ */
+record UserWorkloads(UserWork work, Testbed testbed, String namespace, Map<String, String> replaced, Timekeeper time) {
+    /**
+     * The loads start first, so that the baseline and the first evaluation of each check see them.
+     *
+     * @param builtIn the workload of the other clients
+     * @param writers the names of the clients that write
+     */
+    Workload with(Workload builtIn, Collection<String> writers) {
+        if (work == UserWork.NONE) {
+            return builtIn;
+        }
+        return new Workload() {
+            @Override
+            public Running start(Timekeeper clock, Recorder recorder) {
+                return resolved(builtIn, writers).start(clock, recorder);
+            }
+
+            @Override
+            public String toString() {
+                return "the clients, loads and checks of the stack file";
+            }
+        };
+    }
+
+    private Workload resolved(Workload builtIn, Collection<String> writers) {
+        var all = new ArrayList<Workload>();
+        work.loads()
+                .forEach(load -> all.add(new BackgroundLoad(load.name(), program(load.container(), Map.of(), false))));
+        all.add(builtIn);
+        for (var client : work.clients()) {
+            var seconds = BigDecimal.valueOf(client.deadline().toMillis(), 3).stripTrailingZeros();
+            all.add(new ContainerClient(
+                    client.name(),
+                    client.schedule(writers.contains(client.name())),
+                    program(client.container(), Map.of("CHAOS_DEADLINE", seconds.toPlainString()), true)));
+        }
+        work.checks()
+                .forEach(check ->
+                        all.add(new CheckSchedule(check.name(), check(check), check.timeout(), check.every())));
+        return Workload.together(all.toArray(Workload[]::new));
+    }
+
+    private CustomCheck check(CheckSpec check) {
+        if (check.container().isPresent()) {
+            return new CommandCheck(program(check.container().get(), Map.of(), false), time);
+        }
+        var query = check.query().orElseThrow();
+        var api = query.service()
+                .map(service -> {
+                    service.require(testbed.cluster(), namespace);
+                    return PromqlApi.through(path -> service.get(testbed.cluster(), namespace, path));
+                })
+                .orElseGet(() -> PromqlApi.at(query.url().orElseThrow(), ProxyVariables.ofProcess()));
+        return new QueryCheck(() -> api.values(query.text()), query.atLeast(), query.atMost());
+    }
+
+    private UserProgram program(ContainerSpec spec, Map<String, String> more, boolean interactive) {
+        var containers = testbed.userContainers()
+                .orElseThrow(() -> spec.place()
+                        .problem(
+                                "the testbed " + testbed.name() + " cannot run containers",
+                                "Use a k3s or kind testbed."));
+        var environment = new TreeMap<>(spec.environment(testbed.cluster(), namespace));
+        environment.putAll(more);
+        var program = containers.program(new UserContainers.ContainerRequest(
+                replaced.getOrDefault(spec.image(), spec.image()),
+                spec.command(),
+                environment,
+                spec.files(),
+                interactive,
+                namespace,
+                testbed.cluster().serviceAddress("kube-system", "kube-dns")));
+        return listener -> {
+            try {
+                return program.start(listener);
+            } catch (Problem failed) {
+                throw spec.place()
+                        .problem("cannot start the container: " + failed.getMessage(), "Check 'image' and 'command'.");
+            }
+        };
+    }
+}

@@ -1,0 +1,78 @@
+package aeterna.chaos.workload;
+
+import aeterna.chaos.model.Op;
+import java.time.Duration;
+import java.util.OptionalInt;
+import java.util.Set;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * One line of a container client's output.
+ *
+ * @param took the difference between its end and its start; the client's clock is used for nothing else
+ * @param copies how often the key is stored; only in the result of a successful {@code find}
+ */
+record OperationLine(String key, Duration took, Op.Outcome outcome, String error, OptionalInt copies) {
+    private static final Set<String> FIELDS = Set.of("key", "start", "end", "outcome", "error", "copies");
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .build();
+
+    /** @throws IllegalArgumentException with what is wrong with the line */
+    static OperationLine parse(String line) {
+        JsonNode json;
+        try {
+            json = JSON.readTree(line);
+        } catch (JacksonException malformed) {
+            throw new IllegalArgumentException(
+                    "it is not valid JSON, and logs belong on the standard error", malformed);
+        }
+        require(json.isObject(), "it is not a JSON object");
+        for (var field : json.propertyNames()) {
+            if (!FIELDS.contains(field)) {
+                throw new IllegalArgumentException("the field '" + ProgramOutput.shown(field) + "' is unknown");
+            }
+        }
+        require(json.path("key").isString(), "'key' must be a string");
+        require(json.path("start").isNumber() && json.path("end").isNumber(), "'start' and 'end' must be numbers");
+        var seconds = json.get("end").asDouble(Double.NaN) - json.get("start").asDouble(Double.NaN);
+        require(seconds >= 0, "'end' is before 'start'");
+        var outcome = outcome(json.path("outcome").asString(""));
+        var error = json.path("error");
+        require(!json.hasNonNull("error") || error.isString(), "'error' must be a string");
+        var text = error.isString() && !error.asString().isBlank() ? ProgramOutput.shown(error.asString()) : "";
+        require(outcome != Op.Outcome.OK || text.isEmpty(), "it has an 'error' although its outcome is ok");
+        var copies = json.path("copies");
+        require(!json.hasNonNull("copies") || (copies.isInt() && copies.asInt() >= 0), "'copies' must be 0 or more");
+        return new OperationLine(
+                json.get("key").asString(),
+                Duration.ofNanos((long) (seconds * 1e9)),
+                outcome,
+                outcome != Op.Outcome.OK && text.isEmpty() ? "the client gave no error message" : text,
+                copies.isInt() ? OptionalInt.of(copies.asInt()) : OptionalInt.empty());
+    }
+
+    boolean ok() {
+        return outcome == Op.Outcome.OK;
+    }
+
+    private static Op.Outcome outcome(String text) {
+        return switch (text) {
+            case "ok" -> Op.Outcome.OK;
+            case "fail" -> Op.Outcome.FAIL;
+            case "unknown" -> Op.Outcome.UNKNOWN;
+            default -> throw new IllegalArgumentException("'outcome' must be ok, fail or unknown");
+        };
+    }
+
+    private static void require(boolean condition, String otherwise) {
+        if (!condition) {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+}

@@ -1,0 +1,110 @@
+package aeterna.chaos.workload;
+
+import aeterna.chaos.cluster.UserProgram;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.OptionalInt;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.apache.commons.lang3.StringUtils;
+
+/** Splits a program's output into lines, and keeps the last ones for messages. Its memory is bounded. */
+final class ProgramOutput implements UserProgram.ProgramListener {
+    /** A longer line is split. */
+    static final int LONGEST_LINE = 64 * 1024;
+
+    private static final int KEPT_LINES = 3;
+    private static final int SHOWN_CHARACTERS = 200;
+
+    private final Deque<String> last = new ArrayDeque<>();
+    private final LineSplitter out;
+    private final LineSplitter err = new LineSplitter(this::keep);
+    private final BiConsumer<OptionalInt, String> ended;
+
+    /**
+     * Keeps the end of both streams.
+     *
+     * @param ended gets the exit code, if it is known, and a phrase such as {@code exited with code 1 (last output: …)}
+     */
+    ProgramOutput(BiConsumer<OptionalInt, String> ended) {
+        this.ended = ended;
+        out = new LineSplitter(this::keep);
+    }
+
+    /** Passes the lines of the standard output on, and keeps only the end of the standard error. */
+    ProgramOutput(Consumer<String> lines, BiConsumer<OptionalInt, String> ended) {
+        this.ended = ended;
+        out = new LineSplitter(lines);
+    }
+
+    @Override
+    public void stdout(byte[] chunk) {
+        out.add(chunk);
+    }
+
+    @Override
+    public void stderr(byte[] chunk) {
+        err.add(chunk);
+    }
+
+    @Override
+    public void exited(int code) {
+        out.flush();
+        err.flush();
+        ended.accept(OptionalInt.of(code), "exited with code " + code + tail());
+    }
+
+    @Override
+    public void lost(String why) {
+        ended.accept(OptionalInt.empty(), "was disconnected: " + why + tail());
+    }
+
+    /** The last lines, to append to a message; empty if there are none. */
+    synchronized String tail() {
+        return last.isEmpty() ? "" : " (last output: " + String.join(" | ", last) + ")";
+    }
+
+    /** A program's text, short and without control characters. */
+    static String shown(String text) {
+        return StringUtils.abbreviate(text.strip(), SHOWN_CHARACTERS).replaceAll("\\p{Cc}", " ");
+    }
+
+    private synchronized void keep(String line) {
+        last.addLast(shown(line));
+        if (last.size() > KEPT_LINES) {
+            last.removeFirst();
+        }
+    }
+
+    /** Skips blank lines. One stream is delivered by one thread at a time. */
+    private record LineSplitter(Consumer<String> lines, ByteArrayOutputStream partial) {
+        LineSplitter(Consumer<String> lines) {
+            this(lines, new ByteArrayOutputStream());
+        }
+
+        void add(byte[] chunk) {
+            var start = 0;
+            for (var i = 0; i < chunk.length; i++) {
+                if (chunk[i] == '\n') {
+                    partial.write(chunk, start, i - start);
+                    flush();
+                    start = i + 1;
+                }
+            }
+            partial.write(chunk, start, chunk.length - start);
+            if (partial.size() > LONGEST_LINE) {
+                flush();
+            }
+        }
+
+        void flush() {
+            var line = partial.toString(StandardCharsets.UTF_8);
+            partial.reset();
+            if (!line.isBlank()) {
+                lines.accept(line);
+            }
+        }
+    }
+}
