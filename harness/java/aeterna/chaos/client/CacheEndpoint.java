@@ -2,6 +2,7 @@ package aeterna.chaos.client;
 
 import aeterna.chaos.model.Op;
 import java.io.IOException;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,10 +19,12 @@ import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.DefaultJedisSocketFactory;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.Response;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.params.ScanParams;
@@ -55,17 +58,24 @@ public class CacheEndpoint implements OwnEndpoint {
     private final HostAndPort address;
     private final Optional<SqlEndpoint.Login> login;
     private final Duration timeout;
+    private final Optional<TlsSockets> tls;
 
     /**
      * @param name as in reports
      * @param address host and port, such as {@code 127.0.0.1:30379}
      */
     public CacheEndpoint(String name, String address) {
-        this(name, address, Optional.empty(), Timeouts.QUESTION);
+        this(name, address, Optional.empty(), Timeouts.QUESTION, Optional.empty());
     }
 
     /** @param login an empty user is the one that every server has */
-    CacheEndpoint(String name, String address, Optional<SqlEndpoint.Login> login, Duration deadline) {
+    CacheEndpoint(
+            String name,
+            String address,
+            Optional<SqlEndpoint.Login> login,
+            Duration deadline,
+            Optional<TlsSettings> tls) {
+        this.tls = tls.map(TlsSockets::new);
         this.name = name;
         this.address = HostAndPort.from(address);
         this.login = login;
@@ -203,7 +213,23 @@ public class CacheEndpoint implements OwnEndpoint {
                 .socketTimeoutMillis(Math.toIntExact(Math.max(1, silence.toMillis())));
         login.ifPresent(known ->
                 settings.user(known.user().isEmpty() ? null : known.user()).password(known.password()));
-        return new Connection(address, settings.build());
+        var config = settings.build();
+        var plain = new DefaultJedisSocketFactory(address, config);
+        try {
+            return new Connection(() -> secured(plain.createSocket()), config);
+        } catch (JedisDataException refused) {
+            // A server that does not know AUTH quotes its arguments.
+            var passwords = login.stream().map(SqlEndpoint.Login::password).toList();
+            throw new JedisDataException(new Redaction(passwords).of(said(refused)));
+        }
+    }
+
+    private Socket secured(Socket socket) {
+        try {
+            return tls.isPresent() ? tls.get().secure(socket) : socket;
+        } catch (IOException failed) {
+            throw new JedisConnectionException("the TLS handshake failed", failed);
+        }
     }
 
     private static String said(Exception failed) {

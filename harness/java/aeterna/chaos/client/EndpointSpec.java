@@ -10,10 +10,11 @@ import java.util.Optional;
  *
  * @param name as in reports
  * @param address host and port
- * @param dialogue what is said over HTTP; of no meaning to other protocols
+ * @param dialogue the HTTP requests; for gRPC, the metadata, and the service name as the path; of no meaning to other protocols
  * @param login for PostgreSQL, and for Redis where it asks for one; there an empty user is the one that every server has
  * @param exchange what is sent and expected over plain TCP; of no meaning to other protocols
  * @param deadline the client's deadline: steady checks wait at least that long for an answer
+ * @param transport TLS and the HTTP version
  */
 public record EndpointSpec(
         String name,
@@ -22,7 +23,20 @@ public record EndpointSpec(
         Dialogue dialogue,
         Optional<SqlEndpoint.Login> login,
         TcpEndpoint.TcpExchange exchange,
-        Duration deadline) {
+        Duration deadline,
+        Transport transport) {
+    /** One in plain text. */
+    public EndpointSpec(
+            String name,
+            Protocol protocol,
+            String address,
+            Dialogue dialogue,
+            Optional<SqlEndpoint.Login> login,
+            TcpEndpoint.TcpExchange exchange,
+            Duration deadline) {
+        this(name, protocol, address, dialogue, login, exchange, deadline, Transport.PLAIN);
+    }
+
     /** One with the default timeouts, which sends nothing over plain TCP. */
     public EndpointSpec(
             String name, Protocol protocol, String address, Dialogue dialogue, Optional<SqlEndpoint.Login> login) {
@@ -34,7 +48,8 @@ public record EndpointSpec(
         HTTP,
         POSTGRES,
         REDIS,
-        TCP;
+        TCP,
+        GRPC;
 
         /** As a stack's file has it. */
         @Override
@@ -46,10 +61,15 @@ public record EndpointSpec(
     /** The way in, taken from where this process is. */
     public OwnEndpoint endpoint() {
         return switch (protocol) {
-            case HTTP -> new TemplateEndpoint(name, "http://" + address, dialogue, deadline);
-            case POSTGRES -> new SqlEndpoint(name, address, login.orElseThrow(), true, deadline);
-            case REDIS -> new RedisEndpoint(name, address, login, deadline);
-            case TCP -> new TcpEndpoint(name, address, exchange, deadline);
+            case HTTP -> {
+                var http = HttpTransport.of(transport);
+                yield new TemplateEndpoint(name, http.url(address), dialogue, deadline, http);
+            }
+            case POSTGRES -> new SqlEndpoint(name, address, login.orElseThrow(), true, deadline, transport.tls());
+            case REDIS -> new RedisEndpoint(name, address, login, deadline, transport.tls());
+            case TCP -> new TcpEndpoint(name, address, exchange, deadline, transport.tls());
+            case GRPC ->
+                new GrpcEndpoint(name, address, dialogue.path().substring(1), dialogue.headers(), deadline, transport);
         };
     }
 

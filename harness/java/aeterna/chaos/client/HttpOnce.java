@@ -13,11 +13,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import okhttp3.Call;
 import okhttp3.ConnectionPool;
-import okhttp3.ConnectionSpec;
 import okhttp3.EventListener;
 import okhttp3.MediaType;
 import okhttp3.OkHttpClient;
-import okhttp3.Protocol;
 import okhttp3.Request;
 import okhttp3.RequestBody;
 import okhttp3.Response;
@@ -25,7 +23,7 @@ import okhttp3.WebSocket;
 import okhttp3.WebSocketListener;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Sends the plain HTTP requests of one client, each exactly once: no retries, redirects or parallel connection attempts. Thread-safe. */
+/** Sends the HTTP requests of one client, each exactly once: no retries, redirects or parallel connection attempts. Thread-safe. */
 public final class HttpOnce implements AutoCloseable {
     public static final JsonMapper JSON = JsonMapper.shared();
 
@@ -37,19 +35,26 @@ public final class HttpOnce implements AutoCloseable {
     private static final Pattern TAKEN = Pattern.compile("already|duplicate|unique", Pattern.CASE_INSENSITIVE);
 
     private final OkHttpClient http;
+    private final Optional<Http2Connections> http2;
+    private final Redaction redaction;
     /** A client's deadline is always the same: making the patient client anew for every request would cost more than asking. */
     private final Map<List<Duration>, OkHttpClient> patient = new ConcurrentHashMap<>();
 
+    /** For plain HTTP/1.1. */
     public HttpOnce(Op.Connection connection) {
+        this(connection, HttpTransport.of(Transport.PLAIN));
+    }
+
+    HttpOnce(Op.Connection connection, HttpTransport transport) {
+        http2 = transport.http2() ? Optional.of(new Http2Connections(connection)) : Optional.empty();
+        redaction = transport.redaction();
         // A pool that keeps nothing makes every request connect anew. Its time says how often it looks.
         var kept = connection == Op.Connection.NEW ? 0 : EndpointTraits.DEFAULT.maxInFlight();
-        http = new OkHttpClient.Builder()
+        http = transport
+                .builder()
                 .connectionPool(new ConnectionPool(kept, 5, TimeUnit.MINUTES))
                 // What is asked is on this machine; a proxy of the user's would be measured instead.
                 .proxy(Proxy.NO_PROXY)
-                .protocols(List.of(Protocol.HTTP_1_1))
-                // Only http addresses are asked; this spares reading all the machine's trusted certificates each time.
-                .connectionSpecs(List.of(ConnectionSpec.CLEARTEXT))
                 .retryOnConnectionFailure(false)
                 .followRedirects(false)
                 .followSslRedirects(false)
@@ -65,21 +70,47 @@ public final class HttpOnce implements AutoCloseable {
         Reply of(Response response, String body);
     }
 
+    /** Reads a response to its end. */
+    @FunctionalInterface
+    interface ResponseReader<T> {
+        T read(Response response) throws IOException;
+    }
+
     public static RequestBody json(Object value) {
         return RequestBody.create(JSON.writeValueAsBytes(value), JSON_TEXT);
     }
 
     /** What came of it; without a complete answer it is UNKNOWN, or FAIL when it was never sent. */
     public Reply send(Request bare, Duration within, Meaning meaning) {
+        return exchange(
+                bare, within, response -> meaning.of(response, response.body().string()));
+    }
+
+    /** Like {@link #send}, for a body that is not text. */
+    Reply exchange(Request bare, Duration within, ResponseReader<Reply> reader) {
         var departure = new Departure();
         var request = bare.newBuilder().tag(Departure.class, departure).build();
-        try (var response =
-                within(within, Timeouts.connect(within)).newCall(request).execute()) {
-            return complete(response, meaning);
+        try {
+            return redaction.reply(call(within(within, Timeouts.connect(within)), request, response -> {
+                departure.status = response.code();
+                return reader.read(response);
+            }));
         } catch (IOException broken) {
-            var error = broken.getClass().getSimpleName() + ": " + broken.getMessage();
+            var error = redaction.of((departure.status == 0
+                            ? broken.getClass().getSimpleName()
+                            : "HTTP " + departure.status + " with a truncated body")
+                    + ": " + broken.getMessage());
             return departure.left ? Reply.unknown(error) : Reply.fail("not sent: " + error);
         }
+    }
+
+    private <T> T call(OkHttpClient client, Request request, ResponseReader<T> reader) throws IOException {
+        Http2Connections.HttpExchange<T> exchange = chosen -> {
+            try (var response = chosen.newCall(request).execute()) {
+                return reader.read(response);
+            }
+        };
+        return http2.isPresent() ? http2.get().run(client, exchange) : exchange.with(client);
     }
 
     /**
@@ -88,13 +119,13 @@ public final class HttpOnce implements AutoCloseable {
      * @throws IOException when there is no answer, or another
      */
     public String fetch(Request request, Duration within) throws IOException {
-        try (var response = within(within).newCall(request).execute()) {
+        return call(within(within), request, response -> {
             var text = response.body().string();
             if (response.code() != 200) {
                 throw another(request, response.code(), text);
             }
             return text;
-        }
+        });
     }
 
     /**
@@ -103,7 +134,7 @@ public final class HttpOnce implements AutoCloseable {
      * @throws IOException when there is no answer, another one, or one that breaks off
      */
     Optional<String> find(Request request, Duration within) throws IOException {
-        try (var response = within(within).newCall(request).execute()) {
+        return call(within(within), request, response -> {
             var text = response.body().string();
             if (response.isSuccessful()) {
                 return Optional.of(text);
@@ -112,11 +143,11 @@ public final class HttpOnce implements AutoCloseable {
                 return Optional.empty();
             }
             throw another(request, response.code(), text);
-        }
+        });
     }
 
-    private static IOException another(Request request, int code, String text) {
-        return new IOException(request.method() + " " + request.url() + " answered " + said(code, text));
+    private IOException another(Request request, int code, String text) {
+        return new IOException(request.method() + " " + request.url() + " answered " + redaction.of(said(code, text)));
     }
 
     /**
@@ -143,14 +174,6 @@ public final class HttpOnce implements AutoCloseable {
                 && !TAKEN.matcher(body).find();
     }
 
-    private static Reply complete(Response response, Meaning meaning) {
-        try {
-            return meaning.of(response, response.body().string());
-        } catch (IOException truncated) {
-            return Reply.unknown("HTTP " + response.code() + " with a truncated body: " + truncated.getMessage());
-        }
-    }
-
     /** The same client, over the same connections, with that patience. */
     private OkHttpClient within(Duration within) {
         return within(within, Timeouts.CONNECT);
@@ -172,11 +195,15 @@ public final class HttpOnce implements AutoCloseable {
     public void close() {
         http.dispatcher().executorService().shutdown();
         http.connectionPool().evictAll();
+        http2.ifPresent(Http2Connections::close);
     }
 
     /** Whether any byte of a request went out: before that, it certainly had no effect. */
     private static final class Departure {
         volatile boolean left;
+
+        /** The status of its response; 0 until that arrives. */
+        int status;
     }
 
     private static final class Departures extends EventListener {

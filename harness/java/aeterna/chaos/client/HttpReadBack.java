@@ -33,6 +33,7 @@ final class HttpReadBack {
     private final Write write;
     private final Function<String, Request> request;
     private final Duration timeout;
+    private final HttpTransport transport;
     private final NavigableSet<String> sent = new ConcurrentSkipListSet<>();
     private final Map<String, KeySighting> found = new ConcurrentHashMap<>();
 
@@ -43,7 +44,8 @@ final class HttpReadBack {
     private final Map<String, Integer> echoesByPrefix = new ConcurrentHashMap<>();
 
     /** @param request makes the request that reads a key */
-    HttpReadBack(Write write, Function<String, Request> request, Duration timeout) {
+    HttpReadBack(Write write, Function<String, Request> request, Duration timeout, HttpTransport transport) {
+        this.transport = transport;
         this.write = write;
         this.request = request;
         this.timeout = timeout;
@@ -114,7 +116,7 @@ final class HttpReadBack {
 
     /** How often the answer for a key names it. */
     int mentions(String key) throws IOException {
-        try (var http = new HttpOnce(Op.Connection.NEW)) {
+        try (var http = new HttpOnce(Op.Connection.NEW, transport)) {
             return sighting(http, key).mentions();
         }
     }
@@ -135,7 +137,7 @@ final class HttpReadBack {
         var failure = new AtomicReference<IOException>();
         var free = new Semaphore(0);
         var slots = 0;
-        try (var http = new HttpOnce(Op.Connection.REUSED)) {
+        try (var http = new HttpOnce(Op.Connection.REUSED, transport)) {
             for (var key : keys) {
                 if (slots >= concurrency) {
                     free.acquire();

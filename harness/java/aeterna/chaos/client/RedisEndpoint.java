@@ -21,8 +21,13 @@ final class RedisEndpoint extends CacheEndpoint {
     private static final Pattern ADDRESS = Pattern.compile("\\bladdr=\\[?([^\\s\\]]+?)]?:\\d+");
 
     /** @param address host and port, such as {@code 127.0.0.1:30801} */
-    RedisEndpoint(String name, String address, Optional<SqlEndpoint.Login> login, Duration deadline) {
-        super(name, address, login, deadline);
+    RedisEndpoint(
+            String name,
+            String address,
+            Optional<SqlEndpoint.Login> login,
+            Duration deadline,
+            Optional<TlsSettings> tls) {
+        super(name, address, login, deadline, tls);
     }
 
     /** The server's end of the connection, which is its pod's address. */

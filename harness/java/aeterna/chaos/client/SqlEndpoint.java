@@ -13,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -46,6 +47,7 @@ public class SqlEndpoint implements OwnEndpoint {
     private final Login login;
     private final boolean writable;
     private final Duration timeout;
+    private final Optional<String> tls;
 
     /**
      * A writable endpoint.
@@ -58,6 +60,12 @@ public class SqlEndpoint implements OwnEndpoint {
     }
 
     SqlEndpoint(String name, String address, Login login, boolean writable, Duration deadline) {
+        this(name, address, login, writable, deadline, Optional.empty());
+    }
+
+    SqlEndpoint(
+            String name, String address, Login login, boolean writable, Duration deadline, Optional<TlsSettings> tls) {
+        this.tls = tls.map(HttpOnce.JSON::writeValueAsString);
         this.name = name;
         url = "jdbc:postgresql://" + address + "/" + login.database();
         this.login = login;
@@ -71,7 +79,13 @@ public class SqlEndpoint implements OwnEndpoint {
     }
 
     /** An application's credentials. Do not use a superuser, which bypasses the connection limits that applications have. */
-    public record Login(String user, String password, String database) {}
+    public record Login(String user, String password, String database) {
+        /** Omits the password. */
+        @Override
+        public String toString() {
+            return "Login[user=" + user + ", database=" + database + "]";
+        }
+    }
 
     @Override
     @API(status = INTERNAL)
@@ -170,7 +184,12 @@ public class SqlEndpoint implements OwnEndpoint {
         settings.setProperty("tcpKeepAlive", "true");
         // Behind a transaction pooler the next transaction may run where a named statement was never prepared.
         settings.setProperty("prepareThreshold", "0");
-        settings.setProperty("sslmode", "disable");
+        // With "require" the driver never falls back to plain text, and leaves verification to the factory.
+        settings.setProperty("sslmode", tls.isPresent() ? "require" : "disable");
+        tls.ifPresent(json -> {
+            settings.setProperty("sslfactory", TlsSockets.class.getName());
+            settings.setProperty("sslfactoryarg", json);
+        });
         settings.setProperty("gssEncMode", "disable");
         settings.setProperty("targetServerType", "any");
         var connection = new Driver().connect(url, settings);

@@ -9,6 +9,7 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A server of an unknown protocol. A request opens a connection and succeeds once the server sends something: the kernel accepts
@@ -29,6 +30,7 @@ public final class TcpEndpoint implements OwnEndpoint {
     private final int port;
     private final TcpExchange exchange;
     private final Duration timeout;
+    private final Optional<TlsSockets> tls;
 
     /**
      * One for a server that speaks first.
@@ -42,6 +44,11 @@ public final class TcpEndpoint implements OwnEndpoint {
 
     /** @param deadline the client's deadline: {@link #ping} waits at least that long */
     public TcpEndpoint(String name, String address, TcpExchange exchange, Duration deadline) {
+        this(name, address, exchange, deadline, Optional.empty());
+    }
+
+    TcpEndpoint(String name, String address, TcpExchange exchange, Duration deadline, Optional<TlsSettings> tls) {
+        this.tls = tls.map(TlsSockets::new);
         var colon = address.lastIndexOf(':');
         this.name = name;
         host = address.substring(0, colon);
@@ -101,8 +108,10 @@ public final class TcpEndpoint implements OwnEndpoint {
         try (var socket = new Socket()) {
             socket.connect(new InetSocketAddress(host, port), millis);
             socket.setSoTimeout(millis);
-            socket.getOutputStream().write(exchange.send().getBytes(StandardCharsets.ISO_8859_1));
-            return answer(socket, within);
+            try (var stream = tls.isPresent() ? tls.get().secure(socket) : socket) {
+                stream.getOutputStream().write(exchange.send().getBytes(StandardCharsets.ISO_8859_1));
+                return answer(stream, within);
+            }
         } catch (IOException broken) {
             return Reply.fail(broken.getClass().getSimpleName() + ": " + broken.getMessage());
         }

@@ -30,6 +30,7 @@ public final class TemplateEndpoint implements OwnEndpoint {
     private final HttpUrl root;
     private final Dialogue dialogue;
     private final Duration timeout;
+    private final HttpTransport transport;
     private final Optional<HttpReadBack> readBack;
 
     /**
@@ -42,6 +43,11 @@ public final class TemplateEndpoint implements OwnEndpoint {
 
     /** @param deadline the client's deadline: steady checks wait at least that long for an answer */
     public TemplateEndpoint(String name, String address, Dialogue dialogue, Duration deadline) {
+        this(name, address, dialogue, deadline, HttpTransport.of(Transport.PLAIN));
+    }
+
+    TemplateEndpoint(String name, String address, Dialogue dialogue, Duration deadline, HttpTransport transport) {
+        this.transport = transport;
         this.name = name;
         this.root = HttpUrl.get(address);
         this.dialogue = dialogue;
@@ -50,7 +56,8 @@ public final class TemplateEndpoint implements OwnEndpoint {
                 .map(write -> new HttpReadBack(
                         write,
                         key -> request(write.readBack(), key).get().build(),
-                        Timeouts.longer(READ_BACK, deadline)));
+                        Timeouts.longer(READ_BACK, deadline),
+                        transport));
     }
 
     /**
@@ -108,7 +115,7 @@ public final class TemplateEndpoint implements OwnEndpoint {
 
     @Override
     public ClientSession open(Op.Connection connection) {
-        return new TemplateSession(new HttpOnce(connection));
+        return new TemplateSession(new HttpOnce(connection, transport));
     }
 
     @Override

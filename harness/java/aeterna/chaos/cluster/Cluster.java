@@ -102,6 +102,11 @@ public interface Cluster extends AutoCloseable {
     /** The PodDisruptionBudgets of a namespace, by name. */
     List<DisruptionBudget> budgets(String namespace);
 
+    /** The NetworkPolicies of a namespace; none if the harness may not list them. */
+    default List<Yaml> networkPolicies(String namespace) {
+        return List.of();
+    }
+
     /** The address of a Service inside the cluster; empty when there is no such Service. */
     Optional<String> serviceAddress(String namespace, String name);
 

@@ -10,11 +10,8 @@ import aeterna.chaos.model.Words;
 import aeterna.chaos.workload.Clients;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -22,6 +19,10 @@ import java.util.Set;
 final class ClientSection {
     static final Set<String> KEYS = Set.of(
             "http",
+            "https",
+            "grpc",
+            "tls",
+            "http2",
             "postgres",
             "redis",
             "tcp",
@@ -47,8 +48,10 @@ final class ClientSection {
     /** An outage shorter than the deadline shows only as slow responses, and every request may hold a thread for that long. */
     private static final Duration MAX_DEADLINE = Duration.ofSeconds(30);
 
-    /** The HTTP client sets these itself. */
-    private static final Set<String> MANAGED_HEADERS = Set.of("content-length", "transfer-encoding");
+    private static final List<String> PROTOCOLS = List.of("http", "https", "grpc", "postgres", "redis", "tcp");
+
+    private static final String OTHER_PROTOCOLS =
+            " For any other protocol, use a container client: see docs/container-clients.md.";
 
     private static final String ID = TemplateEndpoint.ID;
 
@@ -60,27 +63,36 @@ final class ClientSection {
             throw value.problem(
                     "the client '" + name + "' has no protocol", "Write it as " + name + ": {http: \"web:8080/\"}.");
         }
-        for (var key : List.of("https", "grpc", "mysql", "kafka", "udp")) {
+        for (var key : List.of("mysql", "kafka", "udp")) {
             if (value.find(key).isPresent()) {
                 throw value.key(key)
                         .problem(
                                 "the protocol '" + key + "' is not supported",
-                                "Use http, postgres, redis or tcp, on a port without TLS.");
+                                "Use one of " + String.join(", ", PROTOCOLS) + "." + OTHER_PROTOCOLS);
             }
         }
         var client = Section.of(value, KEYS);
-        var protocols = Arrays.stream(Protocol.values())
-                .filter(protocol -> client.has(protocol.toString()))
-                .toList();
+        var protocols = PROTOCOLS.stream().filter(client::has).toList();
         if (protocols.size() != 1) {
             throw value.problem(
                     "the client '" + name + "' has " + (protocols.isEmpty() ? "no protocol" : "more than one protocol"),
-                    "Specify one of http, postgres, redis and tcp, such as http: \"web:8080/\".");
+                    "Specify one of " + String.join(", ", PROTOCOLS) + ", such as http: \"web:8080/\"."
+                            + OTHER_PROTOCOLS);
         }
-        var protocol = protocols.get(0);
-        var place = client.get(protocol.toString());
-        var address = ClientAddress.read(place, protocol, namespace);
+        var protocol = ClientAddress.protocol(protocols.get(0));
+        var place = client.get(protocols.get(0));
+        var address = ClientAddress.read(place, protocols.get(0), namespace);
         rejectUnused(client, protocol);
+        var tls = ClientTls.read(client, address, namespace);
+        if (tls.isPresent() && protocol == Protocol.POSTGRES && address.path().matches("(?i).*[?&]ssl\\w*(=.*|&.*)?")) {
+            throw place.problem("an ssl connection parameter would override 'tls'", "Remove the parameter.");
+        }
+        // PostgreSQL can authenticate a user by the client certificate alone.
+        if (protocol != Protocol.POSTGRES || tls.flatMap(ClientTls::certificate).isEmpty()) {
+            requireWith(client, "secret", "username");
+        }
+        var http2 = client.find("http2").map(ClientSection::flag).orElse(false);
+        var headers = ClientHeaders.read(client, protocol, http2, namespace);
         if (address.path().contains(ID) && !client.has("write")) {
             throw place.problem(
                     ID + " has no value in a client that does not write", "Add 'write' and 'read', or remove it.");
@@ -93,10 +105,8 @@ final class ClientSection {
                 address.port(),
                 address.path(),
                 client.find("write").map(write -> write(write, "/" + address.path(), client)),
-                client.find("headers")
-                        .map(headers -> headers(headers, client.has("secret")))
-                        .orElse(Map.of()),
-                client.find("secret").map(Yaml::text),
+                headers.fixed(),
+                client.find("secret").map(secret -> SecretKeyRef.name(secret, namespace)),
                 every(client, protocol, deadline),
                 place,
                 deadline,
@@ -107,13 +117,15 @@ final class ClientSection {
                 protocol == Protocol.TCP
                         ? new TcpExchange(bytes(client, "send"), bytes(client, "expect"))
                         : TcpExchange.GREETING,
-                credentials(client));
+                credentials(client),
+                new ClientConnection(address.namespace(), tls, http2, headers.secret()));
     }
 
     private static void rejectUnused(Section client, Protocol protocol) {
         var unused =
                 switch (protocol) {
                     case HTTP -> List.of("send");
+                    case GRPC -> List.of("write", "read", "mentions", "send", "expect", "http2");
                     case TCP ->
                         List.of(
                                 "write",
@@ -123,8 +135,9 @@ final class ClientSection {
                                 "secret",
                                 "username",
                                 "usernameKey",
-                                "passwordKey");
-                    case POSTGRES, REDIS -> List.of("write", "read", "mentions", "headers", "send", "expect");
+                                "passwordKey",
+                                "http2");
+                    case POSTGRES, REDIS -> List.of("write", "read", "mentions", "headers", "send", "expect", "http2");
                 };
         for (var key : unused) {
             if (client.has(key)) {
@@ -132,10 +145,10 @@ final class ClientSection {
             }
         }
         requireWith(client, "write", "read", "mentions");
-        requireWith(client, "secret", "username", "usernameKey", "passwordKey");
+        requireWith(client, "secret", "usernameKey", "passwordKey");
     }
 
-    private static void requireWith(Section client, String required, String... keys) {
+    static void requireWith(Section client, String required, String... keys) {
         for (var key : keys) {
             if (client.has(key) && !client.has(required)) {
                 throw client.get(key)
@@ -159,33 +172,11 @@ final class ClientSection {
                 client.find("passwordKey").map(Yaml::text).orElse(ClientCredentials.DEFAULT.passwordKey()));
     }
 
-    private static Map<String, String> headers(Yaml headers, boolean authenticated) {
-        var seen = new HashSet<String>();
-        headers.map().forEach((name, value) -> {
-            var lower = name.toLowerCase(Locale.ROOT);
-            var key = headers.key(name);
-            if (!lower.matches("[a-z0-9!#$%&'*+.^_`|~-]+")) {
-                throw key.problem("invalid header name '" + name + "'", "Use letters, digits and dashes.");
-            }
-            if (!value.text().matches("[\\t -~]*")) {
-                throw value.problem(
-                        "the value of the header '" + name + "' is not printable ASCII",
-                        "Percent-encode other characters, and remove line breaks.");
-            }
-            if (value.text().contains(ID)) {
-                throw value.problem(ID + " is not replaced in headers", "Use it in the body or the path of the write.");
-            }
-            if (!seen.add(lower)) {
-                throw key.problem("the header '" + name + "' is set twice", "Keep one. Header names ignore case.");
-            }
-            if (MANAGED_HEADERS.contains(lower)) {
-                throw key.problem("the client sets the header '" + name + "' itself", "Remove it.");
-            }
-            if (authenticated && lower.equals("authorization")) {
-                throw key.problem("both 'secret' and the header '" + name + "' are set", "Keep one of them.");
-            }
-        });
-        return headers.textMap();
+    static boolean flag(Yaml value) {
+        if (!value.text().matches("true|false")) {
+            throw value.problem("invalid value '" + value.text() + "'", "Use true or false.");
+        }
+        return value.text().equals("true");
     }
 
     private static Duration deadline(Yaml value) {

@@ -8,16 +8,19 @@ import aeterna.chaos.client.TemplateEndpoint.Write;
 import aeterna.chaos.workload.Clients;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * One entry of {@code clients} in a stack file.
  *
  * @param service the Service that the client connects to
  * @param port the number or name of the Service's port; empty if the Service has only one
- * @param path the HTTP path without its leading slash, or the database name; may be empty
+ * @param path the HTTP path without its leading slash, the database name, or the gRPC service name; may be empty
  * @param write the HTTP write request; empty for other protocols and for a client that only reads
  * @param secret the Secret with the credentials
  * @param every the interval between requests, for each of the two streams: new connections and reused ones
@@ -27,6 +30,7 @@ import java.util.TreeMap;
  * @param expected the expected response to an HTTP read
  * @param exchange the bytes that a TCP client sends and expects
  * @param credentials the keys to read from the Secret
+ * @param connection its TLS settings, the headers from Secrets, and the namespace of the Service
  */
 public record ClientSpec(
         String name,
@@ -43,7 +47,8 @@ public record ClientSpec(
         Duration latencyLimit,
         ExpectedAnswer expected,
         TcpExchange exchange,
-        ClientCredentials credentials) {
+        ClientCredentials credentials,
+        ClientConnection connection) {
     public ClientSpec {
         headers = Map.copyOf(headers);
     }
@@ -75,11 +80,24 @@ public record ClientSpec(
                 Clients.DEFAULT_DEADLINE,
                 ExpectedAnswer.SUCCESS,
                 TcpExchange.GREETING,
-                ClientCredentials.DEFAULT);
+                ClientCredentials.DEFAULT,
+                ClientConnection.PLAIN);
     }
 
-    /** A copy with another Secret. */
-    ClientSpec with(String otherSecret) {
+    /** The namespace of its Service. */
+    public String namespace(String stackNamespace) {
+        return connection.namespace().orElse(stackNamespace);
+    }
+
+    /** All Secrets that it reads, as {@code NAME} or {@code NAMESPACE/NAME}. */
+    public List<String> secrets() {
+        return Stream.concat(secret.stream(), connection.references().map(SecretKeyRef::secret))
+                .distinct()
+                .toList();
+    }
+
+    /** A copy with other names for its Secrets. */
+    ClientSpec withSecrets(UnaryOperator<String> names) {
         return new ClientSpec(
                 name,
                 protocol,
@@ -88,14 +106,15 @@ public record ClientSpec(
                 path,
                 write,
                 headers,
-                Optional.of(otherSecret),
+                secret.map(names),
                 every,
                 place,
                 deadline,
                 latencyLimit,
                 expected,
                 exchange,
-                credentials);
+                credentials,
+                connection.renamed(names));
     }
 
     /** Whether the client can write values and read them back. */
@@ -106,6 +125,10 @@ public record ClientSpec(
     /** Its HTTP requests, with the given authentication headers added. */
     Dialogue dialogue(Map<String, String> login) {
         var all = new TreeMap<>(headers);
+        // A server that has several certificates expects the same name in the handshake and in the request.
+        if (Stream.concat(headers.keySet().stream(), login.keySet().stream()).noneMatch("Host"::equalsIgnoreCase)) {
+            connection.tls().ifPresent(tls -> all.put("Host", tls.serverName()));
+        }
         all.putAll(login);
         return new Dialogue("/" + path, write, all, expected);
     }

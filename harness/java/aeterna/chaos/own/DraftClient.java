@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A client that {@code init} proposes.
@@ -40,6 +41,14 @@ record DraftClient(String service, Protocol protocol, List<DraftKey> settings, O
 
     static DraftClient of(String service, Protocol protocol, List<DraftKey> settings) {
         return new DraftClient(service, protocol, settings, Optional.empty());
+    }
+
+    DraftClient with(DraftKey key) {
+        return new DraftClient(
+                service,
+                protocol,
+                Stream.concat(settings.stream(), Stream.of(key)).toList(),
+                obstacle);
     }
 
     DraftClient blockedBy(String reason) {

@@ -61,7 +61,9 @@ final class DraftEnvironment {
     }
 
     private void readAll(String kind, String name, String prefix) {
-        data(kind, name).keySet().forEach(key -> variables.putIfAbsent(prefix + key, entry(kind, name, key)));
+        data(manifests, kind, name)
+                .keySet()
+                .forEach(key -> variables.putIfAbsent(prefix + key, entry(kind, name, key)));
     }
 
     private Optional<Variable> reference(Yaml variable, String field, String kind) {
@@ -101,10 +103,10 @@ final class DraftEnvironment {
         return new Variable(
                 Optional.of(name).filter(secret -> kind.equals("Secret")),
                 key,
-                Optional.ofNullable(data(kind, name).get(key)));
+                Optional.ofNullable(data(manifests, kind, name).get(key)));
     }
 
-    private Map<String, String> data(String kind, String name) {
+    static Map<String, String> data(OwnManifests manifests, String kind, String name) {
         try {
             return manifests.ofKind(kind).stream()
                     .filter(object -> OwnManifests.name(object).equals(name))

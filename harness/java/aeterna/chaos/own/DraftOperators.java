@@ -54,7 +54,10 @@ final class DraftOperators {
             }
             case "postgresql.acid.zalan.do" -> {
                 clients.add(DraftProtocols.tcp(
-                                name, name + ":5432", TcpGreeting.POSTGRES, "the operator requires TLS by default")
+                                name,
+                                name + ":5432",
+                                TcpGreeting.POSTGRES,
+                                "the Secret with the password depends on the user")
                         .blockedBy(
                                 "the operator's Service has no selector by default, which works only with --context"));
                 leader(resource, "cluster-name", "spilo-role=master");
@@ -94,15 +97,13 @@ final class DraftOperators {
     }
 
     private void dragonfly(String name, Yaml resource) {
-        if (resource.at("spec", "tlsSecretRef").isPresent()) {
-            clients.add(DraftProtocols.unsupported(name, name + ":6379", TcpGreeting.TLS));
-            return;
-        }
         var settings = new ArrayList<>(List.of(DraftKey.of("redis", name + ":6379")));
         resource.at("spec", "authentication", "passwordFromSecret").ifPresent(reference -> {
             reference.textAt("name").ifPresent(secret -> settings.add(DraftKey.of("secret", secret)));
             reference.textAt("key").ifPresent(key -> settings.add(DraftKey.of("passwordKey", key)));
         });
+        resource.textAt("spec", "tlsSecretRef", "name")
+                .ifPresent(secret -> settings.add(DraftTls.of(manifests, name, secret)));
         clients.add(DraftClient.of(name, Protocol.REDIS, settings));
     }
 }

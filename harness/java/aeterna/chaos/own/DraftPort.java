@@ -17,6 +17,7 @@ record DraftPort(DraftService service, Yaml port) {
         REDIS,
         KNOWN_TCP,
         HTTP,
+        HTTPS,
         GRPC,
         TLS,
         UNKNOWN,
@@ -32,6 +33,9 @@ record DraftPort(DraftService service, Yaml port) {
     private static final Pattern LOCAL_URL =
             Pattern.compile("(?<!https://)(?:localhost|127\\.0\\.0\\.1):(\\d+)(/[\\w./-]*)");
 
+    private static final Pattern GRPC_COMMAND = Pattern.compile("(?s)grpc[_-]health[_-]probe.*?-addr[=\\s]\\S*:(\\d+)");
+    private static final Pattern GRPC_TLS = Pattern.compile("\\s--?tls(\\s|$|=true)");
+
     String address() {
         return service.name() + ":" + number();
     }
@@ -42,10 +46,14 @@ record DraftPort(DraftService service, Yaml port) {
 
     /** The number and the name of the container port that it forwards to. */
     Set<String> target() {
-        var target = port.textAt("targetPort").orElse(number());
+        return aliases(port.textAt("targetPort").orElse(number()), service.containers());
+    }
+
+    /** The number and the name of a container port, given either. */
+    static Set<String> aliases(String target, List<Yaml> containers) {
         return Set.copyOf(Stream.concat(
                         Stream.of(target),
-                        service.containers().stream()
+                        containers.stream()
                                 .flatMap(container -> container.listAt("ports").stream())
                                 .map(declared -> Stream.of("name", "containerPort")
                                         .flatMap(key -> declared.textAt(key).stream())
@@ -85,12 +93,34 @@ record DraftPort(DraftService service, Yaml port) {
                 .toList();
     }
 
-    private boolean named(String pattern) {
+    boolean named(String pattern) {
         return words().stream().anyMatch(word -> word.matches(pattern));
     }
 
     Optional<TcpGreeting> greeting() {
         return TcpGreeting.of(words());
+    }
+
+    /** Whether it expects TLS. The kubelet's probes are the best evidence, and its gRPC probes never use TLS. */
+    boolean tls() {
+        return probe("httpGet")
+                .map(probe -> probe.textAt("scheme").orElse("HTTP").equalsIgnoreCase("HTTPS"))
+                .orElseGet(() -> probe("grpc").isEmpty()
+                        && (named("https|m?tls|ssl|wss|websecure|grpcs|rediss|443|[689]443")
+                                || healthCommand()
+                                        .filter(GRPC_TLS.asPredicate())
+                                        .isPresent()));
+    }
+
+    /** The words of a readiness probe that runs {@code grpc_health_probe} on this port. */
+    Optional<String> healthCommand() {
+        var target = target();
+        return service.containers().stream()
+                .flatMap(container -> container.at("readinessProbe", "exec").stream())
+                .map(Yaml::words)
+                .filter(words ->
+                        GRPC_COMMAND.matcher(words).results().anyMatch(found -> target.contains(found.group(1))))
+                .findFirst();
     }
 
     PortUse traffic() {
@@ -104,14 +134,12 @@ record DraftPort(DraftService service, Yaml port) {
         if (named("webhooks?|admission") || service.servesApiServer()) {
             return PortUse.WEBHOOK;
         }
-        var scheme = probe("httpGet").map(probe -> probe.textAt("scheme").orElse("HTTP"));
-        if (scheme.map("HTTPS"::equalsIgnoreCase).orElseGet(() -> named("https|tls|ssl|wss|websecure|443|[689]443"))) {
-            return PortUse.TLS;
+        if (probe("httpGet").isPresent() || (commandPath().isPresent() && !tls())) {
+            return tls() ? PortUse.HTTPS : PortUse.HTTP;
         }
-        if (scheme.isPresent() || commandPath().isPresent()) {
-            return PortUse.HTTP;
-        }
-        if (named("grpc.*|h2c|50051") || probe("grpc").isPresent()) {
+        if (named("grpc.*|50051")
+                || probe("grpc").isPresent()
+                || healthCommand().isPresent()) {
             return PortUse.GRPC;
         }
         if (greeting().isPresent()) {
@@ -120,9 +148,14 @@ record DraftPort(DraftService service, Yaml port) {
         if (named("[56]432|postgres.*|pgbouncer")) {
             return PortUse.POSTGRES;
         }
-        if (named("6379|redis|valkey")) {
+        if (named("6379|rediss?|valkey")) {
             return PortUse.REDIS;
         }
-        return words().stream().anyMatch(HTTP_WORDS::contains) ? PortUse.HTTP : PortUse.UNKNOWN;
+        var http = named("h2c|http2|https|wss|websecure|443|[689]443")
+                || words().stream().anyMatch(HTTP_WORDS::contains);
+        if (tls()) {
+            return http ? PortUse.HTTPS : PortUse.TLS;
+        }
+        return http ? PortUse.HTTP : PortUse.UNKNOWN;
     }
 }

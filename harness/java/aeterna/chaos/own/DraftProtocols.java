@@ -4,10 +4,12 @@ import aeterna.chaos.client.EndpointSpec.Protocol;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.own.DraftClient.DraftKey;
 import aeterna.chaos.own.DraftEnvironment.Variable;
+import aeterna.chaos.own.DraftPort.PortUse;
 import aeterna.chaos.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Proposes the client for a Service port. Where no client supports the protocol, it falls back to {@code tcp} and gives the reason. */
@@ -15,17 +17,31 @@ final class DraftProtocols {
     private static final String REPLICA = "the Service may route to a replica, so this client does not write";
     private static final String NO_SECRET = "no Secret with the password was found";
 
+    private static final Pattern CHECKED = Pattern.compile("-service[=\\s](\\S+)");
+
     private DraftProtocols() {}
 
     static DraftClient client(DraftPort port) {
+        var client = withoutTls(port);
+        // A tcp client sends its own ClientHello to an unknown protocol, and PostgreSQL answers in plain text first.
+        var plain = port.traffic() == PortUse.TLS
+                || (port.traffic() == PortUse.POSTGRES && client.protocol() == Protocol.TCP);
+        return port.tls() && !plain ? client.with(DraftTls.of(port.service())) : client;
+    }
+
+    private static DraftClient withoutTls(DraftPort port) {
         var name = port.service().name();
         return switch (port.traffic()) {
             case POSTGRES -> postgres(port);
             case REDIS -> redis(port);
-            case HTTP -> http(port);
+            case HTTP ->
+                port.named("h2c|http2")
+                        ? http(port, "http").with(new DraftKey("http2", "true", ""))
+                        : http(port, "http");
+            case HTTPS -> http(port, "https");
             case KNOWN_TCP -> unsupported(name, port.address(), port.greeting().orElseThrow());
-            case GRPC -> unsupported(name, port.address(), TcpGreeting.GRPC);
-            case TLS -> unsupported(name, port.address(), TcpGreeting.TLS);
+            case GRPC -> grpc(port);
+            case TLS -> tcp(name, port.address(), TcpGreeting.TLS, "the protocol inside it is unknown");
             case UNKNOWN, METRICS, WEBHOOK, UDP ->
                 DraftClient.of(
                                 name,
@@ -49,22 +65,40 @@ final class DraftProtocols {
         return DraftClient.of(service, Protocol.TCP, settings);
     }
 
-    private static DraftClient http(DraftPort port) {
+    private static DraftClient grpc(DraftPort port) {
+        var probe = port.probe("grpc");
+        var checked = probe.flatMap(found -> found.textAt("service"))
+                .or(() -> port.healthCommand()
+                        .flatMap(words -> CHECKED.matcher(words)
+                                .results()
+                                .map(found -> found.group(1))
+                                .findFirst()))
+                .filter(name -> name.matches("[\\w.-]+"));
+        var address = DraftKey.of(
+                "grpc", port.address() + checked.map(name -> "/" + name).orElse(""));
+        var certain = probe.isPresent() || port.healthCommand().isPresent();
+        return DraftClient.of(
+                port.service().name(),
+                Protocol.GRPC,
+                List.of(certain ? address : address.guessed("the server has the gRPC health service")));
+    }
+
+    /** @param key {@code http} or {@code https} */
+    private static DraftClient http(DraftPort port, String key) {
         var name = port.service().name();
-        var probed = port.probe("httpGet").map(probe -> probed(port, probe));
+        var probed = port.probe("httpGet").map(probe -> probed(port, key, probe));
         return probed.filter(DraftProtocols::parses)
                 .orElseGet(() -> DraftClient.of(
                         name,
                         Protocol.HTTP,
                         List.of(DraftKey.of(
-                                        "http",
-                                        port.address() + port.commandPath().orElse("/"))
+                                        key, port.address() + port.commandPath().orElse("/"))
                                 .guessed("a path that returns 2xx"))));
     }
 
-    private static DraftClient probed(DraftPort port, Yaml probe) {
+    private static DraftClient probed(DraftPort port, String key, Yaml probe) {
         var path = probe.textAt("path").orElse("").replaceFirst("^/*", "/");
-        var settings = new ArrayList<>(List.of(DraftKey.of("http", port.address() + path)));
+        var settings = new ArrayList<>(List.of(DraftKey.of(key, port.address() + path)));
         var headers = probe.listAt("httpHeaders").stream()
                 .map(header -> DraftClient.scalar(header.textAt("name").orElse("")) + ": "
                         + DraftClient.scalar(header.textAt("value").orElse("")))

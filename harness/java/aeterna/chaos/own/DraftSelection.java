@@ -41,8 +41,9 @@ final class DraftSelection {
         all.ofKind("Service")
                 .forEach(service -> service.textAt("metadata", "namespace")
                         .filter(other -> !other.equals(namespace))
-                        .ifPresent(other ->
-                                omitted.put(OwnManifests.name(service) + "." + other, "it is in another namespace")));
+                        .ifPresent(other -> omitted.put(
+                                OwnManifests.name(service) + "." + other,
+                                "it is in another namespace. To test it, add a client with this name as its address")));
     }
 
     /** The clients, the most informative first. */
@@ -90,7 +91,10 @@ final class DraftSelection {
         if (reason.isEmpty()) {
             chosen.add(port);
             var client = DraftProtocols.client(port);
-            clients.add(DraftPolicies.obstacle(port, inCluster)
+            clients.add(ClientPolicies.obstacle(port, inCluster)
+                    .or(() -> Optional.of(
+                                    "with internalTrafficPolicy: Local, a client reaches only the pods on its own node")
+                            .filter(local -> new ServiceRouting(service.object()).nodeLocal()))
                     .map(client::blockedBy)
                     .orElse(client));
         }

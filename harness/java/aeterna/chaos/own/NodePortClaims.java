@@ -8,7 +8,24 @@ record NodePortClaims(Cluster cluster) {
     private static final String WHERE = "default";
     private static final String NAME = "aeterna-chaos-ways-in";
 
-    /** Deletes the previous stack's NodePort Services, unless it had the same clients: a client's port depends on its position. */
+    /** Takes the ports for the clients of a stack file. */
+    void take(StackFile file) {
+        take(
+                file.namespace(),
+                file.clients().stream()
+                        .map(client -> client.name()
+                                + client.connection()
+                                        .namespace()
+                                        .map(other -> "." + other)
+                                        .orElse(""))
+                        .toList());
+    }
+
+    /**
+     * Deletes the previous stack's NodePort Services, unless it had the same clients: a client's port depends on its position.
+     *
+     * @param clients each as {@code NAME}, or as {@code NAME.NAMESPACE} if its Service is in another namespace
+     */
     void take(String namespace, List<String> clients) {
         cluster.manifest("v1", "ConfigMap", WHERE, NAME)
                 .flatMap(taken -> taken.at("data"))
@@ -16,6 +33,10 @@ record NodePortClaims(Cluster cluster) {
                         || !taken.get("clients").text().equals(String.join(" ", clients)))
                 .ifPresent(taken -> {
                     for (var client : taken.get("clients").text().split(" ", -1)) {
+                        if (client.isEmpty()) {
+                            continue;
+                        }
+                        var parts = client.split("\\.", 2);
                         cluster.delete("""
                             apiVersion: v1
                             kind: Service
@@ -23,7 +44,10 @@ record NodePortClaims(Cluster cluster) {
                               name: %s
                               namespace: %s
                             """.formatted(
-                                        service(client), taken.get("namespace").text()));
+                                        service(parts[0]),
+                                        parts.length > 1
+                                                ? parts[1]
+                                                : taken.get("namespace").text()));
                     }
                 });
         cluster.apply("""

@@ -17,19 +17,21 @@ final class NodePortClients implements ClientPlacement {
         this.file = file;
         ports = new NodePortClaims(context.cluster());
         var objects = StackObjects.of(context);
+        var entryNode = context.settings().testbed().topology().controlPlane().name();
         ways = IntStream.range(0, file.clients().size())
                 .mapToObj(number -> {
                     var port = OwnPorts.all().get(number);
-                    return new NodePortEndpoint(file.clients().get(number), objects, port, context.address(port));
+                    return new NodePortEndpoint(
+                            file.clients().get(number), objects, port, context.address(port), entryNode);
                 })
                 .toList();
     }
 
     @Override
     public void open() {
-        ports.take(
-                file.namespace(), file.clients().stream().map(ClientSpec::name).toList());
+        ports.take(file);
         ways.forEach(NodePortEndpoint::open);
+        ways.forEach(NodePortEndpoint::requireAdmitted);
     }
 
     @Override

@@ -7,22 +7,29 @@ import aeterna.chaos.client.OwnEndpoint;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.yaml.Yaml;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** A client's endpoint on a testbed: a NodePort Service with the selector of the user's Service, which is not modified. */
+/** A client's endpoint on a testbed: a NodePort Service that routes like the user's Service, which is not modified. */
 final class NodePortEndpoint implements OwnEndpoint {
     private final ClientSpec client;
     private final StackObjects objects;
     private final int nodePort;
     private final String address;
+    private final String entryNode;
     private volatile OwnEndpoint opened;
+    private volatile List<String> caveats = List.of();
     private EndpointSpec openedFrom;
 
-    /** @param address where the port of the nodes is reached: host and port */
-    NodePortEndpoint(ClientSpec client, StackObjects objects, int nodePort, String address) {
+    /**
+     * @param address the host and port at which the node port is published
+     * @param entryNode the node that the address leads to
+     */
+    NodePortEndpoint(ClientSpec client, StackObjects objects, int nodePort, String address, String entryNode) {
+        this.entryNode = entryNode;
         this.client = client;
         this.objects = objects;
         this.nodePort = nodePort;
@@ -39,27 +46,20 @@ final class NodePortEndpoint implements OwnEndpoint {
                             "the Service '" + client.service() + "' has no selector",
                             "Specify a Service that selects pods.");
         }
-        objects.cluster().apply("""
-            apiVersion: v1
-            kind: Service
-            metadata:
-              name: %s
-              namespace: %s
-              labels: {aeterna.chaos/way-in: "%s"}
-            spec:
-              type: NodePort
-              selector: {%s}
-              ports: [{port: %s, targetPort: %s, nodePort: %d}]
-            """.formatted(
-                        NodePortClaims.service(client.name()),
-                        objects.namespace(),
-                        client.name(),
-                        selector.entrySet().stream()
-                                .map(label -> "\"" + label.getKey() + "\": \"" + label.getValue() + "\"")
-                                .collect(Collectors.joining(", ")),
-                        port(service, "port"),
-                        port(service, "targetPort"),
-                        nodePort));
+        var namespace = client.namespace(objects.namespace());
+        var routing = new ServiceRouting(service);
+        if (routing.nodeLocal()
+                && objects.cluster().pods(namespace, selector).stream()
+                        .noneMatch(pod -> pod.node().equals(entryNode))) {
+            throw client.place()
+                    .problem(
+                            "the Service '" + client.service() + "' has internalTrafficPolicy: Local, and no pod on "
+                                    + entryNode + ", where clients enter the testbed",
+                            "Run one of its pods on that node, or use a client of the application that calls this Service.");
+        }
+        objects.cluster()
+                .apply(routing.nodePortService(client.name(), namespace, StackObjects.port(client, service), nodePort));
+        caveats = routing.caveats(entryNode);
         var spec = objects.endpoint(client, address);
         synchronized (this) {
             // An HTTP endpoint remembers the keys that it has to read back, so it is kept for as long as it is right.
@@ -70,10 +70,9 @@ final class NodePortEndpoint implements OwnEndpoint {
         }
     }
 
-    /** @param which {@code port}, or {@code targetPort} where that is another */
-    private String port(Yaml service, String which) {
-        var port = StackObjects.port(client, service);
-        return port.textAt(which).or(() -> port.textAt("port")).orElseThrow();
+    /** Throws a {@link Problem} if a NetworkPolicy blocks the client. */
+    void requireAdmitted() {
+        ClientPolicies.requireAdmitted(objects, client, this, false);
     }
 
     /** What it leads to; an earlier run may have made the way. */
@@ -116,7 +115,13 @@ final class NodePortEndpoint implements OwnEndpoint {
 
     @Override
     public EndpointTraits traits() {
-        return opened().traits();
+        var traits = opened().traits();
+        return new EndpointTraits(
+                traits.maxInFlight(),
+                traits.reusesConnections(),
+                Stream.concat(Stream.of(traits.caveat()), caveats.stream())
+                        .filter(caveat -> !caveat.isEmpty())
+                        .collect(Collectors.joining("; ")));
     }
 
     @Override

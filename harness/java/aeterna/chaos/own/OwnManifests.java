@@ -68,8 +68,19 @@ public record OwnManifests(List<Yaml> objects) {
         return manifests;
     }
 
-    private void demandServiceOf(ClientSpec client, String namespace, Objections objections) {
-        var here = in(namespace);
+    private void demandServiceOf(ClientSpec client, String stackNamespace, Objections objections) {
+        var namespace = client.namespace(stackNamespace);
+        var here = new OwnManifests(objects.stream()
+                .filter(object -> object.textAt("metadata", "namespace")
+                        .orElse(stackNamespace)
+                        .equals(namespace))
+                .toList());
+        // Every cluster has Services in these namespaces.
+        if (client.connection().namespace().isPresent()
+                && namespace.matches("default|kube-system")
+                && here.service(client.service()).isEmpty()) {
+            return;
+        }
         here.service(client.service())
                 .ifPresentOrElse(
                         service -> objections.reading(() -> StackObjects.port(client, service)),
@@ -78,8 +89,10 @@ public record OwnManifests(List<Yaml> objects) {
                                 "the manifests have no Service '" + client.service() + "' in the namespace "
                                         + namespace,
                                 service(client.service())
-                                        .flatMap(service -> service.textAt("metadata", "namespace"))
-                                        .map(other -> "It is in " + other + ". Set namespace: " + other + ".")
+                                        .map(service -> service.textAt("metadata", "namespace")
+                                                .orElse(stackNamespace))
+                                        .map(other -> "It is in " + other + ". Use " + client.service() + "." + other
+                                                + ", or set namespace: " + other + ".")
                                         .orElseGet(() -> Nearest.remedy(client.service(), here.services()))));
     }
 
@@ -122,12 +135,14 @@ public record OwnManifests(List<Yaml> objects) {
     /** A client with its Secret's name as it is there: kustomize puts a checksum behind the names of those that it makes. */
     ClientSpec fitted(ClientSpec client) {
         var secrets = names("Secret");
-        var made = client.secret().stream()
-                .filter(name -> !secrets.contains(name))
-                .map(name -> name.replaceFirst(CHECKSUM + "$", ""))
-                .flatMap(name -> secrets.stream().filter(secret -> secret.matches("\\Q" + name + "\\E" + CHECKSUM)))
-                .toList();
-        return made.size() == 1 ? client.with(made.get(0)) : client;
+        return client.withSecrets(reference -> {
+            var namespace = reference.substring(0, reference.indexOf('/') + 1);
+            var name = reference.substring(namespace.length());
+            var pattern = "\\Q" + name.replaceFirst(CHECKSUM + "$", "") + "\\E" + CHECKSUM;
+            var made =
+                    secrets.stream().filter(secret -> secret.matches(pattern)).toList();
+            return made.size() == 1 && !secrets.contains(name) ? namespace + made.get(0) : reference;
+        });
     }
 
     /** Those of one kind. */

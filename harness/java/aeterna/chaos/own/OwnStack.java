@@ -128,10 +128,7 @@ public final class OwnStack extends ComponentStack {
                 .filter(text -> DeploymentPreflight.FIRST.contains(OwnManifests.kind(Yaml.parse("manifest", text))))
                 .forEach(cluster::apply);
         // Those of a stack that was there before may be what this one's Services ask for.
-        new NodePortClaims(cluster)
-                .take(
-                        file.namespace(),
-                        file.clients().stream().map(ClientSpec::name).toList());
+        new NodePortClaims(cluster).take(file);
         new DeploymentPreflight(cluster, file, manifests, replaced).demand();
     }
 

@@ -19,6 +19,7 @@ final class PodClients implements ClientPlacement {
     PodClients(StackContext context, StackFile file) {
         this.file = file;
         objects = StackObjects.of(context);
+        file.clients().forEach(PodClients::requireInScope);
         var image = Optional.ofNullable(context.settings().images().get(Probes.IMAGE))
                 .orElseThrow(() -> new Problem(
                         "no image is specified for the client pods",
@@ -32,6 +33,34 @@ final class PodClients implements ClientPlacement {
         context.settings().testbed().tryFrom(probes.prober());
     }
 
+    /** The cluster's owner has opted in only the stack's namespace: the harness reads no objects and writes no data in others. */
+    private static void requireInScope(ClientSpec client) {
+        for (var secret : client.secrets()) {
+            if (secret.contains("/")) {
+                throw client.place()
+                        .problem(
+                                "in an existing cluster, the harness does not read the Secret " + secret
+                                        + " in another namespace",
+                                "Copy it to the stack's namespace.");
+            }
+        }
+        client.connection().namespace().ifPresent(other -> {
+            if (client.writes()) {
+                throw client.place()
+                        .problem(
+                                "in an existing cluster, a client cannot write to a Service in another namespace ("
+                                        + other + ")",
+                                "Use a client that only reads, or test the stack on a testbed.");
+            }
+            if (!client.port().matches("\\d+")) {
+                throw client.place()
+                        .problem(
+                                "in an existing cluster, the harness cannot look up the port of a Service in another namespace",
+                                "Specify the port's number, such as " + client.service() + "." + other + ":8080.");
+            }
+        });
+    }
+
     Probes probes() {
         return probes;
     }
@@ -39,16 +68,17 @@ final class PodClients implements ClientPlacement {
     @Override
     public void open() {
         probes.open(() -> file.clients().stream().map(this::planned).toList());
+        for (var client : file.clients()) {
+            ClientPolicies.requireAdmitted(objects, client, probes.endpoint(client.name()), true);
+        }
     }
 
     private PlannedClient planned(ClientSpec client) {
-        var port = StackObjects.port(client, objects.service(client));
-        return new PlannedClient(
-                objects.endpoint(
-                        client,
-                        client.service() + "." + file.namespace() + ".svc:"
-                                + port.get("port").text()),
-                file.work(client));
+        var port = client.connection().namespace().isPresent()
+                ? client.port()
+                : StackObjects.port(client, objects.service(client)).get("port").text();
+        var address = client.service() + "." + client.namespace(file.namespace()) + ".svc:" + port;
+        return new PlannedClient(objects.endpoint(client, address), file.work(client));
     }
 
     @Override

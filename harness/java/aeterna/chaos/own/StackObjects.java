@@ -1,15 +1,10 @@
 package aeterna.chaos.own;
 
 import aeterna.chaos.client.EndpointSpec;
-import aeterna.chaos.client.EndpointSpec.Protocol;
-import aeterna.chaos.client.SqlEndpoint;
 import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.stack.StackContext;
 import aeterna.chaos.yaml.Yaml;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -34,11 +29,12 @@ record StackObjects(Cluster cluster, String namespace, String kubectl) {
 
     /** The Service through which a client comes. */
     Yaml service(ClientSpec client) {
-        return cluster.manifest("v1", "Service", namespace, client.service())
+        var where = client.namespace(namespace);
+        return cluster.manifest("v1", "Service", where, client.service())
                 .orElseThrow(() -> client.place()
                         .problem(
-                                "the Service '" + client.service() + "' does not exist in the namespace " + namespace,
-                                "List the Services with: " + listing("services") + "."));
+                                "the Service '" + client.service() + "' does not exist in the namespace " + where,
+                                "List the Services with: " + kubectl + " get services -n " + where + "."));
     }
 
     /** The port of a Service that a client means. */
@@ -63,71 +59,6 @@ record StackObjects(Cluster cluster, String namespace, String kubectl) {
 
     /** A client's endpoint, with its credentials. */
     EndpointSpec endpoint(ClientSpec client, String address) {
-        return new EndpointSpec(
-                client.name(),
-                client.protocol(),
-                address,
-                client.dialogue(client.protocol() == Protocol.HTTP ? basicLogin(client) : Map.of()),
-                switch (client.protocol()) {
-                    case POSTGRES -> Optional.of(databaseLogin(client));
-                    case REDIS -> client.secret().map(name -> redisLogin(client, name));
-                    default -> Optional.empty();
-                },
-                client.exchange(),
-                client.deadline());
-    }
-
-    /** Redis often has a password and no user name. */
-    private SqlEndpoint.Login redisLogin(ClientSpec client, String name) {
-        var user = client.credentials().usernameKey().isPresent()
-                ? username(client, name)
-                : client.credentials()
-                        .username()
-                        .or(() -> found(name, "username"))
-                        .orElse("");
-        return new SqlEndpoint.Login(user, password(client, name), "");
-    }
-
-    private String username(ClientSpec client, String name) {
-        var credentials = client.credentials();
-        return credentials
-                .username()
-                .orElseGet(() -> secret(client, name, credentials.usernameKey().orElse("username")));
-    }
-
-    private String password(ClientSpec client, String name) {
-        return secret(client, name, client.credentials().passwordKey());
-    }
-
-    private Map<String, String> basicLogin(ClientSpec client) {
-        return client.secret()
-                .map(name -> username(client, name) + ":" + password(client, name))
-                .map(login -> Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)))
-                .map(login -> Map.of("Authorization", "Basic " + login))
-                .orElse(Map.of());
-    }
-
-    private SqlEndpoint.Login databaseLogin(ClientSpec client) {
-        var name = client.secret()
-                .orElseThrow(() -> client.place()
-                        .problem(
-                                "the client '" + client.name() + "' has no credentials",
-                                "Add secret: NAME, for a Secret with the keys username and password."));
-        return new SqlEndpoint.Login(username(client, name), password(client, name), client.path());
-    }
-
-    private Optional<String> found(String secret, String key) {
-        return cluster.manifest("v1", "Secret", namespace, secret)
-                .flatMap(one -> one.textAt("data", key))
-                .map(text -> new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8));
-    }
-
-    private String secret(ClientSpec client, String name, String key) {
-        return found(name, key)
-                .orElseThrow(() -> client.place()
-                        .problem(
-                                "no Secret '" + name + "' with the key '" + key + "' exists in the namespace "
-                                        + namespace,
-                                "Check 'secret'. For other key names, set 'passwordKey' and 'usernameKey'."));
+        return new ClientSecrets(cluster, namespace, client).endpoint(address);
     }
 }

@@ -13,9 +13,6 @@ record TcpGreeting(String protocol, String send) {
     static final TcpGreeting TLS = new TcpGreeting(
             "TLS", "\026\3\1\0\057\1\0\0\053\3\3" + "aeterna-chaos-tls-client-hello--" + "\0\0\4\300\057\300\053\1\0");
 
-    /** The HTTP/2 connection preface and an empty SETTINGS frame. */
-    static final TcpGreeting GRPC = new TcpGreeting("gRPC", "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0");
-
     /** A GSSENCRequest, which needs no credentials and does not start a TLS handshake. */
     static final TcpGreeting POSTGRES = new TcpGreeting("PostgreSQL", "\0\0\0\010\4\322\026\060");
 

@@ -72,7 +72,9 @@ public record ExistingCluster(String context, Map<String, String> environment, T
         return new Scope(
                 stack.file().namespace(),
                 stack.file().clients().stream()
-                        .flatMap(client -> client.secret().stream())
+                        .flatMap(client -> client.secrets().stream())
+                        // The clients refuse a Secret in another namespace.
+                        .filter(secret -> !secret.contains("/"))
                         .collect(Collectors.toSet()),
                 Removal.of(stack.losses()));
     }

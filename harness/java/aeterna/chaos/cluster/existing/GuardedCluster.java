@@ -9,6 +9,7 @@ import aeterna.chaos.cluster.EndpointsStatus;
 import aeterna.chaos.cluster.Eviction;
 import aeterna.chaos.cluster.LeaseStatus;
 import aeterna.chaos.cluster.NodeStatus;
+import aeterna.chaos.cluster.Permission;
 import aeterna.chaos.cluster.PodListener;
 import aeterna.chaos.cluster.PodParts;
 import aeterna.chaos.cluster.PodStatus;
@@ -230,6 +231,14 @@ public final class GuardedCluster implements Cluster {
     @Override
     public List<DisruptionBudget> budgets(String namespace) {
         return cluster.budgets(seen(namespace));
+    }
+
+    /** This permission is optional, because the policies only explain a failure. */
+    @Override
+    public List<Yaml> networkPolicies(String namespace) {
+        var list = new Permission(
+                seen(namespace), "networking.k8s.io", "networkpolicies", "", "list", "explaining blocked clients");
+        return api.access().permits(list) ? cluster.networkPolicies(namespace) : List.of();
     }
 
     @Override

@@ -22,6 +22,7 @@ import aeterna.chaos.model.Residue;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.yaml.Yaml;
 import io.fabric8.kubernetes.api.model.Node;
 import io.fabric8.kubernetes.api.model.NodeAddress;
 import io.fabric8.kubernetes.api.model.ServicePort;
@@ -170,6 +171,13 @@ public final class KubeCluster implements Cluster {
                 .map(DisruptionBudget::of)
                 .sorted(Comparator.comparing(DisruptionBudget::name))
                 .toList();
+    }
+
+    @Override
+    public List<Yaml> networkPolicies(String namespace) {
+        var policies = client.network().v1().networkPolicies().inNamespace(namespace);
+        var json = client.getKubernetesSerialization().asJson(policies.list());
+        return Yaml.parse("NetworkPolicies", json).listAt("items");
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ServerSocketFactory;
 
 /** A server of Redis's protocol over a map, three keys a page. */
 final class FakeRedis implements AutoCloseable {
@@ -36,8 +37,12 @@ final class FakeRedis implements AutoCloseable {
     private final Thread accepting;
 
     FakeRedis() {
+        this(ServerSocketFactory.getDefault());
+    }
+
+    FakeRedis(ServerSocketFactory sockets) {
         try {
-            server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+            server = sockets.createServerSocket(0, 50, InetAddress.getLoopbackAddress());
         } catch (IOException noPort) {
             throw new UncheckedIOException(noPort);
         }

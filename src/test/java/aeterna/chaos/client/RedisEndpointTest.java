@@ -34,7 +34,8 @@ class RedisEndpointTest {
                 "cache",
                 "127.0.0.1:" + redis.port(),
                 Optional.of(user + password).filter(any -> !any.isEmpty()).map(any -> new Login(user, password, "")),
-                Timeouts.QUESTION);
+                Timeouts.QUESTION,
+                Optional.empty());
     }
 
     @ParameterizedTest

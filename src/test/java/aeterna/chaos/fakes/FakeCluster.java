@@ -23,6 +23,7 @@ import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.model.Place;
 import aeterna.chaos.model.Residue;
 import aeterna.chaos.model.Topology;
+import aeterna.chaos.yaml.Yaml;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -201,6 +202,14 @@ public final class FakeCluster implements Cluster, PodProcesses {
     @Override
     public Optional<String> object(String apiVersion, String kind, String namespace, String name) {
         return Optional.ofNullable(objects.get(kind + "/" + name));
+    }
+
+    @Override
+    public List<Yaml> networkPolicies(String namespace) {
+        return objects.entrySet().stream()
+                .filter(object -> object.getKey().startsWith("NetworkPolicy/"))
+                .map(object -> Yaml.parse(object.getKey(), object.getValue()))
+                .toList();
     }
 
     @Override

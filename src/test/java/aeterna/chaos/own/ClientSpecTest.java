@@ -128,10 +128,25 @@ class ClientSpecTest {
         http: web, mentions: 2                      | no effect without 'write'     | Add 'write'
         redis: cache, expect: PONG                  | does not apply to redis       | Remove it
         tcp: queue, expect: {status: 200}           | must be text                  | in double quotes
-        http: 'https://web/'                        | do not support TLS            | plain text
-        https: web                                  | 'https' is not supported      | without TLS
+        https: 'http://web'                         | does not match the key        | https://
+        https: web, http: web                       | more than one protocol        | Specify one
+        https: web, tls: false                      | requires TLS                  | verify: false
+        https: web, tls: ca                         | invalid value for 'tls'       | ca: SECRET
+        https: web, tls: {ca: a, verify: false}     | 'ca' has no effect            | Remove one
+        https: web, tls: {caKey: a}                 | no effect without 'ca'        | Add 'ca'
+        https: web, tls: {verify: no}               | invalid value 'no'            | true or false
+        https: web, tls: {serverName: '*.a'}        | invalid server name           | DNS name
+        https: web, tls: {ca: A B}                  | not the name of a Secret      | NAMESPACE/NAME
+        postgres: 'db/a?sslmode=disable', tls: true | would override 'tls'          | Remove
+        postgres: db/a, username: a, tls: true      | no effect without 'secret'    | Add 'secret'
+        grpc: 'quote:1/a.B/Get'                     | invalid gRPC service name     | health check
+        grpc: quote, expect: {status: 200}          | does not apply to grpc        | Remove it
+        grpc: quote, headers: {TE: a}               | sets the header               | Remove it
+        redis: cache, http2: true                   | does not apply to redis       | Remove it
+        http: a, http2: true, headers: {Upgrade: b} | does not allow the header     | Remove it
+        http: web, headers: {A: {key: b}}           | 'secret' is missing           | stack-yaml
+        mysql: db                                   | 'mysql' is not supported      | container client
         http: 'redis://web'                         | does not match the key        | http://
-        http: web.lobby                             | not a Service in the stack's  | namespace: lobby
         http: 'web:70000'                           | invalid port                  | 65535
         http: 'web:80//other/'                      | invalid path                  | single slash
         http: 'web:80/${id}/other'                  | invalid path                  | single slash

@@ -136,7 +136,8 @@ class OwnManifestsTest {
 
         assertThat(made.fitted(client).secret()).contains("login-54gc4kt5mk");
         // As `./chaos init` found it, before its contents were changed.
-        assertThat(made.fitted(client.with("login-9h4bf2cgkm")).secret()).contains("login-54gc4kt5mk");
+        assertThat(made.fitted(client.withSecrets(name -> "login-9h4bf2cgkm")).secret())
+                .contains("login-54gc4kt5mk");
         assertThat(SHOP.fitted(client)).isEqualTo(client);
     }
 }

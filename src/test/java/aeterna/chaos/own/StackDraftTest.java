@@ -3,14 +3,19 @@ package aeterna.chaos.own;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import aeterna.chaos.client.TestCertificates;
 import aeterna.chaos.yaml.Yaml;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -163,16 +168,51 @@ class StackDraftTest {
     }
 
     @Test
-    void fallsBackToTcpForTlsAndGrpc() throws IOException {
+    void writesHttpsAndGrpcClients() throws IOException {
         var file = draft(
-                service("safe", "app: safe", "port: 8080"),
+                service("safe", "app: safe", "port: 443, targetPort: 8080"),
                 workload("safe", 2, "readinessProbe: {httpGet: {path: /ok, port: 8080, scheme: HTTPS}}"),
-                service("quote", "app: quote", "appProtocol: grpc, port: 8080"),
-                workload("quote", 2, ""));
+                service("quote", "app: quote", "port: 8080"),
+                workload("quote", 2, "readinessProbe: {grpc: {port: 8080, service: shop.Quotes}}"),
+                service("cart", "app: cart", "port: 7070"),
+                workload("cart", 2, "readinessProbe: {exec: {command: [/bin/grpc_health_probe, '-addr=:7070', -tls]}}"),
+                service("bus", "app: bus", "name: amqp-tls, port: 5671"),
+                workload("bus", 2, ""));
 
+        assertThat(clients(file))
+                .containsExactly("http safe:443/ok", "grpc quote:8080/shop.Quotes", "grpc cart:7070/", "tcp bus:5671/");
         assertThat(file.clients())
-                .extracting(client -> client.exchange().send())
-                .containsExactly(TcpGreeting.TLS.send(), TcpGreeting.GRPC.send());
+                .extracting(client ->
+                        client.connection().tls().filter(ClientTls::verify).isPresent())
+                .containsExactly(true, false, true, true);
+    }
+
+    @Test
+    void takesTheCaAndTheServerNameFromTheMountedCertificate(@TempDir Path directory) throws IOException {
+        var pem = Base64.getEncoder()
+                .encodeToString(
+                        new TestCertificates(directory).text("server.crt").getBytes(StandardCharsets.UTF_8));
+        var sources = Map.of(
+                "{kind: Secret, metadata: {name: mounted}, data: {tls.crt: " + pem + "}}",
+                "tls.crt",
+                "{kind: Certificate, spec: {secretName: mounted, dnsNames: [shop.example.test]}}",
+                "ca.crt");
+        for (var source : sources.entrySet()) {
+            var tls = draft(
+                            service("safe", "app: safe", "name: https, port: 443"),
+                            workload("safe", 2, ""),
+                            source.getKey())
+                    .clients()
+                    .get(0)
+                    .connection()
+                    .tls()
+                    .orElseThrow();
+
+            assertThat(tls.serverName()).isEqualTo(TestCertificates.NAME);
+            assertThat(tls.ca().orElseThrow())
+                    .extracting(SecretKeyRef::secret, SecretKeyRef::key)
+                    .containsExactly("mounted", source.getValue());
+        }
     }
 
     @Test

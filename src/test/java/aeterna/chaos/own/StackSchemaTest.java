@@ -62,6 +62,11 @@ class StackSchemaTest {
                 Arguments.of("Top level", "properties", StackFileParser.KEYS),
                 Arguments.of("deploy", "properties.deploy.properties", ManifestSource.KEYS),
                 Arguments.of("clients", CLIENT, ClientSection.KEYS),
+                Arguments.of("tls", CLIENT + ".tls.properties", ClientTls.KEYS),
+                Arguments.of(
+                        "Header from a Secret",
+                        CLIENT + ".headers.additionalProperties.properties",
+                        ClientHeaders.SECRET_KEYS),
                 Arguments.of("write", CLIENT + ".write.properties", ClientSection.WRITE_KEYS),
                 Arguments.of("expect", "definitions.expect.properties", ClientSection.EXPECT_KEYS),
                 Arguments.of("leaders", "properties.leaders.additionalProperties.properties", LeaderSpec.KEYS),
@@ -75,7 +80,7 @@ class StackSchemaTest {
         var schema = Yaml.read(SCHEMA).at(path.split("\\.")).orElseThrow().map();
         var rows = table(heading);
 
-        assertThat(keys).allMatch(key -> key.matches("[a-z][a-zA-Z]*"));
+        assertThat(keys).allMatch(key -> key.matches("[a-z][a-zA-Z0-9]*"));
         assertThat(schema.keySet()).isEqualTo(keys);
         assertThat(rows.keySet()).isEqualTo(keys);
         rows.forEach((key, cells) -> {

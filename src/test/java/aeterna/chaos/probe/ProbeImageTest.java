@@ -6,6 +6,8 @@ import aeterna.chaos.client.EndpointSpec;
 import aeterna.chaos.client.EndpointSpec.Protocol;
 import aeterna.chaos.client.SqlEndpoint.Login;
 import aeterna.chaos.client.TemplateEndpoint.Dialogue;
+import aeterna.chaos.client.TestCertificates;
+import aeterna.chaos.client.Transport;
 import aeterna.chaos.image.Recipes;
 import aeterna.chaos.jsonl.JsonText;
 import aeterna.chaos.model.Problem;
@@ -25,6 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import mockwebserver3.MockResponse;
+import mockwebserver3.MockWebServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,6 +64,38 @@ class ProbeImageTest {
                 }
                 var started = JsonText.read(ask(port, "/key/start/1/zone-a"), ProbeAnswer.class);
                 assertThat(started.reply().error()).contains("cannot connect to the postgres from zone-a");
+            } finally {
+                probe.destroyForcibly();
+            }
+        }
+    }
+
+    /** Elliptic curves are in a module of their own, and a handshake loads classes that a refused connection does not. */
+    @Test
+    void aProbeCompletesAMutualTlsHandshakeAndSpeaksHttp2() throws Exception {
+        Recipes.read(Path.of("images")).get("probe").harness().orElseThrow().copyTo(folder.resolve("lib"));
+        var certificates = new TestCertificates(folder);
+        try (var server = new MockWebServer()) {
+            server.useHttps(certificates.server().getSocketFactory());
+            server.requireClientAuth();
+            server.start(InetAddress.getLoopbackAddress(), 0);
+            server.enqueue(new MockResponse.Builder().build());
+            var endpoint = TestCertificates.spec(
+                    Protocol.HTTP,
+                    server.getPort(),
+                    new Transport(Optional.of(certificates.mutual()), true, List.of()));
+            var plan = folder.resolve("plan.json");
+            Files.writeString(
+                    plan,
+                    JsonText.write(new ProbePlan(
+                            "key",
+                            List.of(new PlannedClient(endpoint, new ClientWork(false, Duration.ofMillis(100)))))));
+
+            var probe =
+                    new ProcessBuilder(command(plan)).redirectErrorStream(true).start();
+            try (var said = new BufferedReader(probe.inputReader(StandardCharsets.UTF_8))) {
+                var answer = JsonText.read(ask(port(said), "/key/ping/" + endpoint.name()), ProbeAnswer.class);
+                assertThat(answer.reply().error()).isEmpty();
             } finally {
                 probe.destroyForcibly();
             }

@@ -1,0 +1,49 @@
+package aeterna.chaos.client;
+
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.util.List;
+import java.util.Optional;
+import okhttp3.ConnectionSpec;
+import okhttp3.Interceptor;
+import okhttp3.OkHttpClient;
+import okhttp3.Protocol;
+import okhttp3.Response;
+
+/** A {@link Transport} for OkHttp. An endpoint creates it once, so that its certificates are parsed once. */
+record HttpTransport(Optional<TlsSockets> tls, boolean http2, Redaction redaction) {
+    static HttpTransport of(Transport transport) {
+        return new HttpTransport(
+                transport.tls().map(TlsSockets::new), transport.http2(), new Redaction(transport.secrets()));
+    }
+
+    /** The URL of a host and port. */
+    String url(String address) {
+        return (tls.isPresent() ? "https://" : "http://") + address;
+    }
+
+    OkHttpClient.Builder builder() {
+        var builder = new OkHttpClient.Builder();
+        if (tls.isEmpty()) {
+            // Without a TLS specification, OkHttp does not load the default trust store.
+            return builder.connectionSpecs(List.of(ConnectionSpec.CLEARTEXT))
+                    .protocols(List.of(http2 ? Protocol.H2_PRIOR_KNOWLEDGE : Protocol.HTTP_1_1));
+        }
+        builder.connectionSpecs(List.of(ConnectionSpec.MODERN_TLS))
+                .sslSocketFactory(tls.get(), tls.get().trust())
+                // The handshake has verified the server name. OkHttp would compare the certificate with the address.
+                .hostnameVerifier((address, session) -> true);
+        return http2
+                ? builder.protocols(List.of(Protocol.HTTP_2, Protocol.HTTP_1_1))
+                        .addNetworkInterceptor(HttpTransport::requireHttp2)
+                : builder.protocols(List.of(Protocol.HTTP_1_1));
+    }
+
+    /** OkHttp always offers HTTP/1.1 as well. */
+    private static Response requireHttp2(Interceptor.Chain chain) throws IOException {
+        if (chain.connection().protocol() != Protocol.HTTP_2) {
+            throw new ProtocolException("the server does not offer HTTP/2");
+        }
+        return chain.proceed(chain.request());
+    }
+}

@@ -1,0 +1,49 @@
+package aeterna.chaos.client;
+
+import java.util.Comparator;
+import java.util.List;
+
+/** Removes credentials from error messages, which are stored in histories and reports. */
+final class Redaction {
+    private static final String MASK = "[redacted]";
+
+    /** Shorter text occurs by chance, and masking it in known words would reveal it. */
+    private static final int SHORTEST = 4;
+
+    private final List<String> secrets;
+
+    Redaction(List<String> secrets) {
+        this.secrets = secrets.stream()
+                .map(Redaction::oneLine)
+                .filter(secret -> secret.length() >= SHORTEST)
+                .sorted(Comparator.comparing(String::length).reversed())
+                .toList();
+    }
+
+    Reply reply(Reply reply) {
+        return reply.error().isEmpty()
+                ? reply
+                : new Reply(reply.outcome(), of(reply.error()), reply.instance(), reply.timeline());
+    }
+
+    String of(String error) {
+        var text = secrets.isEmpty() ? error : oneLine(error);
+        for (var secret : secrets) {
+            text = text.replace(secret, MASK);
+        }
+        // An error ends with the first part of a response, which may end in the middle of a secret.
+        var cut = 0;
+        for (var secret : secrets) {
+            for (var length = Math.min(secret.length(), text.length()); length >= SHORTEST && length > cut; length--) {
+                if (text.regionMatches(text.length() - length, secret, 0, length)) {
+                    cut = length;
+                }
+            }
+        }
+        return cut == 0 ? text : text.substring(0, text.length() - cut) + MASK;
+    }
+
+    private static String oneLine(String text) {
+        return text.strip().replaceAll("\\s+", " ");
+    }
+}
