@@ -1,7 +1,10 @@
 package aeterna.chaos.cli;
 
 import aeterna.chaos.fault.FaultKind;
+import aeterna.chaos.image.ImageMode;
+import aeterna.chaos.image.Images;
 import aeterna.chaos.model.Topology;
+import aeterna.chaos.own.LocalBuilds;
 import aeterna.chaos.own.OwnManifests;
 import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.own.StackFile;
@@ -53,7 +56,9 @@ final class FaultListing {
     /** @param all whether to add the faults that run only on request, and those that the stack has no target for */
     void ofCustomStack(StackFile file, boolean all) {
         var topology = topology(OwnStack.profile(file));
-        var faults = new OwnFaults(file, OwnManifests.of(file, cliContext.programs()), false);
+        var images = Images.of(cliContext.home(), ImageMode.AUTO, cliContext.programs(), cliContext.environment());
+        var builds = new LocalBuilds(images, ImageMode.AUTO, cliContext.home().resolve("stack"));
+        var faults = new OwnFaults(file, OwnManifests.of(file, cliContext.programs(), builds), false);
         if (file.source().isEmpty()) {
             out.println("# The faults for single workloads, such as kill-pod-abruptly[NAME], depend on the cluster."
                     + " Add --context to list them.");

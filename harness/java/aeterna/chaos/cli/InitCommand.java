@@ -1,10 +1,10 @@
 package aeterna.chaos.cli;
 
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.own.ManifestSource;
 import aeterna.chaos.own.OwnManifests;
+import aeterna.chaos.own.RemoteManifests;
+import aeterna.chaos.own.SourceListDraft;
 import aeterna.chaos.own.StackDraft;
-import aeterna.chaos.own.StackFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -34,30 +34,32 @@ final class InitCommand implements Runnable {
     private final CliContext cliContext;
 
     @Parameters(
-            paramLabel = "FILE|DIRECTORY|-",
+            arity = "1..*",
+            paramLabel = "FILE|DIRECTORY|URL|-",
             description =
-                    "Manifests, a Helm chart, or a directory with a kustomization.yaml. Use - to read the objects of"
-                            + " a running stack from standard input.")
-    private String source;
+                    "Manifests, a Helm chart, or a directory with a kustomization.yaml. Several sources are deployed in"
+                            + " the given order, so name an operator first. Use - to read the objects of a running"
+                            + " stack from standard input.")
+    private List<String> sources;
 
     @Option(
             names = "--stack-name",
             paramLabel = "NAME",
             description =
-                    "The name of the stack and of its Helm release (default: the directory's name, or the namespace"
+                    "The name of the stack and of its Helm release (default: the last source's directory, or the namespace"
                             + " for standard input).")
     private String name;
 
     @Option(
             names = {"-f", "--values"},
             paramLabel = "FILE",
-            description = "A values file for the chart. Repeatable.")
+            description = "A values file for the last chart. Repeatable.")
     private List<Path> values = new ArrayList<>();
 
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description = "A value for the chart, as for Helm's --set. Repeatable.")
+            description = "A value for the last chart, as for Helm's --set. Repeatable.")
     private List<String> set = new ArrayList<>();
 
     @Option(
@@ -83,8 +85,9 @@ final class InitCommand implements Runnable {
         }
         checkArguments();
         var directory = Optional.ofNullable(target.getParent()).orElse(target);
-        var draft = source.equals(STANDARD_STREAM) ? fromInput() : fromFiles(directory);
-        var text = draft.verifiedText(directory, schema(directory), cliContext.programs());
+        var text = sources.contains(STANDARD_STREAM)
+                ? fromInput().verifiedText(directory, schema(directory), cliContext.programs())
+                : fromFiles(directory);
         if (output.equals(STANDARD_STREAM)) {
             cliContext.console().out().print(text);
             return;
@@ -101,11 +104,15 @@ final class InitCommand implements Runnable {
     }
 
     private void checkArguments() {
-        if (!source.equals(STANDARD_STREAM) && !Files.exists(Path.of(source))) {
-            throw new Problem(source + " does not exist", "Specify manifests, a Helm chart or a kustomization.");
+        if (sources.contains(STANDARD_STREAM) && sources.size() > 1) {
+            throw new Problem("- cannot be combined with other sources", "Specify either - or files and directories.");
         }
-        if (!(values.isEmpty() && set.isEmpty())
-                && ManifestSource.Kind.of(Path.of(source)) != ManifestSource.Kind.HELM) {
+        for (var source : sources) {
+            if (!source.equals(STANDARD_STREAM) && !RemoteManifests.isUrl(source) && !Files.exists(Path.of(source))) {
+                throw new Problem(source + " does not exist", "Specify manifests, a Helm chart or a kustomization.");
+            }
+        }
+        if (!(values.isEmpty() && set.isEmpty()) && sources.stream().noneMatch(SourceListDraft::isChart)) {
             throw new Problem(
                     "--values and --set apply only to a Helm chart",
                     "Remove them, or specify a directory with a Chart.yaml.");
@@ -133,19 +140,17 @@ final class InitCommand implements Runnable {
         }
     }
 
-    private StackDraft fromFiles(Path directory) {
-        var from = Path.of(source).toAbsolutePath().normalize();
-        var deploy = StackDraft.deployKey(from, values, set, directory);
-        var packaged = from.toString().endsWith(".tgz");
-        var namesake = Files.isDirectory(from) || packaged
+    private String fromFiles(Path directory) {
+        var last = sources.get(sources.size() - 1);
+        var from = RemoteManifests.isUrl(last)
+                ? directory
+                : Path.of(last).toAbsolutePath().normalize();
+        var namesake = Files.isDirectory(from) || from.toString().endsWith(".tgz")
                 ? from
                 : Optional.ofNullable(from.getParent()).orElse(from);
-        var stack = named(String.valueOf(namesake.getFileName()).replaceFirst("(-v?\\d.*)?\\.tgz$", ""));
         try {
-            return new StackDraft(
-                    stack,
-                    Optional.of(deploy),
-                    OwnManifests.of(StackFile.source(deploy, directory), stack, cliContext.programs()));
+            return new SourceListDraft(named(SourceListDraft.baseName(namesake)), sources, values, set, directory)
+                    .verifiedText(schema(directory), cliContext.programs());
         } catch (Problem unreadable) {
             // The 'deploy' key is not in a file yet, so its position means nothing to the user.
             var message = unreadable.getMessage().replaceFirst("^deploy:1: ", "");

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -28,13 +30,34 @@ record DeploymentPreflight(Cluster cluster, StackFile file, OwnManifests manifes
 
     /** Throws a {@link Problem} with every objection, if there are any. */
     void demand() {
+        demand(cluster.nodePorts(), object -> true);
+    }
+
+    /**
+     * The same for one source of a list, whose Services may be in any namespace.
+     *
+     * @param updated whether an object is updated in place, so that a dry run shows if it is accepted
+     */
+    void demandOfSource(Predicate<Yaml> updated) {
+        var held = new TreeMap<>(cluster.nodePorts());
+        manifests
+                .ofKind("Service")
+                .forEach(service -> service.textAt("metadata", "namespace")
+                        .filter(namespace -> !namespace.equals(file.namespace()))
+                        .ifPresent(namespace ->
+                                held.values().removeIf((namespace + "/" + OwnManifests.name(service))::equals)));
+        demand(held, updated);
+    }
+
+    private void demand(Map<Integer, String> nodePorts, Predicate<Yaml> updated) {
         var objections = new Objections();
-        new NodePorts(manifests, file.clients()).objectTo(cluster.nodePorts(), file.namespace(), objections);
+        new NodePorts(manifests, file.clients()).objectTo(nodePorts, file.namespace(), objections);
         new MissingReferences(manifests, cluster, file.namespace()).objectTo(objections);
         var defined = manifests.ofKind("CustomResourceDefinition").stream()
                 .flatMap(kind -> kind.textAt("spec", "names", "kind").stream())
                 .collect(Collectors.toSet());
         manifests.objects().stream()
+                .filter(updated)
                 .filter(object ->
                         !FIRST.contains(OwnManifests.kind(object)) && !defined.contains(OwnManifests.kind(object)))
                 .forEach(object -> refusals(object, objections).forEach(refusal -> add(object, refusal, objections)));
@@ -83,7 +106,7 @@ record DeploymentPreflight(Cluster cluster, StackFile file, OwnManifests manifes
             return "Raise the ResourceQuota, or lower the resource requests.";
         }
         if (field.equals("kind")) {
-            return "Add its CustomResourceDefinition and its operator to the manifests.";
+            return "Add its CustomResourceDefinition and its operator to the manifests, or as an earlier entry of 'deploy'.";
         }
         return FIX;
     }

@@ -5,34 +5,38 @@ import aeterna.chaos.process.Invocation;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.yaml.Yaml;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The source of a stack's manifests: the {@code deploy} section of a stack file.
  *
- * @param path a file or directory of manifests, a Helm chart, or a directory with a {@code kustomization.yaml}
+ * @param path a file or directory of manifests, a Helm chart, or a directory with a {@code kustomization.yaml}; for a list, the
+ *     directory of the stack file
  * @param values the values files of a chart
  * @param set the {@code KEY=VALUE} arguments of Helm's {@code --set}
  * @param place the position of the path in the stack file
+ * @param steps the entries of a list, in order; empty for any other kind
  */
-public record ManifestSource(Kind kind, Path path, List<Path> values, List<String> set, Yaml place) {
-    static final Set<String> KEYS = Set.of("manifests", "helm", "values", "set", "kustomize");
-
+public record ManifestSource(
+        Kind kind, Path path, List<Path> values, List<String> set, Yaml place, List<DeployStep> steps) {
     private static final Duration RENDER_TIMEOUT = Duration.ofMinutes(2);
     private static final int ERROR_LINES = 8;
 
     public ManifestSource {
         values = List.copyOf(values);
         set = List.copyOf(set);
+        steps = List.copyOf(steps);
+    }
+
+    /** A single source. */
+    public ManifestSource(Kind kind, Path path, List<Path> values, List<String> set, Yaml place) {
+        this(kind, path, values, set, place, List.of());
     }
 
     /** A source without {@code --set} arguments. */
@@ -44,7 +48,9 @@ public record ManifestSource(Kind kind, Path path, List<Path> values, List<Strin
     public enum Kind {
         MANIFESTS,
         HELM,
-        KUSTOMIZE;
+        KUSTOMIZE,
+        /** Sources and commands that are deployed one after the other. */
+        LIST;
 
         /** Detects the format of a file or directory. */
         public static Kind of(Path path) {
@@ -65,61 +71,10 @@ public record ManifestSource(Kind kind, Path path, List<Path> values, List<Strin
     }
 
     static ManifestSource read(Yaml value, Path directory) {
-        var deploy = Section.of(value, KEYS);
-        var kinds = Arrays.stream(Kind.values())
-                .filter(kind -> deploy.has(kind.toString()))
-                .toList();
-        if (kinds.size() != 1) {
-            throw value.problem(
-                    "'deploy' has " + (kinds.isEmpty() ? "no source" : "more than one source"),
-                    "Specify one of manifests: ./k8s, helm: ./chart and kustomize: ./overlay. Omit 'deploy' if the"
-                            + " stack is already deployed.");
-        }
-        var kind = kinds.get(0);
-        var place = deploy.get(kind.toString());
-        var path = existing(place, directory);
-        for (var key : List.of("values", "set")) {
-            if (kind != Kind.HELM && !deploy.list(key).isEmpty()) {
-                throw deploy.get(key).problem("'" + key + "' applies only to a Helm chart", "Remove it.");
-            }
-        }
-        return new ManifestSource(
-                kind,
-                path,
-                deploy.list("values").stream()
-                        .map(file -> existing(file, directory))
-                        .toList(),
-                deploy.list("set").stream().map(ManifestSource::assignment).toList(),
-                place);
+        return new DeploySection(directory).read(value);
     }
 
-    private static String assignment(Yaml value) {
-        if (!value.isText() || value.text().indexOf('=') < 1) {
-            throw value.problem(
-                    "an entry of 'set' must have the form KEY=VALUE",
-                    "Write it as for Helm's --set, such as set: [replicaCount=3].");
-        }
-        return value.text();
-    }
-
-    private static Path existing(Yaml path, Path directory) {
-        if (path.isList()) {
-            throw path.problem(
-                    "a list of sources is not supported",
-                    "Put the manifests in one directory, or use a kustomization.");
-        }
-        try {
-            var found = directory.resolve(path.text()).normalize();
-            if (Files.exists(found)) {
-                return found;
-            }
-            throw path.problem(found + " does not exist", "Paths are relative to the directory of the stack file.");
-        } catch (InvalidPathException invalid) {
-            throw path.problem("invalid path: " + invalid.getReason(), "Specify an existing file or directory.");
-        }
-    }
-
-    /** The objects, read or rendered, with each {@code List} replaced by its items. */
+    /** The objects of a single source, read or rendered, with each {@code List} replaced by its items. */
     List<Yaml> objects(Programs programs, String name, String namespace) {
         var objects = kind == Kind.MANIFESTS
                 ? ManifestFiles.in(path).objects()

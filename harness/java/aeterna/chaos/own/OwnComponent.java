@@ -6,8 +6,10 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.SteadyCheck.Look;
 import aeterna.chaos.stack.Component;
+import aeterna.chaos.stack.HasInstallation;
 import aeterna.chaos.stack.HasRoles;
 import aeterna.chaos.stack.HasSteadyChecks;
+import aeterna.chaos.stack.Installation;
 import aeterna.chaos.stack.KeepsWrites;
 import aeterna.chaos.stack.NeedsHelp;
 import aeterna.chaos.stack.NeedsSetup;
@@ -20,16 +22,19 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** A custom stack as one component, which consists of its Deployments and StatefulSets. */
-final class OwnComponent implements Component, HasSteadyChecks, HasRoles, NeedsSetup, NeedsHelp, KeepsWrites {
+final class OwnComponent
+        implements Component, HasInstallation, HasSteadyChecks, HasRoles, NeedsSetup, NeedsHelp, KeepsWrites {
     private final StackFile file;
     private final List<String> controllers;
     private final List<String> deployments;
     private final ClientPlacement clientSide;
     private final Leaders leaders;
     private final List<SteadyCheck> proofs;
+    private final Optional<Installation> installation;
 
     OwnComponent(StackContext context, StackFile file, OwnManifests manifests) {
         this.file = file;
+        installation = OrderedInstallation.of(file, manifests, context.settings());
         if (file.source().isPresent()) {
             controllers = manifests.controllers();
             deployments = manifests.deployments();
@@ -68,6 +73,11 @@ final class OwnComponent implements Component, HasSteadyChecks, HasRoles, NeedsS
     @Override
     public List<Endpoint> endpoints() {
         return List.copyOf(clientSide.endpoints());
+    }
+
+    @Override
+    public Optional<Installation> installation() {
+        return installation;
     }
 
     List<String> deployments() {

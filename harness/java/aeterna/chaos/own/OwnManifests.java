@@ -16,8 +16,10 @@ import java.util.TreeSet;
  * The manifests of a custom stack.
  *
  * @param objects the objects, in source order
+ * @param steps the entries of a {@code deploy} list, which contain the same objects; empty for a single source
+ * @param substitutes the images that the steps run, by the reference in the manifests
  */
-public record OwnManifests(List<Yaml> objects) {
+public record OwnManifests(List<Yaml> objects, List<RenderedStep> steps, Map<String, String> substitutes) {
     private static final List<String> CONTAINERS = List.of("initContainers", "containers");
 
     /** As kustomize writes one: no vowels, and no digits that look like letters. */
@@ -42,6 +44,18 @@ public record OwnManifests(List<Yaml> objects) {
 
     public OwnManifests {
         objects = List.copyOf(objects);
+        steps = List.copyOf(steps);
+        substitutes = Map.copyOf(substitutes);
+    }
+
+    /** Objects that are applied all at once. */
+    public OwnManifests(List<Yaml> objects) {
+        this(objects, List.of(), Map.of());
+    }
+
+    /** A copy whose steps run other images, by the reference in the manifests. */
+    public OwnManifests withImages(Map<String, String> replaced) {
+        return new OwnManifests(objects, steps, replaced);
     }
 
     /**
@@ -50,14 +64,19 @@ public record OwnManifests(List<Yaml> objects) {
      * @throws Problem with every client whose Service or port is not among them
      */
     public static OwnManifests of(StackFile file, Programs programs) {
-        var manifests = new OwnManifests(file.source()
-                .map(source -> source.objects(programs, file.name(), file.namespace()))
-                .orElse(List.of()));
+        return of(file, programs, RemoteManifests::download);
+    }
+
+    /** The same with another way to read URLs. */
+    public static OwnManifests of(StackFile file, Programs programs, RemoteManifests remote) {
+        var manifests = file.source()
+                .map(source -> new SourceRenderer(file.name(), file.namespace(), programs, remote).render(source))
+                .orElseGet(() -> new OwnManifests(List.of()));
         if (file.source().isPresent()) {
             var objections = new Objections();
             new NodePorts(manifests, file.clients()).objectTo(objections);
-            // An operator makes Services that no manifest has.
-            if (!manifests.haveOperators()) {
+            // An operator or a command may create Services that no manifest has.
+            if (!manifests.haveOperators() && manifests.steps.stream().noneMatch(SetupCommand.class::isInstance)) {
                 file.clients().forEach(client -> manifests.demandServiceOf(client, file.namespace(), objections));
             }
             objections.raise(
@@ -106,7 +125,7 @@ public record OwnManifests(List<Yaml> objects) {
 
     /** Reads or renders a source, with the name as Helm release and namespace. */
     public static OwnManifests of(ManifestSource source, String name, Programs programs) {
-        return new OwnManifests(source.objects(programs, name, name));
+        return new SourceRenderer(name, name, programs, RemoteManifests::download).render(source);
     }
 
     /** Parses a YAML text; {@code place} names it in errors. */
@@ -114,14 +133,22 @@ public record OwnManifests(List<Yaml> objects) {
         return new OwnManifests(ManifestSource.apart(Yaml.parseAll(place, text)));
     }
 
-    /** The names of the Deployments and StatefulSets. */
+    /** The names of the Deployments and StatefulSets in the stack's namespace. */
     public List<String> controllers() {
-        return named(Set.of("Deployment", "StatefulSet"));
+        return workloads().named(Set.of("Deployment", "StatefulSet"));
     }
 
-    /** The names of the Deployments. */
+    /** The names of the Deployments in the stack's namespace. */
     public List<String> deployments() {
-        return named(Set.of("Deployment"));
+        return workloads().named(Set.of("Deployment"));
+    }
+
+    private OwnManifests workloads() {
+        return steps.isEmpty()
+                ? this
+                : new OwnManifests(RenderedSource.among(steps).stream()
+                        .flatMap(source -> source.inStackNamespace().stream())
+                        .toList());
     }
 
     private List<String> named(Set<String> kinds) {
@@ -179,11 +206,14 @@ public record OwnManifests(List<Yaml> objects) {
                 .findFirst();
     }
 
-    /** The image references of all containers, as written. */
+    /** The image references of all containers, as written. For a list, also those that custom resources name. */
     public Set<String> images() {
         var images = new TreeSet<String>();
         objects.forEach(object -> CONTAINERS.forEach(kind -> containers(object, kind)
                 .forEach(container -> container.textAt("image").ifPresent(images::add))));
+        if (!steps.isEmpty()) {
+            objects.forEach(object -> images.addAll(OperatorImages.in(object)));
+        }
         return images;
     }
 
@@ -222,11 +252,16 @@ public record OwnManifests(List<Yaml> objects) {
 
     /** One of them as it is applied. */
     static String text(Yaml object, String namespace, Map<String, String> replaced) {
-        var running = withImages(object, replaced);
-        return (isElsewhere(object)
-                        ? running
-                        : running.patched(Yaml.parse("namespace", "metadata: {namespace: " + namespace + "}")))
-                .document();
+        return OperatorImages.replaced(
+                inNamespace(withImages(object, replaced), namespace).document(), replaced);
+    }
+
+    /** The object with that namespace, unless it names one or is cluster-scoped. */
+    static Yaml inNamespace(Yaml object, String namespace) {
+        return object.textAt("metadata", "namespace").isPresent() || isClusterScoped(object)
+                ? object
+                : object.patched(
+                        Yaml.parse("namespace", "metadata: {namespace: " + DraftClient.scalar(namespace) + "}"));
     }
 
     private static Yaml withImages(Yaml object, Map<String, String> replaced) {
@@ -250,11 +285,9 @@ public record OwnManifests(List<Yaml> objects) {
         return changed;
     }
 
-    private static boolean isElsewhere(Yaml object) {
+    static boolean isClusterScoped(Yaml object) {
         var kind = kind(object);
-        return object.textAt("metadata", "namespace").isPresent()
-                || IN_NO_NAMESPACE.contains(kind)
-                || kind.matches("Cluster[A-Z].*");
+        return IN_NO_NAMESPACE.contains(kind) || kind.matches("Cluster[A-Z].*");
     }
 
     /** What an object is; empty when it does not say so. */

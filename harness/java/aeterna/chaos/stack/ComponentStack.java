@@ -3,7 +3,6 @@ package aeterna.chaos.stack;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
-import aeterna.chaos.client.OperatorManifest;
 import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.ConfigurationChecksum;
 import aeterna.chaos.cluster.Eviction;
@@ -25,7 +24,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -202,13 +200,10 @@ public class ComponentStack {
 
     /** Every deployed component is rolled out, no pod is starting or terminating, and every endpoint answers a request. */
     public final SteadyCheck everythingReady() {
-        var checks = Stream.concat(
-                        Stream.of(SteadyCheck.named(
-                                "all pods are Ready", () -> readiness().look(components))),
-                        components.stream()
-                                .flatMap(component -> component.endpoints().stream())
-                                .map(SteadyChecks::open))
-                .toList();
+        var checks = new ArrayList<SteadyCheck>();
+        checks.add(SteadyCheck.named("all pods are Ready", () -> readiness().look(components)));
+        installation().ifPresent(steps -> checks.add(steps.ready()));
+        components.forEach(component -> component.endpoints().forEach(one -> checks.add(SteadyChecks.open(one))));
         return SteadyChecks.all("everything is ready", checks);
     }
 
@@ -343,9 +338,28 @@ public class ComponentStack {
     @API(status = INTERNAL)
     public final void deploy(Progress progress, Duration timeout) {
         var deployer = new StackDeployer(definition, settings, progress, timeout, known);
-        deployer.makeRoom(StackManifests.software(upstream, settings.images()), outdated());
+        var software = StackManifests.software(upstream, settings.images());
+        var inventory = new Inventory(settings.testbed(), namespace(), settings.clock());
+        var steps = installation();
+        var replacesList = inventory.exists() && (steps.isPresent() || !texts().isEmpty());
+        if (replacesList) {
+            deployer.removeRemains(inventory);
+        }
+        if (steps.isPresent()) {
+            deployer.makeRoom(software, inventory.outdated(steps.orElseThrow()), inventory);
+            steps.orElseThrow().install(inventory, progress, timeout);
+            // Each step had its own time limit.
+            new StackDeployer(definition, settings, progress, timeout, known).awaitSteady(components, usable());
+            return;
+        }
+        deployer.makeRoom(software, replacesList ? Optional.of("the deployment from a list") : outdated(), inventory);
         demandAccepted();
-        deployer.carryOut(operatorManifests(), ConfigurationChecksum.annotate(texts()), components, usable());
+        var operators = UpstreamOperators.manifests(this::manifests, upstream, real, settings);
+        deployer.carryOut(operators, ConfigurationChecksum.annotate(texts()), components, usable());
+    }
+
+    private Optional<Installation> installation() {
+        return having(HasInstallation.class).stream().findFirst().flatMap(HasInstallation::installation);
     }
 
     /** Describes the current deployment, as "the deployment with …", if it must be removed instead of updated. */
@@ -363,28 +377,6 @@ public class ComponentStack {
     /** What is applied, in this order. */
     protected List<String> texts() {
         return manifests().texts();
-    }
-
-    /** What upstream's components need to be there first. */
-    private List<String> operatorManifests() {
-        var manifests = manifests();
-        return real.stream()
-                .sorted()
-                .map(upstream::get)
-                .filter(upstreamComponent -> upstreamComponent.operator().isPresent())
-                .map(upstreamComponent -> manifests.operator(
-                        upstreamComponent.id(),
-                        OperatorManifest.read(
-                                settings.operators()
-                                        .getOrDefault(
-                                                upstreamComponent.id(),
-                                                upstreamComponent.operator().orElseThrow()),
-                                upstreamComponent.images().entrySet().stream()
-                                        .collect(Collectors.toMap(
-                                                Map.Entry::getValue,
-                                                image -> image(RealFlavours.PREFIX + image.getKey())
-                                                        .reference())))))
-                .toList();
     }
 
     /** The stack's manifests. */

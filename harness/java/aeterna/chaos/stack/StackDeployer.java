@@ -1,7 +1,6 @@
 package aeterna.chaos.stack;
 
 import aeterna.chaos.cluster.Cluster;
-import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.SteadyCheck;
@@ -39,7 +38,6 @@ final class StackDeployer {
 
     private final StackDefinition definition;
     private final Profile profile;
-    private final Testbed testbed;
     private final Cluster cluster;
     private final String namespace;
     private final Timekeeper clock;
@@ -64,7 +62,7 @@ final class StackDeployer {
         this.definition = definition;
         this.known = known;
         profile = settings.profile();
-        testbed = settings.testbed();
+        var testbed = settings.testbed();
         cluster = testbed.cluster();
         namespace = definition.namespace();
         clock = settings.clock();
@@ -90,6 +88,11 @@ final class StackDeployer {
         }
         var operated = !operators.isEmpty() || manifests.stream().anyMatch(text -> text.contains(OPERATED));
         apply(manifests, operated ? OPERATORS_READY : Duration.ZERO, !operators.isEmpty());
+        awaitSteady(components, steady);
+    }
+
+    /** Sets up the components of a stack whose manifests are applied, and returns when it is steady. */
+    void awaitSteady(List<Component> components, List<SteadyCheck> steady) {
         try (var step = progress.begin("stack: waiting for steady state", USUALLY)) {
             try {
                 settle(step, components);
@@ -120,8 +123,9 @@ final class StackDeployer {
      *
      * @param software whose software the components run, as {@link StackManifests#software} has it
      * @param outdated what else speaks against the one that is there
+     * @param inventory what an earlier deployment in ordered steps has created, also outside the namespace
      */
-    void makeRoom(Set<String> software, Optional<String> outdated) {
+    void makeRoom(Set<String> software, Optional<String> outdated, Inventory inventory) {
         var other = definition
                 .deployedProfile(cluster)
                 .filter(name ->
@@ -131,9 +135,17 @@ final class StackDeployer {
                     ? outdated.orElse("the deployment with other flavours")
                     : "the deployment of profile " + other.get();
             try (var step = progress.begin("stack: removing " + what, Duration.ofSeconds(40))) {
-                testbed.demandDisposable();
                 step.at(0, 1, "deleting namespace " + namespace);
-                cluster.deleteNamespace(namespace);
+                inventory.removeStack();
+            }
+        }
+    }
+
+    /** Removes what a deployment in ordered steps has left outside its namespace, if that namespace was deleted. */
+    void removeRemains(Inventory inventory) {
+        if (definition.deployedProfile(cluster).isEmpty()) {
+            try (var step = progress.begin("stack: removing the remains of a deployment", Duration.ofSeconds(20))) {
+                inventory.removeStack();
             }
         }
     }
@@ -266,13 +278,14 @@ final class StackDeployer {
             await(step, done, total, looking);
         } else if (steady.isEmpty()) {
             throw new Problem(
-                    "the stack was not steady after " + DurationText.of(patience) + ": " + failing + "\n" + diagnosis(),
+                    "the stack was not steady after " + DurationText.of(patience) + ": " + failing + "\n"
+                            + diagnosis(cluster, namespace, known),
                     "Fix the reported cause and run again.");
         }
     }
 
     /** What a person would look up first. */
-    private String diagnosis() {
+    static String diagnosis(Cluster cluster, String namespace, ExpectedFlaws known) {
         var text = new LinkedHashMap<String, String>();
         try {
             Readiness.take(cluster, namespace, known).unready().forEach(pod -> {

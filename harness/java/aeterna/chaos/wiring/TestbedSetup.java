@@ -145,7 +145,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
      * @throws Problem that also says what was removed, or kept
      */
     public ComponentStack deploy(Consumer<ComponentStack> proof) {
-        created.beforeTheStack(testbed, plan.namespace());
+        created.beforeTheStack(testbed, plan.namespace(), clock);
         try {
             var stack = deployOn(testbed);
             proof.accept(stack);

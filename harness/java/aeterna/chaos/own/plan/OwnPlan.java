@@ -6,6 +6,7 @@ import aeterna.chaos.expect.Expectations;
 import aeterna.chaos.model.Image;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Topology;
+import aeterna.chaos.own.LocalBuilds;
 import aeterna.chaos.own.OwnManifests;
 import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.own.StackFile;
@@ -43,9 +44,13 @@ public final class OwnPlan implements StackPlan {
     /** Rendered once, because a chart may generate new passwords each time. */
     private OwnManifests manifests() {
         if (manifests == null) {
-            manifests = OwnManifests.of(file, context.programs());
+            manifests = OwnManifests.of(file, context.programs(), builds());
         }
         return manifests;
+    }
+
+    private LocalBuilds builds() {
+        return new LocalBuilds(context.images(), context.mode(), context.stackDirectory());
     }
 
     @Override
@@ -93,18 +98,9 @@ public final class OwnPlan implements StackPlan {
     /** Only images that a recipe replaces are built or pulled here; the nodes pull the others. The keys are the manifests' references. */
     @Override
     public Map<String, Image> ensureImages(Profile profile, Runnable beforeBuilding, Progress progress) {
-        var references = manifests().images();
+        var rendered = manifests();
         beforeBuilding.run();
-        var images = context.images();
-        var byReference = new TreeMap<String, Image>();
-        references.forEach(reference -> byReference.put(
-                reference,
-                images.recipes()
-                        .replacing(reference)
-                        .map(recipe ->
-                                images.ensure(List.of(recipe.name()), progress).get(recipe.name()))
-                        .orElseGet(() -> new Image(reference, Image.Flavour.REAL, reference))));
-        return byReference;
+        return builds().ensure(rendered, progress);
     }
 
     @Override
@@ -116,7 +112,7 @@ public final class OwnPlan implements StackPlan {
                 .orElse(Map.of());
         return new OwnStack(
                 file,
-                manifests(),
+                manifests().withImages(replaced),
                 replaced,
                 new StackSettings(
                         testbed, context.stackDirectory(), OwnStack.profile(file), clientImages, Map.of(), time));

@@ -3,6 +3,8 @@ package aeterna.chaos.wiring.testbed;
 import aeterna.chaos.cluster.Provider;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.stack.Inventory;
+import aeterna.chaos.time.Timekeeper;
 import java.util.Optional;
 
 /**
@@ -14,8 +16,8 @@ public final class CreatedResources {
     private final String name;
     private final boolean keep;
     private final boolean testbedIsOurs;
-    /** Where the stack is, once it is ours. */
-    private Optional<String> newNamespace = Optional.empty();
+    /** Present if this command created the stack. */
+    private Optional<Runnable> stackRemoval = Optional.empty();
 
     private CreatedResources(Provider provider, String name, boolean keep, boolean testbedIsOurs) {
         this.provider = provider;
@@ -42,9 +44,10 @@ public final class CreatedResources {
     }
 
     /** Looks whether there is a stack in a namespace, before one is deployed there. */
-    public void beforeTheStack(Testbed testbed, String namespace) {
-        newNamespace = Optional.of(namespace)
-                .filter(name -> testbed.cluster().namespaceAnnotations(name).isEmpty());
+    public void beforeTheStack(Testbed testbed, String namespace, Timekeeper clock) {
+        stackRemoval = Optional.of(namespace)
+                .filter(name -> testbed.cluster().namespaceAnnotations(name).isEmpty())
+                .map(name -> () -> new Inventory(testbed, name, clock).removeStack());
     }
 
     /**
@@ -79,8 +82,8 @@ public final class CreatedResources {
             provider.down(name);
             return "The new testbed was removed. Use --keep to keep it for inspection.";
         }
-        if (newNamespace.isPresent()) {
-            testbed.cluster().deleteNamespace(newNamespace.get());
+        if (stackRemoval.isPresent()) {
+            stackRemoval.get().run();
             return "The new stack was removed, and the testbed was kept. Use --keep to keep both for inspection.";
         }
         return "The testbed and the stack already existed and were kept. If an earlier run damaged them,"

@@ -67,6 +67,12 @@ public final class FakeCluster implements Cluster, PodProcesses {
     /** What happens when something is applied. */
     public Consumer<String> applied = manifest -> {};
 
+    /** What happens when a manifest is deleted. */
+    public Consumer<String> deleted = manifest -> {};
+
+    /** What happens when a namespace is deleted. */
+    public Consumer<String> namespaceDeleted = name -> {};
+
     public ChangeListener<EndpointsStatus> endpoints;
     public ChangeListener<LeaseStatus> leases;
     public PodListener listener;
@@ -176,6 +182,7 @@ public final class FakeCluster implements Cluster, PodProcesses {
     @Override
     public void delete(String manifest) {
         acts.add("delete " + manifest.lines().findFirst().orElse(""));
+        deleted.accept(manifest);
     }
 
     @Override
@@ -287,6 +294,7 @@ public final class FakeCluster implements Cluster, PodProcesses {
     @Override
     public void deleteNamespace(String namespace) {
         acts.add("delete namespace " + namespace);
+        namespaceDeleted.accept(namespace);
     }
 
     @Override

@@ -60,7 +60,7 @@ class StackSchemaTest {
     static Stream<Arguments> sections() {
         return Stream.of(
                 Arguments.of("Top level", "properties", StackFileParser.KEYS),
-                Arguments.of("deploy", "properties.deploy.properties", ManifestSource.KEYS),
+                Arguments.of("deploy", "definitions.deployEntry.properties", DeploySection.KEYS),
                 Arguments.of("clients", CLIENT, ClientSection.KEYS),
                 Arguments.of("tls", CLIENT + ".tls.properties", ClientTls.KEYS),
                 Arguments.of(
@@ -128,6 +128,10 @@ class StackSchemaTest {
             strings = {
                 "examples/website/stack.yaml",
                 "examples/feeds/stack.yaml",
+                "examples/operator/stack.yaml",
+                "src/test/custom-stacks/slow-failover/stack.yaml",
+                "src/test/custom-stacks/ordered/stack.yaml",
+                "src/test/custom-stacks/ordered/failing.yaml",
                 "images/misbehaving/stack.yaml",
                 "src/test/custom-stacks/charted.yaml",
                 "src/test/custom-stacks/overlaid.yaml"

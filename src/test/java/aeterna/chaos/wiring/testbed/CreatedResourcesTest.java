@@ -6,6 +6,7 @@ import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fakes.FakeCluster;
 import aeterna.chaos.fakes.FakeMachines;
 import aeterna.chaos.fakes.FakeProvider;
+import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.fakes.ForeignTestbed;
 import aeterna.chaos.model.Problem;
 import java.util.Map;
@@ -57,7 +58,7 @@ class CreatedResourcesTest {
     void nothingIsRemovedFromATestbedThatIsNotOurs() {
         var foreign = new ForeignTestbed(cluster);
         var createdResources = CreatedResources.look(provider, "staging", false);
-        createdResources.beforeTheStack(foreign, "aeterna");
+        createdResources.beforeTheStack(foreign, "aeterna", new FakeTime());
         assertThat(((Problem) createdResources.undone(foreign, unsteady)).remedy())
                 .isEqualTo("Fix it. Nothing was removed, because this is an existing cluster.");
 
@@ -78,7 +79,7 @@ class CreatedResourcesTest {
 
     private Problem fail(boolean keep) {
         var createdResources = CreatedResources.look(provider, "fake", keep);
-        createdResources.beforeTheStack(testbed, "aeterna");
+        createdResources.beforeTheStack(testbed, "aeterna", new FakeTime());
         return (Problem) createdResources.undone(testbed, unsteady);
     }
 }

@@ -1,0 +1,68 @@
+package aeterna.chaos.own;
+
+import aeterna.chaos.own.DeployStep.ApplyStep;
+import aeterna.chaos.own.DeployStep.CommandStep;
+import aeterna.chaos.process.Programs;
+import aeterna.chaos.stack.ObjectId;
+import aeterna.chaos.yaml.Objections;
+import aeterna.chaos.yaml.Yaml;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Reads, downloads or renders everything under a {@code deploy} key. It runs no set-up command.
+ *
+ * @param stack the stack's name, which is the default name of a release
+ * @param namespace the stack's namespace
+ */
+record SourceRenderer(String stack, String namespace, Programs programs, RemoteManifests remote) {
+    OwnManifests render(ManifestSource source) {
+        if (source.kind() == ManifestSource.Kind.LIST) {
+            return render(source.steps());
+        }
+        var manifests = new OwnManifests(source.objects(programs, stack, namespace));
+        if (manifests.in(namespace).controllers().containsAll(manifests.controllers())) {
+            return manifests;
+        }
+        // Only a list waits for workloads in other namespaces.
+        return render(List.of(new ApplyStep(
+                source.place(), Optional.of(source), Optional.empty(), Optional.empty(), Map.of(), Optional.empty())));
+    }
+
+    private OwnManifests render(List<DeployStep> entries) {
+        var objections = new Objections();
+        var steps = new ArrayList<RenderedStep>();
+        for (var entry : entries) {
+            objections.attempt(() -> steps.add(
+                    entry instanceof ApplyStep apply
+                            ? RenderedSource.of(apply, stack, namespace, programs, remote)
+                            : new SetupCommand((CommandStep) entry, programs)));
+        }
+        var sources = RenderedSource.among(steps);
+        rejectDuplicates(sources, objections);
+        objections.raise(entries.get(0).place().file(), "has sources that cannot be deployed", StackFile.REFERENCE);
+        return new OwnManifests(
+                sources.stream().flatMap(source -> source.objects().stream()).toList(), steps, Map.of());
+    }
+
+    /** Each deployment would change such an object back and forth. */
+    private static void rejectDuplicates(List<RenderedSource> sources, Objections objections) {
+        var seen = new HashMap<ObjectId, Yaml>();
+        for (var source : sources) {
+            var conflict = source.objects().stream()
+                    .filter(object -> !DeploymentPreflight.FIRST.contains(OwnManifests.kind(object)))
+                    .filter(object -> seen.containsKey(source.id(object))
+                            && !seen.get(source.id(object)).document().equals(object.document()))
+                    .findFirst();
+            conflict.ifPresent(object -> objections.add(
+                    object,
+                    OwnManifests.title(object) + " is also defined by an earlier source, at "
+                            + seen.get(source.id(object)).place(),
+                    "Keep one definition. If two charts collide, give one of them another 'release' or 'namespace'."));
+            source.objects().forEach(object -> seen.putIfAbsent(source.id(object), object));
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package aeterna.chaos.stack;
+
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Progress;
+import aeterna.chaos.time.DurationText;
+import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.yaml.Yaml;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Waits within the time limit of one step of an {@link Installation}. Time spent pulling images does not count. */
+public final class StepWait {
+    private static final Duration INTERVAL = Duration.ofMillis(500);
+
+    private final StackSettings settings;
+    private final Timekeeper clock;
+    private final List<String> namespaces;
+    private final Yaml place;
+    private final Duration limit;
+    private final Progress.Step shown;
+    private final long began;
+    private final ImagePulls pulls;
+    private final List<RefusedPods> refused;
+
+    /**
+     * Starts the step's clock.
+     *
+     * @param namespaces where the step's pods run
+     * @param place the step's position in the stack file
+     */
+    public StepWait(
+            StackSettings settings, Collection<String> namespaces, Yaml place, Duration limit, Progress.Step shown) {
+        this.settings = settings;
+        this.namespaces = List.copyOf(namespaces);
+        this.place = place;
+        this.limit = limit;
+        this.shown = shown;
+        clock = settings.clock();
+        began = clock.nanos();
+        pulls = new ImagePulls(
+                settings.testbed(), namespaces.stream().findFirst().orElse("default"), clock);
+        refused = namespaces.stream()
+                .map(namespace -> new RefusedPods(settings.testbed().cluster(), namespace, clock))
+                .toList();
+    }
+
+    /**
+     * Polls until nothing is pending.
+     *
+     * @param pending what is still missing; a {@link Problem} that it throws ends the wait
+     * @throws Problem with logs and events when the time is up
+     */
+    public void until(Supplier<Optional<String>> pending) {
+        for (var still = poll(pending); still.isPresent(); still = poll(pending)) {
+            shown.at(0, 1, still.orElseThrow());
+            if (clock.since(began).compareTo(limit.plus(pulls.counted())) >= 0 && !pulls.recount()) {
+                throw place.problem(
+                        place.text() + " was not ready after " + DurationText.of(limit) + ": " + still.orElseThrow()
+                                + namespaces.stream()
+                                        .map(namespace -> "\nin the namespace " + namespace + ":\n"
+                                                + StackDeployer.diagnosis(
+                                                        settings.testbed().cluster(), namespace, ExpectedFlaws.none()))
+                                        .collect(Collectors.joining()),
+                        "Fix the reported cause, or raise the entry's 'timeout'.");
+            }
+            pause();
+        }
+    }
+
+    private Optional<String> poll(Supplier<Optional<String>> pending) {
+        try {
+            var still = pending.get();
+            if (still.isPresent()) {
+                refused.forEach(pods -> pods.lasting().ifPresent(problem -> {
+                    throw problem;
+                }));
+            }
+            return still;
+        } catch (Problem lasting) {
+            throw lasting;
+        } catch (RuntimeException unanswered) {
+            return Optional.of("the check failed: " + unanswered.getMessage());
+        }
+    }
+
+    /** Repeats a check until it passes, and throws its last {@link Problem} after the given time. */
+    public void retrying(Duration grace, Runnable check) {
+        var first = clock.nanos();
+        until(() -> {
+            try {
+                check.run();
+                return Optional.empty();
+            } catch (Problem failed) {
+                if (clock.since(first).compareTo(grace) >= 0) {
+                    throw failed;
+                }
+                return failed.getMessage().lines().findFirst();
+            }
+        });
+    }
+
+    private void pause() {
+        try {
+            clock.pause(INTERVAL);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw new Problem("interrupted while deploying", "Run the command again.", stopped);
+        }
+    }
+}
