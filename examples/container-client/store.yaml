@@ -55,4 +55,4 @@ spec:
       spec:
         accessModes: [ReadWriteOnce]
         resources:
-          requests: {storage: 64Mi}
+          requests: {storage: 256Mi}
