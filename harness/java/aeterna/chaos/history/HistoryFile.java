@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /** The file that holds the histories of a whole run, one scenario's after the other. */
@@ -93,28 +94,28 @@ public final class HistoryFile implements AutoCloseable {
         var histories = new ArrayList<History>();
         var damage = new ArrayList<Problem>();
         var entries = new ArrayList<Entry>();
-        var lost = false;
-        for (var readLine : JsonLines.lines(file, Entry.class)) {
+        var lost = new AtomicBoolean();
+        JsonLines.eachLine(file, Entry.class, readLine -> {
             var began = readLine.value().filter(Entry.Began.class::isInstance).map(Entry.Began.class::cast);
             if (began.isPresent()) {
                 end(entries, histories);
                 var tooNew = tooNew(file, began.get());
                 tooNew.ifPresent(damage::add);
-                lost = tooNew.isPresent();
-            } else if (!lost && readLine.damage().isPresent()) {
+                lost.set(tooNew.isPresent());
+            } else if (!lost.get() && readLine.damage().isPresent()) {
                 damage.add(readLine.damage().get());
                 breakOff(entries, readLine.damage().get());
-                lost = true;
-            } else if (!lost && entries.isEmpty()) {
+                lost.set(true);
+            } else if (!lost.get() && entries.isEmpty()) {
                 damage.add(new Problem(
                         file + " does not start with the first entry of a run",
                         "The start of the file is missing. Copy the complete file again."));
-                lost = true;
+                lost.set(true);
             }
-            if (!lost) {
+            if (!lost.get()) {
                 readLine.value().ifPresent(entries::add);
             }
-        }
+        });
         end(entries, histories);
         return new Salvaged(histories, damage);
     }

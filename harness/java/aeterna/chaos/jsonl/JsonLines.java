@@ -1,6 +1,7 @@
 package aeterna.chaos.jsonl;
 
 import aeterna.chaos.model.Problem;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ObjectWriter;
@@ -26,6 +28,8 @@ import tools.jackson.databind.json.JsonMapper;
 public final class JsonLines<T> implements AutoCloseable {
     static final JsonMapper MAPPER =
             JsonMapper.builder().annotationIntrospector(new SealedTypes()).build();
+
+    private static final int CHUNK = 64 * 1024;
 
     private final ObjectWriter writer;
     /** Not a FileChannel: it closes itself when the writing thread is interrupted, and the interrupt has to be recorded. */
@@ -77,43 +81,51 @@ public final class JsonLines<T> implements AutoCloseable {
      */
     public static <T> List<T> read(Path file, Class<T> type) {
         List<T> records = new ArrayList<>();
-        for (var readLine : lines(file, type)) {
-            records.add(readLine.value().orElseThrow(() -> readLine.damage().orElseThrow()));
-        }
+        eachLine(
+                file,
+                type,
+                line -> records.add(line.value().orElseThrow(() -> line.damage().orElseThrow())));
         return records;
     }
 
     /**
-     * Reads every complete line; damaged ones are returned as such, and the reader goes on behind them.
+     * Passes every complete line on, damaged ones included, without holding the file in memory.
      *
      * @throws Problem when there is no such file
      */
-    public static <T> List<ReadLine<T>> lines(Path file, Class<T> type) {
-        byte[] bytes;
-        try {
-            bytes = Files.readAllBytes(file);
+    public static <T> void eachLine(Path file, Class<T> type, Consumer<ReadLine<T>> lines) {
+        ObjectReader reader = MAPPER.readerFor(type);
+        var line = new ByteArrayOutputStream();
+        var chunk = new byte[CHUNK];
+        var number = 0;
+        try (var in = Files.newInputStream(file)) {
+            for (var length = in.read(chunk); length >= 0; length = in.read(chunk)) {
+                var start = 0;
+                for (var end = 0; end < length; end++) {
+                    if (chunk[end] == '\n') {
+                        line.write(chunk, start, end - start);
+                        lines.accept(parse(reader, line.toByteArray(), file, ++number));
+                        line.reset();
+                        start = end + 1;
+                    }
+                }
+                line.write(chunk, start, length - start);
+            }
         } catch (IOException unreadable) {
             throw new Problem(
                     "cannot read " + file + ": " + unreadable.getMessage(),
                     "Check the path and the file's permissions.",
                     unreadable);
         }
-        ObjectReader reader = MAPPER.readerFor(type);
-        List<ReadLine<T>> readLines = new ArrayList<>();
-        var start = 0;
-        for (var end = 0; end < bytes.length; end++) {
-            if (bytes[end] == '\n') {
-                try {
-                    T value = reader.readValue(bytes, start, end - start);
-                    readLines.add(new ReadLine<>(Optional.of(value), Optional.empty()));
-                } catch (JacksonException malformed) {
-                    readLines.add(new ReadLine<>(
-                            Optional.empty(), Optional.of(damage(file, readLines.size() + 1, malformed))));
-                }
-                start = end + 1;
-            }
+    }
+
+    private static <T> ReadLine<T> parse(ObjectReader reader, byte[] line, Path file, int number) {
+        try {
+            T value = reader.readValue(line);
+            return new ReadLine<>(Optional.of(value), Optional.empty());
+        } catch (JacksonException malformed) {
+            return new ReadLine<>(Optional.empty(), Optional.of(damage(file, number, malformed)));
         }
-        return readLines;
     }
 
     private static Problem damage(Path file, int line, JacksonException malformed) {

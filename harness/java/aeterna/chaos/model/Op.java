@@ -36,6 +36,11 @@ public record Op(
     /** The timeline of a store that has none, and in which one instance at a time may acknowledge writes, such as Redis. */
     public static final int SOLE_LEADER = -1;
 
+    public Op {
+        // A history that is read from a file would otherwise hold one copy of the name for each request.
+        client = client == null ? null : client.intern();
+    }
+
     /** What a request does to the data. */
     public enum Kind {
         READ,
