@@ -1,5 +1,7 @@
 package aeterna.chaos.mutation;
 
+import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.fault.OneShotFault;
 import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.journal.Journal;
 import aeterna.chaos.model.Expectation;
@@ -7,10 +9,12 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Trial;
+import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Repetition;
 import aeterna.chaos.run.RunContext;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.time.SimulatedTime;
+import aeterna.chaos.time.Timekeeper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -45,6 +49,27 @@ public record SimulatedRuns(Path directory) {
         var time = new SimulatedTime();
         var simulation = new Simulation(time, attempt);
         script.accept(simulation);
+        return run(simulation.testbed(), simulation.experiment(), time, trial, expected);
+    }
+
+    /**
+     * Runs an experiment on any clock, with a fault that does nothing by itself.
+     *
+     * @param experiment complete except for its fault
+     * @param atFault called when the fault is injected
+     */
+    public History withFault(Experiment experiment, Timekeeper time, Runnable atFault) {
+        var fault = new SimulatedFault(time);
+        fault.atInjection(atFault);
+        return run(
+                new SimulatedTestbed(fault),
+                experiment.inject((OneShotFault) fault),
+                time,
+                new Trial(1, 1, 1),
+                Expectation.held());
+    }
+
+    private History run(Testbed testbed, Experiment experiment, Timekeeper time, Trial trial, Expectation expected) {
         var setting = new Setting(
                 "simulation",
                 "Simulation.run",
@@ -65,8 +90,8 @@ public record SimulatedRuns(Path directory) {
         try (var histories = HistoryFile.open(file)) {
             var journal = new Journal(directory.resolve("journal.jsonl"), time);
             var context = new RunContext(setting, List.of(), List.of(), directory);
-            return new Runner(simulation.testbed(), time, journal, histories, context, Progress.none())
-                    .run(simulation.experiment())
+            return new Runner(testbed, time, journal, histories, context, Progress.none())
+                    .run(experiment)
                     .history();
         }
     }

@@ -6,6 +6,7 @@ import aeterna.chaos.model.Op;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.workload.Clients;
 import aeterna.chaos.workload.Connector;
+import aeterna.chaos.workload.ContainerClient;
 import aeterna.chaos.workload.OpenLoop;
 import aeterna.chaos.workload.Reader;
 import aeterna.chaos.workload.Workload;
@@ -43,6 +44,7 @@ public final class SimulatedStore {
     private Duration spacing = Duration.ofMillis(100);
     private Duration deadline = Clients.DEFAULT_DEADLINE;
     private Duration latencyLimit = deadline;
+    private SimulatedContainerClient container;
 
     SimulatedStore(String name, SimulatedFault fault, Timekeeper time) {
         this.name = name;
@@ -109,8 +111,27 @@ public final class SimulatedStore {
         return this;
     }
 
-    /** A writer over new connections, one over a reused connection, and a reader. */
+    /** Replaces its clients with a container client that writes. */
+    public SimulatedContainerClient inContainer() {
+        container = new SimulatedContainerClient(this, fault, time);
+        return container;
+    }
+
+    boolean readable() {
+        return readable;
+    }
+
+    /** How many copies of a key a reader sees now. */
+    int copies(String key) {
+        return rows.containsKey(key) && time.since(storedAt.get(key)).compareTo(lag) >= 0 ? rows.get(key) : 0;
+    }
+
+    /** Its container client, or else a writer over new connections, one over a reused connection, and a reader. */
     Workload workload() {
+        if (container != null) {
+            var schedule = ContainerClient.schedule(name, Op.Kind.WRITE, container.rate(), deadline, latencyLimit);
+            return new ContainerClient(name, schedule, container);
+        }
         return Workload.together(
                 client(Op.Kind.WRITE, Op.Connection.NEW),
                 client(Op.Kind.WRITE, Op.Connection.REUSED),
@@ -135,7 +156,7 @@ public final class SimulatedStore {
         return new OpenLoop(client, () -> connector, kind == Op.Kind.WRITE ? this::read : Reader.none());
     }
 
-    private CompletionStage<Connector.Answer> send(String key, When.SimulatedMoment moment) {
+    CompletionStage<Connector.Answer> send(String key, When.SimulatedMoment moment) {
         var answer = last(answers, moment).orElse(Connector.Answer.ok(name + "-1", 1));
         var times = last(copies, moment).orElse(answer.outcome() == Op.Outcome.OK ? 1 : 0);
         if (moment.kind() == Op.Kind.WRITE && times > 0) {

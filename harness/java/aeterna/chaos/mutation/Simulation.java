@@ -5,7 +5,10 @@ import static aeterna.chaos.check.Promises.redundantAgainWithin;
 import static aeterna.chaos.check.Promises.servedAgainWithin;
 import static java.time.Duration.ofSeconds;
 
+import aeterna.chaos.check.Promises;
+import aeterna.chaos.client.PromqlApi;
 import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.cluster.UserProgram;
 import aeterna.chaos.fault.HeldFault;
 import aeterna.chaos.fault.OneShotFault;
 import aeterna.chaos.model.Entry;
@@ -16,14 +19,24 @@ import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.time.SimulatedTime;
+import aeterna.chaos.workload.BackgroundLoad;
+import aeterna.chaos.workload.CheckSchedule;
+import aeterna.chaos.workload.CommandCheck;
+import aeterna.chaos.workload.CustomCheck;
+import aeterna.chaos.workload.QueryCheck;
 import aeterna.chaos.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.IntSupplier;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * One attempt at an experiment on a simulated stack. Unless told otherwise the stack is sound, a pod is killed, and the promises are
@@ -41,6 +54,7 @@ public final class Simulation {
             .promise(servedAgainWithin(ofSeconds(30)), redundantAgainWithin(ofSeconds(60)), noAcknowledgedWriteLost())
             .timeout(ofSeconds(120));
     private final List<LongFunction<Entry>> atStart = new ArrayList<>();
+    private final List<Workload> others = new ArrayList<>();
 
     Simulation(SimulatedTime time, int attempt) {
         this.time = time;
@@ -137,6 +151,50 @@ public final class Simulation {
         return this;
     }
 
+    /** A background load that exits with code 0 that many seconds after it starts. */
+    public Simulation load(int seconds) {
+        others.add(new BackgroundLoad("load", exiting(ofSeconds(seconds), () -> 0)));
+        return this;
+    }
+
+    /** Promises only a command check, which exits with that code then, and with 0 otherwise. */
+    public Simulation command(String name, Optional<Duration> every, int code, When when) {
+        var program = exiting(Duration.ofMillis(100), () -> when.test(fault.now()) ? code : 0);
+        return check(name, every, new CommandCheck(program, time));
+    }
+
+    /** Promises only that a query is at most 1. It returns those values then, and 0 otherwise. */
+    public Simulation query(String name, Optional<Duration> every, List<Double> values, When when) {
+        Supplier<List<PromqlApi.SeriesValue>> query = () -> (when.test(fault.now()) ? values : List.of(0.0))
+                .stream()
+                        .map(value -> new PromqlApi.SeriesValue(new TreeMap<>(), value))
+                        .toList();
+        return check(name, every, new QueryCheck(query, Double.NEGATIVE_INFINITY, 1));
+    }
+
+    private Simulation check(String name, Optional<Duration> every, CustomCheck check) {
+        others.add(new CheckSchedule(name, check, ofSeconds(30), every));
+        return promise(every.map(pause -> Promises.checkPassesThroughout(name, pause))
+                .orElseGet(() -> Promises.checkPassesAtEnd(name)));
+    }
+
+    private UserProgram exiting(Duration after, IntSupplier code) {
+        return listener -> {
+            time.at(time.nanos() + after.toNanos(), () -> listener.exited(code.getAsInt()));
+            return new UserProgram.RunningProgram() {
+                @Override
+                public void send(String line) {
+                    throw new UnsupportedOperationException("only a client gets input");
+                }
+
+                @Override
+                public void close() {
+                    // It holds nothing.
+                }
+            };
+        };
+    }
+
     Testbed testbed() {
         return new SimulatedTestbed(fault);
     }
@@ -145,7 +203,8 @@ public final class Simulation {
         var whole = experiment
                 .steadyWhen(SteadyCheck.named(
                         "all pods Ready", () -> new SteadyCheck.Look(!unhealthy.test(fault.now()), "as simulated")))
-                .under(stores.values().stream().map(SimulatedStore::workload).toArray(Workload[]::new))
+                .under(Stream.concat(stores.values().stream().map(SimulatedStore::workload), others.stream())
+                        .toArray(Workload[]::new))
                 .watchedBy(to -> {
                     recorder = to;
                     atStart.forEach(entry -> to.record(entry.apply(time.nanos())));

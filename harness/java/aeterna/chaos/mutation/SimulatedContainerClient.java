@@ -1,0 +1,161 @@
+package aeterna.chaos.mutation;
+
+import aeterna.chaos.cluster.UserProgram;
+import aeterna.chaos.model.Op;
+import aeterna.chaos.time.Timekeeper;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Locale;
+import java.util.SplittableRandom;
+import java.util.function.UnaryOperator;
+
+/** A container client of a simulated store. It handles one request at a time, and misbehaves as it is told. */
+public final class SimulatedContainerClient implements UserProgram {
+    private static final When NEVER = moment -> false;
+
+    private final SimulatedStore store;
+    private final SimulatedFault fault;
+    private final Timekeeper time;
+    private final SplittableRandom chance = new SplittableRandom(1);
+    private int rate = 10;
+    private long clockOffset;
+    private When exits = NEVER;
+    private When freezes = NEVER;
+    private When garbles = NEVER;
+    private UnaryOperator<String> garbled = UnaryOperator.identity();
+    private When findsAnything = NEVER;
+    private int findsBeforeExit = Integer.MAX_VALUE;
+
+    SimulatedContainerClient(SimulatedStore store, SimulatedFault fault, Timekeeper time) {
+        this.store = store;
+        this.fault = fault;
+        this.time = time;
+    }
+
+    int rate() {
+        return rate;
+    }
+
+    public SimulatedContainerClient rate(int perSecond) {
+        rate = perSecond;
+        return this;
+    }
+
+    public SimulatedContainerClient clockAhead(long seconds) {
+        clockOffset = seconds;
+        return this;
+    }
+
+    /** Exits with code 0. */
+    public SimulatedContainerClient exits(When when) {
+        exits = when;
+        return this;
+    }
+
+    /** Starts no operation. */
+    public SimulatedContainerClient freezes(When when) {
+        freezes = when;
+        return this;
+    }
+
+    /** Prints something else in place of a line. */
+    public SimulatedContainerClient prints(UnaryOperator<String> instead, When when) {
+        garbled = instead;
+        garbles = when;
+        return this;
+    }
+
+    public SimulatedContainerClient findsAnything(When when) {
+        findsAnything = when;
+        return this;
+    }
+
+    /** Each instance exits with code 0 after it has answered that many finds. */
+    public SimulatedContainerClient exitsAfterFinds(int finds) {
+        findsBeforeExit = finds;
+        return this;
+    }
+
+    @Override
+    public RunningProgram start(ProgramListener listener) {
+        return new SimulatedInstance(listener);
+    }
+
+    private final class SimulatedInstance implements RunningProgram {
+        private static final long MILLISECOND = 1_000_000;
+
+        private final ProgramListener listener;
+        private final Deque<String> requests = new ArrayDeque<>();
+        private boolean busy;
+        private boolean ended;
+        private long operations;
+        private int finds;
+
+        SimulatedInstance(ProgramListener listener) {
+            this.listener = listener;
+        }
+
+        @Override
+        public void send(String line) {
+            requests.add(line);
+            if (!busy) {
+                busy = true;
+                time.at(time.nanos(), this::next);
+            }
+        }
+
+        private void next() {
+            var moment = fault.moment(operations, Op.Connection.REUSED, Op.Kind.WRITE, chance.nextDouble());
+            if (ended || requests.isEmpty()) {
+                busy = false;
+            } else if (exits.test(moment) || finds == findsBeforeExit) {
+                ended = true;
+                listener.exited(0);
+            } else if (freezes.test(moment)) {
+                time.at(time.nanos() + 10 * MILLISECOND, this::next);
+            } else {
+                operations++;
+                operate(requests.remove().split(" ", 2), moment);
+            }
+        }
+
+        private void operate(String[] request, When.SimulatedMoment moment) {
+            var key = request[1];
+            var start = time.nanos();
+            if (request[0].equals("find")) {
+                finds++;
+                var copies = findsAnything.test(moment) ? 1 : store.copies(key);
+                var result = store.readable() ? "\"ok\", \"copies\": " + copies : "\"fail\"";
+                time.at(start + MILLISECOND, () -> print(key, start, result, moment));
+            } else {
+                var unused = store.send(key, moment).thenAccept(answer -> {
+                    var result = "\"" + answer.outcome().name().toLowerCase(Locale.ROOT) + "\"";
+                    print(key, start, result, moment);
+                });
+            }
+        }
+
+        private void print(String key, long start, String result, When.SimulatedMoment moment) {
+            var line = "{\"key\": \"" + key + "\", \"start\": " + seconds(start) + ", \"end\": " + seconds(time.nanos())
+                    + ", \"outcome\": " + result + "}";
+            if (!ended) {
+                listener.stdout(
+                        ((garbles.test(moment) ? garbled.apply(line) : line) + "\n").getBytes(StandardCharsets.UTF_8));
+            }
+            next();
+        }
+
+        private String seconds(long nanos) {
+            return BigDecimal.valueOf(nanos, 9)
+                    .add(BigDecimal.valueOf(clockOffset))
+                    .toPlainString();
+        }
+
+        @Override
+        public void close() {
+            ended = true;
+        }
+    }
+}
