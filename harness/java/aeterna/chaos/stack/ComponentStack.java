@@ -214,8 +214,11 @@ public class ComponentStack {
 
     /** The component's workloads are rolled out, and their pods are Ready. */
     protected final SteadyCheck rolledOut(Component component) {
-        return SteadyCheck.named(
-                component.id() + ": rolled out", () -> readiness().look(component));
+        var name = component.id() + ": rolled out";
+        var workloads = SteadyCheck.named(name, () -> readiness().look(component));
+        return installation()
+                .map(steps -> SteadyChecks.all(name, List.of(workloads, steps.ready())))
+                .orElse(workloads);
     }
 
     /** One component is healthy: its pods are Ready, its endpoints respond, and its own checks pass. */

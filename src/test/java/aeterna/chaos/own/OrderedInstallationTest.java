@@ -212,10 +212,12 @@ class OrderedInstallationTest {
         statuses.clear();
         assertThatThrownBy(() -> deploy("[{manifests: db.yaml, waitFor: {Cluster/db: Archiving}}]"))
                 .hasMessageContaining("no Archiving condition");
-        var steady = deploy("[db.yaml]").everythingReady();
+        var stack = deploy("[db.yaml]");
+        var steady = stack.everythingReady();
         assertThat(steady.look().steady()).isTrue();
         cluster.objects.put("Cluster/db", "status: {conditions: [{type: Ready, status: 'False'}]}");
         assertThat(steady.look().steady()).isFalse();
+        assertThat(stack.status(stack.components().get(0)).look().steady()).isFalse();
     }
 
     @Test
