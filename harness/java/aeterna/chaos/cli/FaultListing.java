@@ -67,7 +67,7 @@ final class FaultListing {
                 .filter(fault -> all || fault.byDefault())
                 .forEach(fault -> out.println(fault.name()));
         if (all) {
-            FaultObstacles.withoutTarget(faults.targets(topology)).forEach(this::unavailable);
+            othersThan(faults, FaultObstacles.withoutTarget(faults.targets(topology)));
         }
     }
 
@@ -79,8 +79,18 @@ final class FaultListing {
             var obstacles = new FaultObstacles(testbed.capabilities());
             aimed.stream().filter(fault -> obstacles.of(fault).isEmpty()).forEach(fault -> out.println(fault.name()));
             aimed.forEach(fault -> obstacles.of(fault).ifPresent(reason -> unavailable(fault.name(), reason)));
-            obstacles.ofOtherKinds(aimed, faults.targets(testbed.topology())).forEach(this::unavailable);
+            othersThan(faults, obstacles.ofOtherKinds(aimed, faults.targets(testbed.topology())));
         }
+    }
+
+    /** An experiment may have the name of a fault that is otherwise unavailable. */
+    private void othersThan(StackFaults faults, Map<String, String> reasons) {
+        var declared = FaultSelection.namesOf(faults.declared());
+        reasons.forEach((name, reason) -> {
+            if (!declared.contains(name)) {
+                unavailable(name, reason);
+            }
+        });
     }
 
     private StackFaults faults(Optional<OwnRequest> own) {

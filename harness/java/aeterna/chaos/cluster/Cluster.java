@@ -1,5 +1,6 @@
 package aeterna.chaos.cluster;
 
+import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Residue;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.yaml.Yaml;
@@ -68,6 +69,11 @@ public interface Cluster extends AutoCloseable {
 
     /** Gives a Deployment a new revision, as {@code kubectl rollout restart} does; returns when the API server has accepted that. */
     void restart(String namespace, String deployment);
+
+    /** As {@link #restart}, for a StatefulSet. */
+    default void restartStatefulSet(String namespace, String statefulSet) {
+        throw new Problem("StatefulSets cannot be restarted in this cluster", "Use a testbed created by `./chaos up`.");
+    }
 
     /** What a command printed, run in a pod's first container; throws {@link aeterna.chaos.model.Problem} when it fails. */
     String exec(String namespace, String pod, String... command);

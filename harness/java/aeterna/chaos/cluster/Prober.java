@@ -13,6 +13,11 @@ public interface Prober {
     /** Tries all of them at the same time, half a second at most each; the answers are in the order of the attempts. */
     List<Contact> reach(List<Attempt> attempts);
 
+    /** As {@link #reach(List)}, but waits that long for each answer. A prober that cannot wait longer reports a timeout earlier. */
+    default List<Contact> reach(List<Attempt> attempts, Duration timeout) {
+        return reach(attempts);
+    }
+
     /**
      * Lets clients do their errands from inside, each on its own schedule and none waiting for another, until closed. One
      * whose pod stands still or is gone sends nothing: its requests are shed.

@@ -15,8 +15,7 @@ public interface Traffic {
     void block(String tag, Collection<Flow> flows);
 
     /**
-     * Lets the packets of those flows pass, but worse; the flows must be outgoing ones of nodes, or of single pods where machines are out
-     * of reach.
+     * Lets the packets of those flows pass, but worse; the flows must be outgoing ones.
      */
     void degrade(String tag, Collection<Flow> flows, Degradation how);
 

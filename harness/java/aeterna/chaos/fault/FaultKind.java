@@ -279,7 +279,7 @@ public enum FaultKind {
         }
     }
 
-    /** A rolling update of the Deployment that owns the pods. It is not in the catalogue, because nothing fails. */
+    /** A rolling update of the workload that owns the pods. It is not in the catalogue, because nothing fails. */
     public static OneShotFault rollOut(Target pods) {
         return RollOut.of(pods);
     }

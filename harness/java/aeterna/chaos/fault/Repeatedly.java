@@ -44,13 +44,19 @@ public final class Repeatedly implements OneShotFault {
     private final List<OneShotFault> faults;
     private final int times;
     private final Duration every;
-    private final boolean inRounds;
+    private final TurnOrder order;
 
-    private Repeatedly(List<OneShotFault> faults, int times, Duration every, boolean inRounds) {
+    private enum TurnOrder {
+        RANDOM,
+        ROUNDS,
+        LISTED
+    }
+
+    private Repeatedly(List<OneShotFault> faults, int times, Duration every, TurnOrder order) {
         if (times < 2 || times > 100 || every.isNegative() || every.isZero()) {
             throw new IllegalArgumentException("a repeated fault needs 2 to 100 injections and a positive pause");
         }
-        this.inRounds = inRounds;
+        this.order = order;
         this.faults = List.copyOf(faults);
         this.times = times;
         this.every = every;
@@ -79,7 +85,7 @@ public final class Repeatedly implements OneShotFault {
 
     /** Injects a randomly chosen fault each time. The same seed gives the same sequence. */
     public static Repeatedly oneOf(List<OneShotFault> faults, int times, Duration every) {
-        return new Repeatedly(faults, times, every, false);
+        return new Repeatedly(faults, times, every, TurnOrder.RANDOM);
     }
 
     /** As {@link #oneOf(List, int, Duration)}, but no fault is repeated before all have had their turn, so each occurs at least once. */
@@ -87,7 +93,12 @@ public final class Repeatedly implements OneShotFault {
         if (times < faults.size()) {
             throw new IllegalArgumentException(faults.size() + " faults cannot each occur in " + times + " injections");
         }
-        return new Repeatedly(faults, times, every, true);
+        return new Repeatedly(faults, times, every, TurnOrder.ROUNDS);
+    }
+
+    /** Injects each fault once, in the given order. */
+    static Repeatedly inOrder(List<OneShotFault> faults, Duration every) {
+        return new Repeatedly(faults, faults.size(), every, TurnOrder.LISTED);
     }
 
     /**
@@ -142,7 +153,7 @@ public final class Repeatedly implements OneShotFault {
     }
 
     private Supplier<OneShotFault> turns(RandomGenerator chance) {
-        if (!inRounds) {
+        if (order == TurnOrder.RANDOM) {
             return () -> faults.size() == 1 ? faults.get(0) : faults.get(chance.nextInt(faults.size()));
         }
         var round = new ArrayList<OneShotFault>();
@@ -150,7 +161,7 @@ public final class Repeatedly implements OneShotFault {
             if (round.isEmpty()) {
                 round.addAll(faults);
             }
-            return round.remove(chance.nextInt(round.size()));
+            return round.remove(order == TurnOrder.LISTED ? 0 : chance.nextInt(round.size()));
         };
     }
 
@@ -191,6 +202,11 @@ public final class Repeatedly implements OneShotFault {
 
     @Override
     public String toString() {
+        if (order == TurnOrder.LISTED) {
+            return faults.stream()
+                    .map(OneShotFault::toString)
+                    .collect(Collectors.joining(", and " + Words.of(every) + " later "));
+        }
         return faults.stream().map(OneShotFault::toString).collect(Collectors.joining(", or ")) + ", " + times
                 + " times, every " + Words.of(every);
     }

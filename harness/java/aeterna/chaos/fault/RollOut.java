@@ -16,13 +16,17 @@ import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Target;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
-/** Restarts a Deployment, as {@code kubectl rollout restart} does. The fault is complete when no pod of the old revision is left. */
+/**
+ * Restarts a Deployment or StatefulSet, as {@code kubectl rollout restart} does. The fault is complete when no pod of the old revision is
+ * left.
+ */
 @API(status = STABLE)
 public final class RollOut implements OneShotFault {
     private final Target target;
@@ -31,7 +35,7 @@ public final class RollOut implements OneShotFault {
         this.target = target;
     }
 
-    /** Restarts the Deployment that owns the target pods. */
+    /** Restarts the Deployment or StatefulSet that owns the target pods. */
     public static RollOut of(Target pods) {
         return new RollOut(pods);
     }
@@ -46,18 +50,50 @@ public final class RollOut implements OneShotFault {
     @API(status = INTERNAL)
     public PreparedFault prepare(Testbed testbed, RandomGenerator chance) {
         var one = TargetResolver.pods(testbed, target, chance).get(0);
-        if (!one.owner().startsWith("ReplicaSet/")) {
-            throw new Problem(one.id() + " does not belong to a Deployment", "Target the pods of a Deployment.");
+        var stateful = kind(one).equals("StatefulSet");
+        if (stateful) {
+            demandRollingUpdate(testbed, one);
+        } else if (!kind(one).equals("Deployment")) {
+            throw new Problem(
+                    one.id() + " does not belong to a Deployment or StatefulSet",
+                    "Target the pods of a Deployment or StatefulSet.");
         }
         var victims = testbed.cluster().pods().stream()
                 .filter(pod -> pod.namespace().equals(one.namespace())
-                        && pod.controller().equals(one.controller()))
+                        && pod.controller().equals(one.controller())
+                        && kind(pod).equals(kind(one)))
                 .filter(pod -> !pod.terminating() && !pod.node().isEmpty())
                 .toList();
         return new PreparedAct(
                 new Injected(BlastRadius.of(TargetResolver.ids(victims), List.of(), List.of()), List.of()),
                 () -> sight(testbed, victims),
-                () -> testbed.cluster().restart(one.namespace(), one.controller()));
+                () -> {
+                    if (stateful) {
+                        testbed.cluster().restartStatefulSet(one.namespace(), one.controller());
+                    } else {
+                        testbed.cluster().restart(one.namespace(), one.controller());
+                    }
+                });
+    }
+
+    private static String kind(PodStatus pod) {
+        return pod.owner().replaceFirst("/.*", "").replace("ReplicaSet", "Deployment");
+    }
+
+    /** Otherwise some pods keep the old revision by design, and the StatefulSet would never be steady again. */
+    private static void demandRollingUpdate(Testbed testbed, PodStatus pod) {
+        testbed.cluster()
+                .manifest("apps/v1", "StatefulSet", pod.namespace(), pod.controller())
+                .flatMap(set -> set.at("spec", "updateStrategy"))
+                .filter(strategy -> strategy.textAt("type").equals(Optional.of("OnDelete"))
+                        || strategy.numberAt("rollingUpdate", "partition").orElse(0) > 0)
+                .ifPresent(strategy -> {
+                    throw new Problem(
+                            "the StatefulSet " + pod.controller()
+                                    + " does not replace all its pods by itself: its update"
+                                    + " strategy is OnDelete or has a partition",
+                            "Kill its pods instead.");
+                });
     }
 
     /** By the pods' uids, and by the processes that their nodes' kernels still run of them. */
@@ -77,16 +113,17 @@ public final class RollOut implements OneShotFault {
                 : seen;
     }
 
-    /** Whether the Deployment's controller knows a revision that some of its pods do not have. */
+    /** Whether the workload's controller knows a revision that some of its pods do not have. */
     private static boolean revised(Testbed testbed, PodStatus victim) {
         return testbed.cluster().rollouts(victim.namespace()).stream()
                 .anyMatch(rollout -> rollout.name().equals(victim.controller())
+                        && rollout.kind().equals(kind(victim))
                         && rollout.observed()
                         && rollout.existing() > rollout.updated());
     }
 
     @Override
     public String toString() {
-        return "restart the Deployment that owns " + target;
+        return "restart the workload that owns " + target;
     }
 }

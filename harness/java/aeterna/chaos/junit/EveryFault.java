@@ -27,13 +27,14 @@ public final class EveryFault {
         if (!faults.procedure().repairsBetween()) {
             session.ready("EveryFault.isSeenAndUndone", StackFaults.USUALLY);
         }
-        var selected = selection.on(faults, session.testbed());
+        var selected =
+                faults.resolve(selection.on(faults, session.testbed()), () -> session.stack(ComponentStack.class));
         var inShard = session.share(faults.durations(selected));
         var chosen = selected.stream()
                 .filter(fault -> inShard.test(faults.experimentName(fault)))
                 .toList();
         if (!dryRun) {
-            session.tryOut(chosen.stream().map(AimedFault::storedName).toList());
+            session.tryOut(chosen.stream().map(AimedFault::mechanism).toList());
         }
         return chosen.stream()
                 .map(fault -> DynamicTest.dynamicTest(fault.storedName(), () -> run(session, faults, fault)));

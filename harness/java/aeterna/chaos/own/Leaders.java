@@ -5,7 +5,6 @@ import aeterna.chaos.cluster.PodStatus;
 import aeterna.chaos.model.Problem;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Finds the leader pods of a custom stack. */
@@ -16,7 +15,7 @@ record Leaders(StackObjects objects, List<OwnEndpoint> ways) {
         var cluster = objects.cluster();
         var namespace = objects.namespace();
         return switch (leader.sign()) {
-            case LABEL -> alive(cluster.pods(namespace, labels(value)));
+            case LABEL -> alive(cluster.pods(namespace, LeaderSpec.labels(value)));
             case ANNOTATION ->
                 alive(cluster.pods(namespace, Map.of())).stream()
                         .filter(pod -> cluster.manifest("v1", "Pod", namespace, pod.name())
@@ -67,12 +66,6 @@ record Leaders(StackObjects objects, List<OwnEndpoint> ways) {
 
     private static List<PodStatus> alive(List<PodStatus> pods) {
         return pods.stream().filter(pod -> pod.ready() && !pod.terminating()).toList();
-    }
-
-    private static Map<String, String> labels(String selector) {
-        var labels = new TreeMap<String, String>();
-        List.of(selector.split(",")).forEach(label -> labels.putAll(entry(label.strip())));
-        return labels;
     }
 
     private static Map<String, String> entry(String text) {

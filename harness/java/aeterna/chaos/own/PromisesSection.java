@@ -10,18 +10,27 @@ import aeterna.chaos.yaml.Yaml;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads {@code promises} and {@code observation} of a stack file, and refuses a promise that its clients cannot judge. */
 final class PromisesSection {
     private static final String RECOVERY = "recoveryTime";
     private static final String REDUNDANCY = "redundancyTime";
     private static final String NO_DATA_LOSS = "noDataLoss";
+    private static final String AFTER_HEALING = "recoveryAfterHealing";
+    private static final String LOSS_WINDOW = "lossWindow";
+
+    private static final String NO_WRITER = "List a client that writes under 'noDataLoss'.";
 
     static final Set<String> OBSERVATION_KEYS =
             Set.of("timeout", "window", "errorBudget", "quiet", "baseline", "slowFactor", "slowMargin", "cpuExcuse");
@@ -37,35 +46,117 @@ final class PromisesSection {
             "noRefusedWriteStored",
             "singleLeader");
 
+    /** The promises that only an experiment can make, because they depend on its fault. */
+    static final Set<String> EXPERIMENT_KEYS = Set.of(AFTER_HEALING, LOSS_WINDOW);
+
     private static final Pattern PERCENTILE = Pattern.compile("p([1-9][0-9]?(?:\\.[0-9]{1,3})?)");
     private static final Pattern PERCENT = Pattern.compile("([0-9]{1,3}(?:\\.[0-9]{1,6})?) ?%");
 
     private final Section section;
+    private final Section observation;
+    private final boolean ofExperiment;
     private final Predicate<String> invalid;
     private final List<ClientSpec> clients;
+    private final UserWork userWork;
     private final JudgeSettings judging;
     private final Duration timeout;
     private final List<Promise> promises = new ArrayList<>();
     private final List<String> waived = new ArrayList<>();
 
     /** @param invalid whether a client has an error that is already reported */
-    PromisesSection(Section file, List<ClientSpec> clients, Predicate<String> invalid) {
+    PromisesSection(Section file, List<ClientSpec> clients, UserWork userWork, Predicate<String> invalid) {
+        this(
+                Section.of(file.get("promises"), KEYS),
+                file.find("observation")
+                        .map(value -> Section.of(value, OBSERVATION_KEYS))
+                        .orElseGet(() -> Section.empty(file.place())),
+                false,
+                clients,
+                userWork,
+                invalid);
+    }
+
+    private PromisesSection(
+            Section section,
+            Section observation,
+            boolean ofExperiment,
+            List<ClientSpec> clients,
+            UserWork userWork,
+            Predicate<String> invalid) {
+        this.section = section;
+        this.observation = observation;
+        this.ofExperiment = ofExperiment;
         this.clients = clients;
+        this.userWork = userWork;
         this.invalid = invalid;
-        section = Section.of(file.get("promises"), KEYS);
-        var observation = file.find("observation");
-        judging = observation.map(PromisesSection::judging).orElse(JudgeSettings.DEFAULT);
-        timeout = observation
-                .flatMap(settings -> Section.of(settings, OBSERVATION_KEYS).find("timeout"))
-                .map(StackFile::duration)
-                .orElse(ServiceObjectives.NONE.timeout());
+        judging = judging(observation);
+        timeout = observation.find("timeout").map(StackFile::duration).orElse(ServiceObjectives.NONE.timeout());
+    }
+
+    /** These promises and settings, with those of an experiment in their place, key by key. */
+    PromisesSection overriddenBy(Section experiment) {
+        var keys = new HashSet<>(KEYS);
+        keys.addAll(EXPERIMENT_KEYS);
+        var own = experiment.find("promises").map(value -> Section.of(value, keys));
+        own.filter(mine -> mine.has(NO_DATA_LOSS) && mine.list(NO_DATA_LOSS).isEmpty())
+                .ifPresent(mine -> {
+                    throw mine.get(NO_DATA_LOSS)
+                            .problem(
+                                    "an experiment cannot turn 'noDataLoss' off",
+                                    "Promise a lossWindow, or state the loss under 'expected'.");
+                });
+        return new PromisesSection(
+                own.orElse(Section.empty(experiment.place())).over(section),
+                experiment
+                        .find("observation")
+                        .map(value -> Section.of(value, OBSERVATION_KEYS).over(observation))
+                        .orElse(observation),
+                true,
+                clients,
+                userWork,
+                invalid);
+    }
+
+    /**
+     * An experiment's promises that take the place of another, by the id of that one.
+     *
+     * @param fixedDuration whether the fault is removed after a fixed time
+     */
+    Map<String, Promise> replacements(boolean fixedDuration) {
+        var replacements = new HashMap<String, Promise>();
+        section.own(AFTER_HEALING).ifPresent(limit -> {
+            if (section.own(RECOVERY).isPresent()) {
+                throw limit.problem("'" + AFTER_HEALING + "' replaces '" + RECOVERY + "'", "Keep one of them.");
+            }
+            if (!fixedDuration) {
+                throw limit.problem(
+                        "'" + AFTER_HEALING + "' needs a fault that is removed after a fixed time",
+                        "Set 'duration' under 'fault'.");
+            }
+            var promise = Promises.servedAfterHealingWithin(StackFile.duration(limit));
+            demandJudgeable(limit, promise);
+            replacements.put(RECOVERY, promise);
+        });
+        section.own(LOSS_WINDOW).ifPresent(window -> {
+            if (section.list(NO_DATA_LOSS).isEmpty()) {
+                throw window.problem("this stack provides no evidence for '" + LOSS_WINDOW + "'", NO_WRITER);
+            }
+            replacements.put(NO_DATA_LOSS, Promises.lossWindowWithin(StackFile.duration(window)));
+        });
+        return replacements;
+    }
+
+    /** A limit that an experiment can lift with {@code none}. */
+    private Optional<Yaml> limit(String key) {
+        return section.find(key)
+                .filter(value -> !ofExperiment || !value.textAt().equals(Optional.of("none")));
     }
 
     StackFile.PromisedTimes times() {
         var kept = section.list(NO_DATA_LOSS);
-        var writers = clients.stream()
-                .filter(ClientSpec::writes)
-                .map(ClientSpec::name)
+        var writers = Stream.concat(
+                        clients.stream().filter(ClientSpec::writes).map(ClientSpec::name),
+                        userWork.clientNames().stream())
                 .toList();
         for (var one : kept) {
             if (!writers.contains(one.text()) && !invalid.test(one.text())) {
@@ -86,14 +177,12 @@ final class PromisesSection {
 
     /** @param led whether the file names any leaders */
     ServiceObjectives objectives(boolean led) {
-        section.find("totalDowntime")
-                .ifPresent(most -> add(most, Promises.totalDowntimeAtMost(StackFile.duration(most))));
-        section.find("errorRate").ifPresent(most -> add(most, errorRate(most)));
-        section.find("latency").ifPresent(limits -> latencies(limits, LatencyPeriod.THROUGHOUT));
+        limit("totalDowntime").ifPresent(most -> add(most, Promises.totalDowntimeAtMost(StackFile.duration(most))));
+        limit("errorRate").ifPresent(most -> add(most, errorRate(most)));
+        limit("latency").ifPresent(limits -> latencies(limits, LatencyPeriod.THROUGHOUT));
         var written = !section.list(NO_DATA_LOSS).isEmpty();
-        var noWriter = "List a client that writes under 'noDataLoss'.";
-        safety(Promises.noDuplicateWrites(), written, noWriter);
-        safety(Promises.noRefusedWriteStored(), written, noWriter);
+        safety(Promises.noDuplicateWrites(), written, NO_WRITER);
+        safety(Promises.noRefusedWriteStored(), written, NO_WRITER);
         safety(Promises.atMostOneLeader(), led, "Add an entry under 'leaders'.");
         return new ServiceObjectives(promises, waived, judging, timeout);
     }
@@ -151,8 +240,10 @@ final class PromisesSection {
     }
 
     private void demandJudgeable(Yaml place, Promise promise) {
-        for (var spec : clients) {
-            var client = new Client(spec.name(), Op.Kind.READ, Op.Connection.NEW, spec.every(), spec.deadline(), 1);
+        var schedules = new ArrayList<>(userWork.schedules());
+        clients.forEach(spec -> schedules.add(
+                new Client(spec.name(), Op.Kind.READ, Op.Connection.NEW, spec.every(), spec.deadline(), 1)));
+        for (var client : schedules) {
             promise.unjudgeable(client, judging, timeout).ifPresent(why -> {
                 throw place.problem(
                         "this promise cannot be judged: " + why,
@@ -161,11 +252,10 @@ final class PromisesSection {
         }
     }
 
-    private static JudgeSettings judging(Yaml value) {
-        var observation = Section.of(value, OBSERVATION_KEYS);
+    private static JudgeSettings judging(Section observation) {
         var usual = JudgeSettings.DEFAULT;
         return checked(
-                value,
+                observation.place(),
                 () -> new JudgeSettings(
                         observation.find("window").map(StackFile::duration).orElse(usual.window()),
                         observation

@@ -19,9 +19,28 @@ final class Section {
             "clientTimeout", "clients end after");
 
     private final Yaml mapping;
+    private final boolean empty;
+    private final Optional<Section> inherited;
 
-    private Section(Yaml mapping) {
+    private Section(Yaml mapping, boolean empty, Optional<Section> inherited) {
         this.mapping = mapping;
+        this.empty = empty;
+        this.inherited = inherited;
+    }
+
+    /** A section without keys, whose messages refer to that place. */
+    static Section empty(Yaml place) {
+        return new Section(place, true, Optional.empty());
+    }
+
+    /** This section, with the other's values for the keys that it lacks. */
+    Section over(Section defaults) {
+        return new Section(mapping, empty, Optional.of(defaults));
+    }
+
+    /** The section's own mapping, for messages. */
+    Yaml place() {
+        return mapping;
     }
 
     /** Rejects unknown keys before anything is read, because a mistyped key would also be reported as missing. */
@@ -34,15 +53,24 @@ final class Section {
                         key,
                         "unknown key '" + name + "'",
                         Nearest.to(name, keys).isEmpty()
-                                ? "Valid keys: " + String.join(", ", new TreeSet<>(keys)) + "."
+                                ? "Valid keys: " + (keys.isEmpty() ? "none" : String.join(", ", new TreeSet<>(keys)))
+                                        + "."
                                 : Nearest.remedy(name, keys));
             }
         }
         objections.raise(mapping.file(), "has unknown keys", StackFile.REFERENCE);
-        return new Section(mapping);
+        return new Section(mapping, false, Optional.empty());
     }
 
     Optional<Yaml> find(String key) {
+        return own(key).or(() -> inherited.flatMap(defaults -> defaults.find(key)));
+    }
+
+    /** The value of a key, unless it is only inherited. */
+    Optional<Yaml> own(String key) {
+        if (empty) {
+            return Optional.empty();
+        }
         var old = Optional.ofNullable(DEPRECATED.get(key)).flatMap(mapping::find);
         if (old.isPresent() && mapping.find(key).isPresent()) {
             throw old.get()

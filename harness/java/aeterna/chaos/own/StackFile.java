@@ -30,13 +30,16 @@ import java.util.stream.Collectors;
  * @param name the stack's name in reports
  * @param namespace the namespace of its workloads and Services
  * @param source the source of its manifests; empty if it is already deployed
- * @param clients the clients that run during a fault, in file order; at least one
+ * @param clients the built-in clients, in file order; none if there are only container clients
  * @param leaders the groups of pods that have a leader
  * @param promises the promised recovery time, time to full redundancy and data durability
  * @param expected the experiments that are not expected to be HELD
  * @param silence {@code clientTimeout}: how long client pods in an existing cluster run without contact to the harness
  * @param objectives the other promises, and the observation settings
  * @param nodeTimers {@code stock} or {@code tuned}; empty for the testbed's default
+ * @param experiments the experiments that replace the default faults, in file order; none if the file has no such section
+ * @param userWork the container clients, background loads and checks
+ * @param location the file's name, for messages
  */
 public record StackFile(
         String name,
@@ -48,7 +51,10 @@ public record StackFile(
         List<ExpectedVerdict> expected,
         Duration silence,
         ServiceObjectives objectives,
-        Optional<String> nodeTimers) {
+        Optional<String> nodeTimers,
+        List<ExperimentSpec> experiments,
+        UserWork userWork,
+        String location) {
     /** Each client needs one of the testbed's reserved node ports. */
     static final int MOST_CLIENTS = OwnPorts.COUNT;
 
@@ -60,6 +66,7 @@ public record StackFile(
         clients = List.copyOf(clients);
         leaders = List.copyOf(leaders);
         expected = List.copyOf(expected);
+        experiments = List.copyOf(experiments);
     }
 
     /** A stack file with no other promises and the default node timers. */
@@ -82,7 +89,10 @@ public record StackFile(
                 expected,
                 silence,
                 ServiceObjectives.NONE,
-                Optional.empty());
+                Optional.empty(),
+                List.of(),
+                UserWork.NONE,
+                clients.isEmpty() ? name : clients.get(0).place().file());
     }
 
     /**
@@ -101,13 +111,40 @@ public record StackFile(
     /** A copy with other clients. */
     StackFile with(List<ClientSpec> others) {
         return new StackFile(
-                name, namespace, source, others, leaders, promises, expected, silence, objectives, nodeTimers);
+                name,
+                namespace,
+                source,
+                others,
+                leaders,
+                promises,
+                expected,
+                silence,
+                objectives,
+                nodeTimers,
+                experiments,
+                userWork,
+                location);
     }
 
-    /** All promises of the file. They apply to every fault. */
+    /** The experiment with that name. */
+    public Optional<ExperimentSpec> experiment(String experiment) {
+        return experiments.stream().filter(one -> one.name().equals(experiment)).findFirst();
+    }
+
+    /** All promises of one experiment. */
+    public List<Promise> promisesOf(ExperimentSpec experiment) {
+        return allPromises(experiment.times(), experiment.objectives()).stream()
+                .map(promise -> experiment.replacements().getOrDefault(promise.id(), promise))
+                .toList();
+    }
+
+    /** All promises of the file. They apply to every fault, unless an experiment has its own. */
     public List<Promise> allPromises() {
-        var all = new ArrayList<>(
-                List.of(servedAgainWithin(promises.served()), redundantAgainWithin(promises.redundant())));
+        return allPromises(promises, objectives);
+    }
+
+    private List<Promise> allPromises(PromisedTimes times, ServiceObjectives others) {
+        var all = new ArrayList<>(List.of(servedAgainWithin(times.served()), redundantAgainWithin(times.redundant())));
         if (!promises.nothingLost().isEmpty()) {
             all.add(noAcknowledgedWriteLost());
         }
@@ -122,7 +159,8 @@ public record StackFile(
         } else {
             databases.forEach(database -> all.add(neverTwoPrimariesBehind(database)));
         }
-        all.addAll(objectives.promises());
+        all.addAll(others.promises());
+        all.addAll(userWork.promises());
         return all;
     }
 
@@ -150,7 +188,7 @@ public record StackFile(
                         "unknown fault '" + loss.text() + "' for this stack",
                         Nearest.remedy(loss.text(), losses)));
         objections.raise(
-                clients.get(0).place().file(),
+                location,
                 "has invalid entries under 'expected'",
                 "`./chaos list --stack FILE` lists the stack's faults.");
     }

@@ -9,6 +9,7 @@ import aeterna.chaos.yaml.Yaml;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,13 +27,16 @@ final class StackFileParser {
             "leaders",
             "promises",
             "observation",
+            "load",
+            "checks",
+            "experiments",
             "expected",
             "clientTimeout");
 
     /** Leaves room for the prefix of a client's NodePort Service. */
     static final int MAX_NAME = 40;
 
-    private static final int MAX_NAMESPACE = 63;
+    static final int MAX_NAMESPACE = 63;
 
     private final Yaml root;
     private final Section file;
@@ -56,16 +60,32 @@ final class StackFileParser {
         var declared = objections.reading(this::declaredClients);
         var clients = declared.isEmpty()
                 ? List.<ClientSpec>of()
-                : entries("clients", (client, value) -> ClientSection.read(client, value, namespace));
+                : entries(
+                        "clients",
+                        value -> !UserWork.isContainerClient(value),
+                        (client, value) -> ClientSection.read(client, value, namespace));
+        var userWork = UserWork.read(file, directory, objections);
         // A reference to a client that has an error is not a second error.
         Predicate<String> invalid =
                 client -> declared.map(names -> names.contains(client)).orElse(true)
-                        && clients.stream().noneMatch(valid -> valid.name().equals(client));
-        var leaders = entries("leaders", (group, value) -> LeaderSpec.read(group, value, clients, invalid));
-        var section = objections.reading(() -> new PromisesSection(file, clients, invalid));
+                        && clients.stream().noneMatch(valid -> valid.name().equals(client))
+                        && !userWork.clientNames().contains(client);
+        var leaders =
+                entries("leaders", any -> true, (group, value) -> LeaderSpec.read(group, value, clients, invalid));
+        var section = objections.reading(() -> new PromisesSection(file, clients, userWork, invalid));
         var promises = section.flatMap(read -> objections.reading(read::times));
         var objectives = section.flatMap(read -> objections.reading(() -> read.objectives(file.has("leaders"))));
-        var expected = new ArrayList<ExpectedVerdict>();
+        var experimentsSection = new ExperimentsSection(
+                file.find("leaders")
+                        .filter(Yaml::isMapping)
+                        .flatMap(groups -> objections.reading(groups::map))
+                        .orElse(Map.of())
+                        .keySet(),
+                section.filter(read -> promises.isPresent() && objectives.isPresent()),
+                objections);
+        var experiments = objections.reading(
+                () -> file.find("experiments").map(experimentsSection::read).orElse(List.of()));
+        var expected = new ArrayList<>(experimentsSection.expected());
         objections.attempt(() -> file.find("expected")
                 .ifPresent(faults -> faults.map()
                         .forEach((fault, verdict) -> objections
@@ -80,15 +100,31 @@ final class StackFileParser {
                 source.orElseThrow(),
                 clients,
                 leaders,
-                promises.orElseThrow(),
+                withWritersOf(experiments.orElseThrow(), promises.orElseThrow()),
                 expected,
                 timeout.orElseThrow().orElse(ProbeMain.SILENCE),
                 objectives.orElseThrow(),
-                timers.orElseThrow());
-        expected.forEach(one -> objections.attempt(() ->
-                Expectations.demandNamed(one.loss(), one.expectation(), stack.allPromises(), ImplicitChecks.IDS)));
+                timers.orElseThrow(),
+                experiments.orElseThrow(),
+                userWork,
+                root.file());
+        expected.forEach(one -> objections.attempt(() -> Expectations.demandNamed(
+                experimentsSection.expectedAt(one.loss().text()).orElse(one.loss()),
+                one.expectation(),
+                stack.experiment(FaultKind.currentName(one.loss().text()))
+                        .map(stack::promisesOf)
+                        .orElseGet(stack::allPromises),
+                ImplicitChecks.IDS)));
         raise();
         return stack;
+    }
+
+    /** All experiments share their clients, and lost writes are always judged. So a client that writes in one writes in all. */
+    private static StackFile.PromisedTimes withWritersOf(
+            List<ExperimentSpec> experiments, StackFile.PromisedTimes times) {
+        var writers = new LinkedHashSet<>(times.nothingLost());
+        experiments.forEach(experiment -> writers.addAll(experiment.times().nothingLost()));
+        return new StackFile.PromisedTimes(times.served(), times.redundant(), List.copyOf(writers));
     }
 
     /** A fault can have an old and a new name. */
@@ -109,27 +145,32 @@ final class StackFileParser {
     }
 
     private Set<String> declaredClients() {
-        var names = file.find("clients").map(Yaml::map).orElse(Map.of()).keySet();
-        if (names.isEmpty()) {
+        var all = file.find("clients").map(Yaml::map).orElse(Map.of());
+        if (all.isEmpty()) {
             throw root.problem(
                     "the stack has no clients", "Add one under 'clients', such as web: {http: \"web:8080/\"}.");
         }
-        if (names.size() > StackFile.MOST_CLIENTS) {
+        // Container clients need no node port.
+        var builtIn = all.values().stream()
+                .filter(value -> !UserWork.isContainerClient(value))
+                .count();
+        if (builtIn > StackFile.MOST_CLIENTS) {
             objections.add(
                     file.get("clients"),
-                    "the stack has " + names.size() + " clients, and the maximum is " + StackFile.MOST_CLIENTS,
+                    "the stack has " + builtIn + " clients, and the maximum is " + StackFile.MOST_CLIENTS,
                     "Remove some, or split the file.");
         }
-        return names;
+        return all.keySet();
     }
 
-    private <T> List<T> entries(String key, BiFunction<String, Yaml, T> parser) {
+    private <T> List<T> entries(String key, Predicate<Yaml> wanted, BiFunction<String, Yaml, T> parser) {
         var all = new ArrayList<T>();
         objections.attempt(() -> file.find(key)
-                .ifPresent(entries -> entries.map()
-                        .forEach((name, value) -> objections
-                                .reading(() -> parser.apply(name(entries.key(name), MAX_NAME), value))
-                                .ifPresent(all::add))));
+                .ifPresent(entries -> entries.map().forEach((name, value) -> {
+                    if (wanted.test(value)) {
+                        objections.attempt(() -> all.add(parser.apply(name(entries.key(name), MAX_NAME), value)));
+                    }
+                })));
         return all;
     }
 
@@ -143,7 +184,7 @@ final class StackFileParser {
     }
 
     /** A DNS label, because the name becomes part of Kubernetes object names. */
-    private static String name(Yaml name, int maxLength) {
+    static String name(Yaml name, int maxLength) {
         if (name.text().length() > maxLength || !name.text().matches("[a-z0-9]([a-z0-9-]*[a-z0-9])?")) {
             throw name.problem(
                     "invalid name '" + name.text() + "'",

@@ -3,7 +3,10 @@ package aeterna.chaos.plan;
 import aeterna.chaos.fault.Fault;
 import aeterna.chaos.fault.FaultKind;
 import aeterna.chaos.model.Capability;
+import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.stack.ComponentStack;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -14,12 +17,42 @@ import java.util.function.Function;
  * @param byDefault whether the fault is part of a run that names no faults
  * @param fault creates the fault for given targets
  * @param aims finds the targets in the deployed stack
+ * @param declaration present for an experiment that the stack defines itself, which finds its own targets
  */
 public record AimedFault(
         String name,
         boolean byDefault,
         Function<FaultKind.Aims, Fault> fault,
-        Function<ComponentStack, FaultKind.Aims> aims) {
+        Function<ComponentStack, FaultKind.Aims> aims,
+        Optional<Declaration> declaration) {
+    /** A fault of the catalogue. */
+    public AimedFault(
+            String name,
+            boolean byDefault,
+            Function<FaultKind.Aims, Fault> fault,
+            Function<ComponentStack, FaultKind.Aims> aims) {
+        this(name, byDefault, fault, aims, Optional.empty());
+    }
+
+    /**
+     * What an experiment that a stack defines has in addition. Its name is the user's, and says nothing about its fault.
+     *
+     * @param mechanism the name of the fault that it injects
+     * @param obstacle why it cannot run here, whatever the capabilities; continues a sentence that begins with its name
+     * @param checks health checks of its targets, in addition to those of the stack
+     * @param fault creates the fault for the deployed stack
+     */
+    public record Declaration(
+            String mechanism,
+            Optional<String> obstacle,
+            List<SteadyCheck> checks,
+            Function<ComponentStack, Fault> fault) {}
+
+    /** A name that tells how the fault is injected. */
+    public String mechanism() {
+        return declaration.map(Declaration::mechanism).orElseGet(this::storedName);
+    }
+
     /** The name without the target. It selects all faults of this kind. */
     public String kind() {
         return name.replaceFirst("\\[.*", "");
@@ -37,6 +70,6 @@ public record AimedFault(
 
     /** The fault, aimed at the deployed stack. */
     public Fault on(ComponentStack stack) {
-        return fault.apply(aims.apply(stack));
+        return declaration.map(own -> own.fault().apply(stack)).orElseGet(() -> fault.apply(aims.apply(stack)));
     }
 }

@@ -21,11 +21,14 @@ public record FaultObstacles(Set<Capability> capabilities) {
             "drain-node", "would cordon a node of an existing cluster; use evict-node instead",
             "drain-zone", "would cordon nodes of an existing cluster",
             "lose-volume", "would delete a PersistentVolumeClaim of an existing cluster",
-            "roll-out", "would change a Deployment of an existing cluster");
+            "roll-out", "would change a workload of an existing cluster");
 
     /** The capability that the fault lacks; empty if it can be injected. */
     public Optional<String> of(AimedFault fault) {
-        return lacking(fault.kind(), fault.requires());
+        return fault.declaration()
+                .flatMap(AimedFault.Declaration::obstacle)
+                .or(() ->
+                        lacking(fault.declaration().isPresent() ? fault.mechanism() : fault.kind(), fault.requires()));
     }
 
     private Optional<String> lacking(String kind, Set<Capability> required) {

@@ -27,7 +27,15 @@ public record FaultSelection(List<String> names, boolean all) {
      * @throws Problem if a name is unknown, or the stack has no target for it
      */
     public List<AimedFault> planned(StackFaults faults, Topology topology) {
-        refuse(FaultObstacles.withoutTarget(faults.targets(topology)));
+        refuse(FaultObstacles.withoutTarget(faults.targets(topology)), faults);
+        faults.declared().stream()
+                .filter(fault -> names.isEmpty()
+                        || names.stream().anyMatch(name -> kindOf(name).equals(fault.name())))
+                .forEach(fault -> fault.declaration()
+                        .flatMap(AimedFault.Declaration::obstacle)
+                        .ifPresent(reason -> {
+                            throw refusal(fault.name(), reason);
+                        }));
         return faults.planned(topology).map(this::among).orElse(List.of());
     }
 
@@ -39,17 +47,18 @@ public record FaultSelection(List<String> names, boolean all) {
     public List<AimedFault> on(StackFaults faults, Testbed testbed) {
         var aimed = faults.on(testbed);
         var obstacles = new FaultObstacles(testbed.capabilities());
-        refuse(obstacles.ofOtherKinds(aimed, faults.targets(testbed.topology())));
+        refuse(obstacles.ofOtherKinds(aimed, faults.targets(testbed.topology())), faults);
         var selected = among(aimed);
         return faults.procedure().recordsUnsupported() ? selected : supported(selected, obstacles);
     }
 
     private List<AimedFault> supported(List<AimedFault> selected, FaultObstacles obstacles) {
-        if (!names.isEmpty()) {
-            selected.forEach(fault -> obstacles.of(fault).ifPresent(reason -> {
-                throw refusal(fault.name(), reason);
-            }));
-        }
+        // To define an experiment is to ask for it.
+        selected.stream()
+                .filter(fault -> !names.isEmpty() || fault.declaration().isPresent())
+                .forEach(fault -> obstacles.of(fault).ifPresent(reason -> {
+                    throw refusal(fault.name(), reason);
+                }));
         return selected.stream().filter(fault -> obstacles.of(fault).isEmpty()).toList();
     }
 
@@ -67,10 +76,20 @@ public record FaultSelection(List<String> names, boolean all) {
         var found = aimed.stream()
                 .filter(fault -> fault.name().equals(name) || fault.kind().equals(name))
                 .toList();
-        if (found.isEmpty()) {
-            throw new Problem("unknown fault '" + name + "' for this stack", Nearest.remedy(name, namesOf(aimed)));
+        if (!found.isEmpty()) {
+            return found;
         }
-        return found;
+        // Only the deployed stack tells how many turns an experiment has.
+        return aimed.stream()
+                .filter(fault -> fault.declaration().isPresent() && name.matches(fault.name() + "\\[\\d+]"))
+                .map(fault -> List.of(new AimedFault(name, true, fault.fault(), fault.aims(), fault.declaration())))
+                .findFirst()
+                .orElseThrow(() -> new Problem(
+                        "unknown fault '" + name + "' for this stack", Nearest.remedy(name, namesOf(aimed))));
+    }
+
+    private static String kindOf(String name) {
+        return name.replaceFirst("\\[.*", "");
     }
 
     /** Every name that selects one or more of the faults. */
@@ -80,10 +99,11 @@ public record FaultSelection(List<String> names, boolean all) {
         return known;
     }
 
-    private void refuse(Map<String, String> reasonsByKind) {
+    private void refuse(Map<String, String> reasonsByKind, StackFaults faults) {
+        var declared = namesOf(faults.declared());
         for (var name : names) {
-            var reason = reasonsByKind.get(name.replaceFirst("\\[.*", ""));
-            if (reason != null) {
+            var reason = reasonsByKind.get(kindOf(name));
+            if (reason != null && !declared.contains(kindOf(name))) {
                 throw refusal(name, reason);
             }
         }
@@ -92,6 +112,7 @@ public record FaultSelection(List<String> names, boolean all) {
     private static Problem refusal(String name, String reason) {
         return new Problem(
                 "the fault " + name + " is not available: it " + reason,
-                "`./chaos list faults` with the same --stack and --context shows the available faults.");
+                "`./chaos list faults` with the same --stack and --context shows the available faults."
+                        + " A stack file can supply targets under 'experiments' (docs/experiments.md).");
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The faults that one stack can aim, and how it is tested with them. {@link FaultSelection} chooses among them by name. */
@@ -39,6 +40,20 @@ public interface StackFaults {
 
     /** The faults on a running testbed or an existing cluster, including those that it lacks a capability for. */
     List<AimedFault> on(Testbed testbed);
+
+    /** The experiments that the stack defines itself. They are known before anything is deployed, and are among its faults. */
+    default List<AimedFault> declared() {
+        return List.of();
+    }
+
+    /**
+     * The selected faults as they run on the deployed stack, where one may stand for several.
+     *
+     * @throws aeterna.chaos.model.Problem if the stack lacks a target that it declares
+     */
+    default List<AimedFault> resolve(List<AimedFault> selected, Supplier<ComponentStack> stack) {
+        return selected;
+    }
 
     /** The experiment that injects the fault into the deployed stack. */
     Experiment experiment(AimedFault fault, ComponentStack stack);

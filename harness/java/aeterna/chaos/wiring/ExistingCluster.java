@@ -14,20 +14,24 @@ import aeterna.chaos.cluster.existing.ExistingTestbed;
 import aeterna.chaos.cluster.existing.Scope;
 import aeterna.chaos.cluster.existing.Scope.Removal;
 import aeterna.chaos.cluster.kube.KubeContext;
+import aeterna.chaos.fault.FaultKind;
 import aeterna.chaos.image.BuildCache;
 import aeterna.chaos.journal.Watcher;
 import aeterna.chaos.model.Mark;
 import aeterna.chaos.model.Topology;
+import aeterna.chaos.own.ExperimentSpec;
 import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.wiring.testbed.ExistingClusterRun;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -76,7 +80,27 @@ public record ExistingCluster(String context, Map<String, String> environment, T
                         // The clients refuse a Secret in another namespace.
                         .filter(secret -> !secret.contains("/"))
                         .collect(Collectors.toSet()),
-                Removal.of(stack.losses()));
+                removals(stack));
+    }
+
+    /** An experiment's name is the user's, so its fault decides what it needs. */
+    private static Set<Removal> removals(OwnRequest stack) {
+        var file = stack.file();
+        var names = stack.losses().isEmpty()
+                ? file.experiments().stream().map(ExperimentSpec::name).toList()
+                : stack.losses();
+        var faults = names.stream()
+                .flatMap(name -> file
+                        .experiment(FaultKind.currentName(name).replaceFirst("\\[.*", ""))
+                        .map(ExperimentSpec::existingClusterFault)
+                        .orElse(Optional.of(name))
+                        .stream())
+                .toList();
+        var removals = new HashSet<>(stack.losses().isEmpty() ? Removal.of(List.of()) : Set.of());
+        if (!faults.isEmpty()) {
+            removals.addAll(Removal.of(faults));
+        }
+        return removals;
     }
 
     /** A connection without the safety checks, for inspecting permissions. */

@@ -29,6 +29,15 @@ final class NodeProber implements Prober {
 
     @Override
     public List<Contact> reach(List<Attempt> attempts) {
+        return reach(attempts, Stream.of());
+    }
+
+    @Override
+    public List<Contact> reach(List<Attempt> attempts, Duration timeout) {
+        return reach(attempts, Stream.of("--timeout", timeout.toMillis() + "ms"));
+    }
+
+    private List<Contact> reach(List<Attempt> attempts, Stream<String> options) {
         var nodes = netops.nodes();
         var wanted = attempts.stream()
                 .map(attempt -> Map.of(
@@ -41,7 +50,9 @@ final class NodeProber implements Prober {
                         "name",
                         attempt.name()))
                 .toList();
-        return netops.run(Stream.of("reach", "--wanted", JSON.writeValueAsString(wanted))).stream()
+        return netops
+                .run(Stream.concat(Stream.of("reach", "--wanted", JSON.writeValueAsString(wanted)), options))
+                .stream()
                 .map(NodeProber::contact)
                 .toList();
     }

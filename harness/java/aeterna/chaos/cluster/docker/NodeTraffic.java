@@ -59,18 +59,20 @@ final class NodeTraffic implements Traffic {
         var queued = !how.latency().isZero() && !hasNetem();
         if (queued) {
             places.keySet()
-                    .forEach(place -> netops.start(Stream.of(
-                            "delay",
-                            "--tag",
-                            tag,
-                            "--container",
-                            Netops.container(nodes, place.node()),
-                            "--queue",
-                            Integer.toString(QUEUE),
-                            "--latency",
-                            how.latency().toMillis() + "ms",
-                            "--jitter",
-                            how.jitter().toMillis() + "ms")));
+                    .forEach(place -> netops.start(Stream.concat(
+                            Stream.of(
+                                    "delay",
+                                    "--tag",
+                                    tag,
+                                    "--container",
+                                    Netops.container(nodes, place.node()),
+                                    "--queue",
+                                    Integer.toString(QUEUE),
+                                    "--latency",
+                                    how.latency().toMillis() + "ms",
+                                    "--jitter",
+                                    how.jitter().toMillis() + "ms"),
+                            place.podUid().isEmpty() ? Stream.of() : Stream.of("--pod", place.podUid()))));
         }
         var acts = acts(how, queued);
         var shape = shape(how);
@@ -84,6 +86,9 @@ final class NodeTraffic implements Traffic {
                             place.put(
                                     "container",
                                     Netops.container(nodes, at.getKey().node()));
+                            if (!at.getKey().podUid().isEmpty()) {
+                                place.put("pod", at.getKey().podUid());
+                            }
                             place.put("rules", rules);
                             if (!shape.isEmpty()) {
                                 place.put("shape", shape);

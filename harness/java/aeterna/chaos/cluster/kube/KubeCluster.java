@@ -29,6 +29,7 @@ import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.RollableScalableResource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;
@@ -320,15 +321,23 @@ public final class KubeCluster implements Cluster {
 
     @Override
     public void restart(String namespace, String deployment) {
+        restart(
+                namespace + "/" + deployment,
+                client.apps().deployments().inNamespace(namespace).withName(deployment));
+    }
+
+    @Override
+    public void restartStatefulSet(String namespace, String name) {
+        restart(
+                namespace + "/" + name,
+                client.apps().statefulSets().inNamespace(namespace).withName(name));
+    }
+
+    private void restart(String id, RollableScalableResource<?> workload) {
         try {
-            client.apps()
-                    .deployments()
-                    .inNamespace(namespace)
-                    .withName(deployment)
-                    .rolling()
-                    .restart();
+            workload.rolling().restart();
         } catch (KubernetesClientException refused) {
-            throw refusal("restart " + namespace + "/" + deployment, refused);
+            throw refusal("restart " + id, refused);
         }
     }
 

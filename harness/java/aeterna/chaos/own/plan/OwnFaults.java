@@ -7,10 +7,14 @@ import aeterna.chaos.fault.FaultKind;
 import aeterna.chaos.fault.HeldFault;
 import aeterna.chaos.fault.OneShotFault;
 import aeterna.chaos.fault.Targets;
+import aeterna.chaos.model.BlastRadiusLimit;
 import aeterna.chaos.model.Capability;
+import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Target;
 import aeterna.chaos.model.Topology;
+import aeterna.chaos.own.ExperimentSpec;
 import aeterna.chaos.own.LeaderSpec;
 import aeterna.chaos.own.OwnManifests;
 import aeterna.chaos.own.OwnStack;
@@ -28,9 +32,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Aims faults at the workloads and leaders of a custom stack. Each experiment checks the promises of the stack file. */
+/** Aims faults at the workloads and leaders of a custom stack. Each experiment checks the stack file's promises. */
 public final class OwnFaults implements StackFaults {
     /** The minimum fault duration. Kubernetes does not notice a node that is unreachable for less. */
     private static final Duration DURATION = Duration.ofSeconds(30);
@@ -49,12 +54,14 @@ public final class OwnFaults implements StackFaults {
     private final StackFile file;
     private final OwnManifests manifests;
     private final boolean existingCluster;
+    private final DeclaredExperiments declared;
 
     /** @param manifests empty if the stack is already deployed */
     public OwnFaults(StackFile file, OwnManifests manifests, boolean existingCluster) {
         this.file = file;
         this.manifests = manifests;
         this.existingCluster = existingCluster;
+        declared = new DeclaredExperiments(file, existingCluster);
     }
 
     @Override
@@ -74,7 +81,20 @@ public final class OwnFaults implements StackFaults {
 
     @Override
     public Optional<List<AimedFault>> planned(Topology topology) {
-        return file.source().map(source -> onTestbed(manifests.controllers(), manifests.deployments(), topology, true));
+        return file.source().map(source -> {
+            declared.checkAgainst(manifests);
+            return onTestbed(manifests.controllers(), manifests.deployments(), topology, true);
+        });
+    }
+
+    @Override
+    public List<AimedFault> declared() {
+        return declared.faults();
+    }
+
+    @Override
+    public List<AimedFault> resolve(List<AimedFault> selected, Supplier<ComponentStack> stack) {
+        return file.experiments().isEmpty() ? selected : declared.resolve(selected, (OwnStack) stack.get());
     }
 
     @Override
@@ -94,24 +114,25 @@ public final class OwnFaults implements StackFaults {
             return onTestbed(workloads, deployments, testbed.topology(), killsProcesses);
         }
         checkExpectations(workloads, deployments);
-        return Stream.concat(standard(workloads, deployments, killsProcesses).stream(), podNetwork(workloads).stream())
-                .toList();
+        return declared.before(
+                Stream.concat(standard(workloads, deployments, killsProcesses).stream(), podNetwork(workloads).stream())
+                        .toList());
     }
 
     private List<AimedFault> onTestbed(
             List<String> workloads, List<String> deployments, Topology topology, boolean killsProcesses) {
         checkExpectations(workloads, deployments);
-        return Stream.concat(
+        return declared.before(Stream.concat(
                         standard(workloads, deployments, killsProcesses).stream(),
                         onRequest(workloads, targets(topology)).stream())
-                .toList();
+                .toList());
     }
 
     /** The faults on a testbed that do not depend on the stack's workloads. */
     public List<AimedFault> withoutWorkloads(Topology topology) {
-        return Stream.concat(
+        return declared.before(Stream.concat(
                         standard(List.of(), List.of(), true).stream(), onRequest(List.of(), targets(topology)).stream())
-                .toList();
+                .toList());
     }
 
     /** Refuses expected verdicts of unknown faults. One file serves testbeds and existing clusters, so a fault of either may be named. */
@@ -122,7 +143,8 @@ public final class OwnFaults implements StackFaults {
                 workloads,
                 EnumSet.of(FaultKind.Aim.POD, FaultKind.Aim.NODE, FaultKind.Aim.ZONE, FaultKind.Aim.SECOND_ZONE)));
         var names = new TreeSet<String>();
-        FaultSelection.namesOf(anywhere).forEach(name -> names.addAll(List.of(name, FaultKind.storedName(name))));
+        FaultSelection.namesOf(declared.before(anywhere))
+                .forEach(name -> names.addAll(List.of(name, FaultKind.storedName(name))));
         file.demandExpectedAmong(names);
     }
 
@@ -211,17 +233,23 @@ public final class OwnFaults implements StackFaults {
     @Override
     public Experiment experiment(AimedFault aimed, ComponentStack deployed) {
         var stack = (OwnStack) deployed;
+        var spec = file.experiment(aimed.kind());
+        var objectives = spec.map(ExperimentSpec::objectives).orElse(file.objectives());
+        var checks = new ArrayList<>(List.of(stack.everythingReady()));
+        aimed.declaration().ifPresent(own -> checks.addAll(own.checks()));
         var experiment = Experiment.that(file.name() + " keeps its promises: " + aimed.name())
-                .steadyWhen(stack.everythingReady())
+                .steadyWhen(checks.toArray(SteadyCheck[]::new))
                 .under(stack.clients())
                 .abortUnless(stack.demandedOfClients())
-                .promise(file.allPromises().toArray(Promise[]::new))
-                .waive(file.objectives().waived().toArray(String[]::new))
-                .judgedBy(file.objectives().judging())
-                .timeout(file.objectives().timeout());
+                .promise(spec.map(file::promisesOf).orElseGet(file::allPromises).toArray(Promise[]::new))
+                .waive(objectives.waived().toArray(String[]::new))
+                .judgedBy(objectives.judging())
+                .timeout(objectives.timeout())
+                .bound(spec.flatMap(ExperimentSpec::blastRadius).orElse(BlastRadiusLimit.USUAL));
         var fault = aimed.on(stack);
         return fault instanceof HeldFault held
-                ? experiment.inject(held.untilServed(DURATION))
+                ? experiment.inject(new HeldFault.Held(
+                        held, spec.flatMap(ExperimentSpec::hold).orElseGet(() -> Hold.untilServed(DURATION))))
                 : experiment.inject((OneShotFault) fault);
     }
 }

@@ -100,7 +100,18 @@ public final class OwnPlan implements StackPlan {
     public Map<String, Image> ensureImages(Profile profile, Runnable beforeBuilding, Progress progress) {
         var rendered = manifests();
         beforeBuilding.run();
-        return builds().ensure(rendered, progress);
+        var byReference = new TreeMap<>(builds().ensure(rendered, progress));
+        var images = context.images();
+        file.userWork()
+                .images()
+                .forEach(reference -> byReference.computeIfAbsent(
+                        reference,
+                        absent -> images.recipes()
+                                .replacing(reference)
+                                .map(recipe -> images.ensure(List.of(recipe.name()), progress)
+                                        .get(recipe.name()))
+                                .orElseGet(() -> new Image(reference, Image.Flavour.REAL, reference))));
+        return byReference;
     }
 
     @Override
@@ -135,6 +146,6 @@ public final class OwnPlan implements StackPlan {
 
     @Override
     public StackConditions conditions(Set<String> componentsWithImages, Set<String> images, Profile profile) {
-        return new StackConditions(file.clients().get(0).place().file(), List.of(), List.of(), List.of());
+        return new StackConditions(file.location(), List.of(), List.of(), List.of());
     }
 }

@@ -40,6 +40,11 @@ abstract class QuietCluster implements Cluster {
     }
 
     @Override
+    public void restartStatefulSet(String namespace, String statefulSet) {
+        restart(namespace, statefulSet);
+    }
+
+    @Override
     public String exec(String namespace, String pod, String... command) {
         throw new UnsupportedOperationException();
     }

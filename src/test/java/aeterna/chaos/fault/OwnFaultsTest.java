@@ -66,10 +66,12 @@ class OwnFaultsTest {
     }
 
     @Test
-    void onlyADeploymentIsRolledOut() {
+    void aDaemonSetIsNotRolledOut() {
+        cluster.owned("pg-1", "DaemonSet/pg");
+
         assertThatThrownBy(() -> aim(RollOut.of(pod("pg-1"))))
                 .isInstanceOf(Problem.class)
-                .hasMessage("aeterna/pg-1 does not belong to a Deployment");
+                .hasMessage("aeterna/pg-1 does not belong to a Deployment or StatefulSet");
     }
 
     @Test

@@ -27,7 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StackSchemaTest {
     private static final Path SCHEMA = Path.of("docs/stack.schema.json");
     private static final Path PAGE = Path.of("docs/stack-yaml.md");
-    private static final String CLIENT = "properties.clients.additionalProperties.properties";
+    private static final String CLIENT = "properties.clients.definitions.builtIn.properties";
+    private static final String EXPERIMENT = "properties.experiments.additionalProperties.properties";
 
     private static final String MINIMAL = """
         stack: shop
@@ -70,6 +71,10 @@ class StackSchemaTest {
                 Arguments.of("write", CLIENT + ".write.properties", ClientSection.WRITE_KEYS),
                 Arguments.of("expect", "definitions.expect.properties", ClientSection.EXPECT_KEYS),
                 Arguments.of("leaders", "properties.leaders.additionalProperties.properties", LeaderSpec.KEYS),
+                Arguments.of("experiments", EXPERIMENT, ExperimentsSection.KEYS),
+                Arguments.of("target", "definitions.target.properties", TargetSection.KEYS),
+                Arguments.of(
+                        "blastRadius", EXPERIMENT + ".blastRadius.properties", ExperimentsSection.BLAST_RADIUS_KEYS),
                 Arguments.of("promises", "properties.promises.properties", PromisesSection.KEYS),
                 Arguments.of("observation", "properties.observation.properties", PromisesSection.OBSERVATION_KEYS));
     }
@@ -92,6 +97,25 @@ class StackSchemaTest {
                     .as(key)
                     .isEqualTo(cells.get(1).startsWith("`") ? cells.get(1) : "");
         });
+    }
+
+    @Test
+    void theSchemaHasTheKeysOfContainers() {
+        var schema = Yaml.read(SCHEMA);
+
+        Map.of(
+                        "definitions.containerClient",
+                        ContainerClientSpec.KEYS,
+                        "properties.load.additionalProperties",
+                        LoadSpec.KEYS,
+                        "properties.checks.additionalProperties",
+                        CheckSpec.KEYS)
+                .forEach((path, keys) -> assertThat(schema.at(path.split("\\."))
+                                .orElseThrow()
+                                .get("properties")
+                                .map()
+                                .keySet())
+                        .isEqualTo(keys));
     }
 
     @Test
@@ -132,6 +156,9 @@ class StackSchemaTest {
                 "src/test/custom-stacks/slow-failover/stack.yaml",
                 "src/test/custom-stacks/ordered/stack.yaml",
                 "src/test/custom-stacks/ordered/failing.yaml",
+                "examples/container-client/stack.yaml",
+                "examples/experiments/stack.yaml",
+                "examples/experiments/no-fallback.yaml",
                 "images/misbehaving/stack.yaml",
                 "src/test/custom-stacks/charted.yaml",
                 "src/test/custom-stacks/overlaid.yaml"

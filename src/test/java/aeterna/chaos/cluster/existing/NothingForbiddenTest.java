@@ -198,9 +198,10 @@ class NothingForbiddenTest {
 
     private static void changeWhatBelongsToOthers(Testbed testbed, String namespace, Random chance) {
         var cluster = testbed.cluster();
-        switch (chance.nextInt(5)) {
+        switch (chance.nextInt(6)) {
             case 0 -> cluster.cordon("node-1", true);
             case 1 -> cluster.restart(namespace, "web");
+            case 4 -> cluster.restartStatefulSet(namespace, "web");
             case 2 -> cluster.deleteNamespace(namespace);
             case 3 -> cluster.deleteClaim(namespace, "data", "uid");
             default -> cluster.exec(namespace, "web-5f-0", "true");

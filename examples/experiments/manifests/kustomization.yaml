@@ -1,0 +1,4 @@
+resources: [shop.yaml]
+configMapGenerator:
+  - name: nginx
+    files: [nginx.conf, fallback.conf]

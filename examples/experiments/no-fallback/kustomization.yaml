@@ -1,0 +1,5 @@
+resources: [../manifests]
+configMapGenerator:
+  - name: nginx
+    behavior: merge
+    literals: ["fallback.conf=# No fallback."]

@@ -1,0 +1,224 @@
+package aeterna.chaos.fault.parts;
+
+import aeterna.chaos.cluster.Flow;
+import aeterna.chaos.cluster.NodeStatus;
+import aeterna.chaos.cluster.PodStatus;
+import aeterna.chaos.cluster.Prober.Contact;
+import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.cluster.TrafficCount;
+import aeterna.chaos.fault.parts.Reachability.Route;
+import aeterna.chaos.model.BlastRadius;
+import aeterna.chaos.model.Degradation;
+import aeterna.chaos.model.Injected;
+import aeterna.chaos.model.Observation;
+import aeterna.chaos.model.Observation.Extent;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Undo;
+import aeterna.chaos.model.Words;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The network between two sets of pods: cuts or delays it, and verifies that. The witness tests the connections between the sides, which
+ * must be affected, and the sides' other connections, which must not be.
+ */
+public final class PodLinks {
+    /** Each bystander adds two connection tests for each targeted pod. */
+    private static final int MOST_BYSTANDERS = 6;
+
+    private final Testbed testbed;
+    private final PodSides sides;
+    private final List<PodStatus> watched;
+    private final String tag;
+    private final PodRoutes routes;
+    private final Set<Route> targeted = new TreeSet<>();
+
+    /**
+     * The pods of a network fault.
+     *
+     * @param bridges pods that must keep reaching both sides
+     */
+    public record PodSides(List<PodStatus> one, List<PodStatus> other, List<PodStatus> bridges) {
+        private List<PodStatus> both() {
+            return Stream.concat(one.stream(), other.stream()).toList();
+        }
+    }
+
+    private PodLinks(Testbed testbed, PodSides sides, List<PodStatus> bystanders, String tag) {
+        this.testbed = testbed;
+        this.sides = sides;
+        this.tag = tag;
+        watched = Stream.concat(sides.both().stream(), bystanders.stream()).toList();
+        routes = PodRoutes.find(testbed, sides.both(), bystanders);
+        sides.one().forEach(pod -> sides.other().forEach(peer -> targeted.addAll(demandOpen(pod, peer))));
+        sides.bridges().forEach(bridge -> sides.both().forEach(pod -> demandOpen(bridge, pod)));
+    }
+
+    /**
+     * Finds out which connections work now. Changes nothing.
+     *
+     * @throws Problem if a pod uses its node's network, or two pods cannot reach each other even without the fault
+     */
+    public static PodLinks between(Testbed testbed, PodSides sides, String tag) {
+        var nodes = testbed.cluster().nodes().stream().map(NodeStatus::address).collect(Collectors.toSet());
+        var members =
+                Stream.concat(sides.both().stream(), sides.bridges().stream()).toList();
+        for (var pod : members) {
+            if (nodes.contains(pod.address())) {
+                throw new Problem(
+                        pod.id() + " uses the network of its node, so its traffic cannot be told from the node's",
+                        "Use a fault between nodes instead.");
+            }
+        }
+        var ids = TargetResolver.ids(members);
+        var namespaces = members.stream().map(PodStatus::namespace).collect(Collectors.toSet());
+        var others = testbed.cluster().pods().stream()
+                .filter(pod -> namespaces.contains(pod.namespace()) && !ids.contains(pod.id()))
+                .filter(pod -> pod.ready() && !pod.terminating() && !nodes.contains(pod.address()))
+                .filter(pod -> !pod.owner().startsWith("Job/"))
+                .limit(MOST_BYSTANDERS);
+        return new PodLinks(
+                testbed, sides, Stream.concat(sides.bridges().stream(), others).toList(), tag);
+    }
+
+    private List<Route> demandOpen(PodStatus one, PodStatus other) {
+        var open = routes.between(one, other);
+        if (open.isEmpty()) {
+            throw new Problem(
+                    one.id() + " and " + other.id() + " cannot connect to each other even without the fault",
+                    "Check the targets. If a NetworkPolicy allows only some ports, declare them as containerPorts.");
+        }
+        return open;
+    }
+
+    /** The pods of both sides, and the rollback. */
+    public Injected planned() {
+        return new Injected(
+                BlastRadius.of(TargetResolver.ids(sides.both()), List.of(), List.of()),
+                List.of(new Undo.ClearTraffic(tag)));
+    }
+
+    /** Drops packets where they arrive. There they have the sender's address, even if they came through a Service. */
+    public void cut() {
+        var flows = new ArrayList<Flow>();
+        for (var pod : sides.one()) {
+            for (var peer : sides.other()) {
+                flows.add(Flow.arriving(TargetResolver.place(pod), peer.address() + "/32"));
+                flows.add(Flow.arriving(TargetResolver.place(peer), pod.address() + "/32"));
+            }
+        }
+        testbed.traffic().block(tag, flows);
+    }
+
+    /** Delays what the second side sends to the first. Requests could not be matched: they leave for a Service's address. */
+    public void delay(Duration delay) {
+        var flows = sides.other().stream()
+                .flatMap(peer -> sides.one().stream()
+                        .map(pod -> Flow.leaving(TargetResolver.place(peer), pod.address() + "/32")))
+                .toList();
+        testbed.traffic().degrade(tag, flows, new Degradation(delay, Duration.ZERO, 0, 0));
+    }
+
+    /** The witness of {@link #cut}. */
+    public Observation lookAtCut() {
+        return look(PodRoutes.TIMEOUT, contact -> !contact.answered(), contact -> true, "fail", sides.both());
+    }
+
+    /** The witness of {@link #delay}. A connection that fails is affected, but not as intended. */
+    public Observation lookAtDelay(Duration delay) {
+        return look(
+                delay.plus(PodRoutes.TIMEOUT),
+                contact -> !contact.answered() || contact.took().compareTo(delay) >= 0,
+                Contact::answered,
+                "take " + Words.of(delay) + " or more",
+                sides.other());
+    }
+
+    /** The tested pods that no longer exist, even if another pod has their name now. */
+    public Set<String> replaced() {
+        var alive = testbed.cluster().pods().stream()
+                .filter(pod -> !pod.terminating())
+                .map(PodStatus::uid)
+                .collect(Collectors.toSet());
+        return watched.stream()
+                .filter(pod -> !alive.contains(pod.uid()))
+                .map(PodStatus::id)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private Observation look(
+            Duration timeout,
+            Predicate<Contact> affected,
+            Predicate<Contact> asIntended,
+            String effect,
+            List<PodStatus> withRules) {
+        var contacts = routes.test(routes.open().keySet(), timeout);
+        // Asked after the tests, so that a pod that ended during them does not count.
+        var replaced = replaced();
+        contacts.keySet().removeIf(route -> replaced.contains(route.from()) || replaced.contains(route.to()));
+        var wanted = targeted.stream().filter(contacts::containsKey).collect(Collectors.toSet());
+        if (wanted.isEmpty()) {
+            return new Observation(Extent.REMEDIED, "the stack replaced " + BlastRadiusCheck.some(replaced));
+        }
+        var seen = where(contacts, affected);
+        if (!seen.isEmpty()
+                && (!seen.equals(wanted) || !where(contacts, asIntended).containsAll(wanted))) {
+            // On a busy host a single answer may be late.
+            contacts.putAll(routes.test(seen, timeout));
+            seen = where(contacts, affected);
+        }
+        var hit = seen.stream().filter(wanted::contains).toList();
+        var others = contacts.size() - wanted.size();
+        var observation = BlastRadiusCheck.compare(
+                names(wanted),
+                names(seen),
+                hit.size() + " of " + wanted.size() + " targeted connections " + effect + " ("
+                        + BlastRadiusCheck.some(names(hit)) + "); " + (others - (seen.size() - hit.size())) + " of "
+                        + others + " other connections are not affected"
+                        + (replaced.isEmpty() ? "" : "; replaced: " + BlastRadiusCheck.some(replaced)));
+        if (observation.seen() != Extent.LANDED) {
+            return observation;
+        }
+        if (!where(contacts, asIntended).containsAll(wanted)) {
+            return new Observation(Extent.PARTLY, observation.what() + "; some get no answer at all");
+        }
+        return confirmed(
+                observation,
+                withRules.stream().filter(pod -> !replaced.contains(pod.id())).toList());
+    }
+
+    /** A connection also fails if only one of its two ends drops packets, or for another reason. Only the kernels can tell. */
+    private Observation confirmed(Observation observation, List<PodStatus> withRules) {
+        var places = testbed.traffic().look().stream()
+                .filter(count -> count.tag().equals(tag))
+                .map(TrafficCount::at)
+                .collect(Collectors.toSet());
+        var without = withRules.stream()
+                .filter(pod -> !places.contains(TargetResolver.place(pod)))
+                .toList();
+        return without.isEmpty()
+                ? observation
+                : new Observation(
+                        Extent.PARTLY,
+                        observation.what() + "; no traffic rules in "
+                                + BlastRadiusCheck.some(TargetResolver.ids(without)));
+    }
+
+    private static Set<Route> where(Map<Route, Contact> contacts, Predicate<Contact> test) {
+        return contacts.keySet().stream()
+                .filter(route -> test.test(contacts.get(route)))
+                .collect(Collectors.toSet());
+    }
+
+    private static List<String> names(Collection<Route> routes) {
+        return routes.stream().map(Route::toString).toList();
+    }
+}

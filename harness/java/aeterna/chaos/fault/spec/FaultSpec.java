@@ -1,0 +1,71 @@
+package aeterna.chaos.fault.spec;
+
+import aeterna.chaos.time.DurationText;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A fault as data. {@link #toString} writes it in the form that a stack file reads.
+ *
+ * @param targets none, one, or {@code from} and {@code to}, as the type's form says
+ * @param parameters the values that differ from the defaults, as they were written
+ * @param parts the faults that a combination consists of
+ */
+public record FaultSpec(
+        FaultType type, List<TargetSpec> targets, Map<FaultParameter, String> parameters, List<FaultSpec> parts) {
+    public FaultSpec {
+        targets = List.copyOf(targets);
+        parameters = Map.copyOf(parameters);
+        parts = List.copyOf(parts);
+    }
+
+    /** Its own targets and those of its parts. */
+    public Stream<TargetSpec> allTargets() {
+        return Stream.concat(targets.stream(), parts.stream().flatMap(FaultSpec::allTargets));
+    }
+
+    /** The value of a parameter, or its default. */
+    public Optional<String> text(FaultParameter parameter) {
+        return Optional.ofNullable(parameters.get(parameter)).or(parameter::usual);
+    }
+
+    /** The value of a parameter that is a duration. */
+    public Duration duration(FaultParameter parameter) {
+        return durationOrZero(text(parameter).orElseThrow());
+    }
+
+    static Duration durationOrZero(String text) {
+        return text.matches("0 ?(ms|s)?") ? Duration.ZERO : DurationText.parse(text);
+    }
+
+    /** The value of a parameter that is a quantity, in millicores, MiB, percent or kbit/s, or a count. */
+    public double amount(FaultParameter parameter) {
+        return parameter.amount(text(parameter).orElseThrow());
+    }
+
+    /** The fault as a YAML flow mapping, such as <code>{kill-container: {leader: db, container: postgres}}</code>. */
+    @Override
+    public String toString() {
+        var entries = new ArrayList<String>();
+        if (type.form().twoSided()) {
+            entries.add("from: " + targets.get(0).asSide());
+            entries.add("to: " + targets.get(1).asSide());
+        } else {
+            targets.forEach(target -> entries.add(target.entries(type.form().whole())));
+        }
+        if (type.form() == FaultForm.REPETITION) {
+            entries.add("fault: " + parts.get(0));
+        } else if (!parts.isEmpty()) {
+            entries.add(parts.stream().map(FaultSpec::toString).collect(Collectors.joining(", ", "faults: [", "]")));
+        }
+        type.parameters().stream()
+                .filter(parameters::containsKey)
+                .forEach(parameter -> entries.add(parameter + ": " + TargetSpec.scalar(parameters.get(parameter))));
+        return "{" + type + ": {" + String.join(", ", entries) + "}}";
+    }
+}

@@ -1,0 +1,203 @@
+package aeterna.chaos.own;
+
+import aeterna.chaos.fault.Fault;
+import aeterna.chaos.fault.FaultBuilder;
+import aeterna.chaos.fault.HeldFault;
+import aeterna.chaos.fault.spec.FaultForm;
+import aeterna.chaos.fault.spec.FaultParameter;
+import aeterna.chaos.fault.spec.FaultSpec;
+import aeterna.chaos.fault.spec.FaultType;
+import aeterna.chaos.fault.spec.TargetSpec;
+import aeterna.chaos.fault.spec.TargetSpec.TargetLevel;
+import aeterna.chaos.model.Hold;
+import aeterna.chaos.model.Nearest;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.yaml.Yaml;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Reads the {@code fault} of one experiment. */
+final class ExperimentFault {
+    static final String DURATION = "duration";
+    static final String MIN_DURATION = "minDuration";
+    static final List<String> DURATIONS = List.of(DURATION, MIN_DURATION);
+
+    /** Counts the combinations too. YAML aliases could otherwise describe millions. */
+    private static final int MOST_FAULTS = 32;
+
+    private final TargetSection targets;
+    private int faults;
+
+    ExperimentFault(TargetSection targets) {
+        this.targets = targets;
+    }
+
+    /** The fault, without its duration. */
+    FaultSpec read(Yaml value) {
+        if (++faults > MOST_FAULTS) {
+            throw value.problem(
+                    "an experiment can combine at most " + MOST_FAULTS + " faults", "Split it, or use repeatedly.");
+        }
+        var key = kind(value);
+        var type = FaultType.named(key.text()).orElseThrow();
+        var body = value.isMapping() ? value.get(key.text()) : value;
+        if (!body.isMapping() && !body.isEmpty() && value.isMapping()) {
+            throw body.problem(
+                    "the settings of " + type + " must be a mapping", "Its keys are: " + sorted(keys(type)) + ".");
+        }
+        var section = body.isMapping() || body.isEmpty() ? settings(body, type) : Section.empty(body);
+        var spec = new FaultSpec(type, targets(section, type.form()), parameters(section, type), parts(section, type));
+        built(spec, key);
+        return spec;
+    }
+
+    /** The key, or the single word, that names the fault's type. */
+    private static Yaml kind(Yaml value) {
+        var names = Stream.of(FaultType.values()).map(FaultType::toString).toList();
+        var keys = value.isMapping()
+                ? value.keys().stream()
+                        .filter(key -> !DURATIONS.contains(key.text()))
+                        .toList()
+                : value.isText() && !value.isEmpty() ? List.of(value) : List.<Yaml>of();
+        var known = keys.stream().filter(key -> names.contains(key.text())).toList();
+        for (var key : keys) {
+            if (!known.contains(key)) {
+                throw known.isEmpty()
+                        ? key.problem("unknown fault '" + key.text() + "'", Nearest.remedy(key.text(), names))
+                        : key.problem(
+                                "unknown key '" + key.text() + "'",
+                                "Only duration or minDuration can stand beside the fault. Put its target and parameters under '"
+                                        + known.get(0).text() + "'.");
+            }
+        }
+        if (keys.size() != 1) {
+            throw value.problem(
+                    "exactly one fault is expected here",
+                    "Write it like {freeze-pod: {workload: web}}. Combine several with together or in-sequence.");
+        }
+        return keys.get(0);
+    }
+
+    private static Section settings(Yaml body, FaultType type) {
+        DURATIONS.forEach(key -> body.find(key).ifPresent(misplaced -> {
+            throw misplaced.problem(
+                    "'" + key + "' is not a parameter of " + type, "Move it directly under the experiment's 'fault'.");
+        }));
+        return Section.of(body, keys(type));
+    }
+
+    /** The keys that can stand under a fault's name. */
+    static Set<String> keys(FaultType type) {
+        var keys = new HashSet<>(
+                switch (type.form()) {
+                    case NONE -> Set.<String>of();
+                    case SIDES, NODE_SIDES, DEPENDENCY -> Set.of("from", "to");
+                    case COMBINATION -> Set.of("faults");
+                    case REPETITION -> Set.of("fault");
+                    case PODS, WORKLOAD, NODES, ZONES, LEADER, GROUP -> TargetSection.KEYS;
+                });
+        type.parameters().forEach(parameter -> keys.add(parameter.toString()));
+        return keys;
+    }
+
+    private static String sorted(Set<String> keys) {
+        return keys.isEmpty()
+                ? "none"
+                : String.join(", ", keys.stream().sorted().toList());
+    }
+
+    private List<TargetSpec> targets(Section section, FaultForm form) {
+        return switch (form) {
+            case NONE, COMBINATION, REPETITION -> List.of();
+            case PODS, WORKLOAD, NODES, ZONES, LEADER, GROUP -> List.of(targets.single(section, form));
+            case SIDES, NODE_SIDES, DEPENDENCY -> {
+                var from = targets.side(section.get("from"), form);
+                var to = targets.side(section.get("to"), form);
+                if ((from.level() == TargetLevel.POD) != (to.level() == TargetLevel.POD)) {
+                    throw section.get("to")
+                            .problem(
+                                    "one side consists of pods, and the other of nodes",
+                                    "Use pods on both sides, or wrap the pods in nodeOf or zoneOf.");
+                }
+                if (from.equals(to)) {
+                    throw section.get("to")
+                            .problem(
+                                    "'from' and 'to' are the same target",
+                                    "Choose two sides. To split one group, use partition-minority.");
+                }
+                yield List.of(from, to);
+            }
+        };
+    }
+
+    private static Map<FaultParameter, String> parameters(Section section, FaultType type) {
+        var values = new EnumMap<FaultParameter, String>(FaultParameter.class);
+        for (var parameter : type.parameters()) {
+            var key = parameter.toString();
+            (parameter.required() ? Optional.of(section.get(key)) : section.find(key)).ifPresent(value -> {
+                var text = value.text();
+                try {
+                    parameter.check(text);
+                } catch (Problem invalid) {
+                    throw value.problem(invalid.getMessage(), invalid.remedy());
+                }
+                values.put(parameter, text);
+            });
+        }
+        return values;
+    }
+
+    private List<FaultSpec> parts(Section section, FaultType type) {
+        if (type.form() == FaultForm.REPETITION) {
+            return List.of(part(section.get("fault")));
+        }
+        if (type.form() != FaultForm.COMBINATION) {
+            return List.of();
+        }
+        var parts = section.get("faults");
+        if (!parts.isList() || parts.list().size() < 2) {
+            throw parts.problem(type + " needs a list of at least two faults", "Add one, or use the fault by itself.");
+        }
+        return parts.list().stream().map(this::part).toList();
+    }
+
+    private FaultSpec part(Yaml value) {
+        DURATIONS.forEach(key -> value.at(key).ifPresent(misplaced -> {
+            throw misplaced.problem(
+                    "the parts of a combination share one duration",
+                    "Move '" + key + "' directly under the experiment's 'fault'.");
+        }));
+        return read(value);
+    }
+
+    /** The faults themselves know the ranges of their parameters. */
+    private static Fault built(FaultSpec spec, Yaml place) {
+        try {
+            return FaultBuilder.unaimed().build(spec);
+        } catch (IllegalArgumentException invalid) {
+            throw place.problem("invalid " + spec.type() + ": " + invalid.getMessage(), "See docs/experiments.md.");
+        }
+    }
+
+    /** The duration that stands beside the fault; empty if there is none. */
+    static Optional<Hold> hold(Yaml value, FaultSpec spec) {
+        var fixed = value.at(DURATION);
+        var minimum = value.at(MIN_DURATION);
+        if (fixed.isPresent() && minimum.isPresent()) {
+            throw minimum.get().problem("both 'duration' and 'minDuration' are set", "Keep one of them.");
+        }
+        return fixed.or(() -> minimum).map(time -> {
+            if (!(built(spec, value) instanceof HeldFault)) {
+                throw time.problem(spec.type() + " is complete once injected, so it has no duration", "Remove it.");
+            }
+            return fixed.isPresent()
+                    ? Hold.holdFor(StackFile.duration(time))
+                    : Hold.untilServed(StackFile.duration(time));
+        });
+    }
+}

@@ -1,0 +1,102 @@
+package aeterna.chaos.own;
+
+import aeterna.chaos.fault.spec.FaultSpec;
+import aeterna.chaos.fault.spec.FaultType;
+import aeterna.chaos.fault.spec.TargetPick;
+import aeterna.chaos.fault.spec.TargetSpec;
+import aeterna.chaos.model.BlastRadiusLimit;
+import aeterna.chaos.model.Hold;
+import aeterna.chaos.model.Nearest;
+import aeterna.chaos.model.Promise;
+import aeterna.chaos.yaml.Objections;
+import aeterna.chaos.yaml.Yaml;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * An entry of {@code experiments} in a stack file.
+ *
+ * @param hold how long the fault stays in place; empty for the default, and for a fault without a duration
+ * @param blastRadius empty for the default limit
+ * @param times the file's basic promises, with the experiment's own in their place
+ * @param objectives the same for the other promises and the observation settings
+ * @param replacements promises that take the place of another, by the id of that one
+ * @param places where each target is in the file
+ */
+public record ExperimentSpec(
+        String name,
+        FaultSpec fault,
+        Optional<Hold> hold,
+        Optional<BlastRadiusLimit> blastRadius,
+        StackFile.PromisedTimes times,
+        ServiceObjectives objectives,
+        Map<String, Promise> replacements,
+        Map<TargetSpec, Yaml> places) {
+    /** The faults that the harness injects in an existing cluster, each with the name of the default fault that works the same way. */
+    private static final Map<FaultType, String> IN_EXISTING_CLUSTERS = Map.of(
+            FaultType.KILL_POD_GRACEFULLY, "kill-pod-gracefully",
+            FaultType.KILL_POD_ABRUPTLY, "kill-pod-abruptly",
+            FaultType.EVICT_NODE, "evict-node",
+            FaultType.ISOLATE_POD, "isolate-pod",
+            FaultType.POD_LATENCY, "latency",
+            FaultType.POD_PACKET_LOSS, "packet-loss");
+
+    private static final Set<String> WORKLOAD_KINDS = Set.of("Deployment", "StatefulSet", "DaemonSet");
+
+    public ExperimentSpec {
+        replacements = Map.copyOf(replacements);
+        places = Map.copyOf(places);
+    }
+
+    /** The target whose candidates are hit in turn, if there is one. */
+    public Optional<TargetSpec> inTurn() {
+        return fault.allTargets()
+                .filter(target -> target.pick().equals(TargetPick.EACH))
+                .findFirst();
+    }
+
+    /** The default fault that needs the same permissions in an existing cluster; empty if the fault cannot run there. */
+    public Optional<String> existingClusterFault() {
+        return Optional.ofNullable(IN_EXISTING_CLUSTERS.get(fault.type()));
+    }
+
+    /** Why the experiment cannot run in an existing cluster, continuing a sentence that begins with its name; empty if it can. */
+    public Optional<String> obstacleInExistingCluster(String namespace) {
+        if (existingClusterFault().isEmpty()) {
+            return Optional.of("injects " + fault.type() + ", which needs a testbed");
+        }
+        var target = fault.targets().get(0);
+        if (!target.namespace().orElse(namespace).equals(namespace)) {
+            return Optional.of("targets another namespace than " + namespace + " in an existing cluster");
+        }
+        var single = target.role().isPlace()
+                || target.role() == TargetSpec.TargetRole.LEADER
+                || List.of(TargetPick.ONE, TargetPick.EACH).contains(target.pick());
+        if (!single) {
+            return Optional.of("may hit several " + target.level() + "s of an existing cluster at once");
+        }
+        return blastRadius.map(limit -> "changes the blast radius limit, which is fixed in an existing cluster");
+    }
+
+    /** Objects to workloads that the manifests lack. An operator or a command may create more. */
+    public void checkWorkloads(OwnManifests manifests, Objections objections) {
+        if (manifests.haveOperators() || manifests.steps().stream().anyMatch(SetupCommand.class::isInstance)) {
+            return;
+        }
+        var known = manifests.objects().stream()
+                .filter(object -> WORKLOAD_KINDS.contains(OwnManifests.kind(object)))
+                .map(OwnManifests::name)
+                .toList();
+        fault.allTargets()
+                .distinct()
+                .filter(target -> target.role() == TargetSpec.TargetRole.WORKLOAD
+                        && target.namespace().isEmpty()
+                        && !known.contains(target.name()))
+                .forEach(target -> objections.add(
+                        places.get(target),
+                        "the manifests have no workload '" + target.name() + "'",
+                        Nearest.remedy(target.name(), known)));
+    }
+}

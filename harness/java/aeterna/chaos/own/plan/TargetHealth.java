@@ -1,0 +1,85 @@
+package aeterna.chaos.own.plan;
+
+import aeterna.chaos.cluster.Cluster;
+import aeterna.chaos.cluster.PodStatus;
+import aeterna.chaos.cluster.Rollout;
+import aeterna.chaos.model.SteadyCheck;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Checks that the owners of an experiment's targets have all their pods. The stack's own checks would not miss a pod of a DaemonSet or a
+ * custom resource, or one in another namespace, so a pod that never came back would count as fully redundant.
+ */
+final class TargetHealth implements SteadyCheck {
+    private static final Set<String> WITH_ROLLOUT = Set.of("Deployment", "StatefulSet");
+
+    private final Cluster cluster;
+    private final Map<PodOwner, Long> wanted = new LinkedHashMap<>();
+
+    /** A bare pod is its own owner. */
+    private record PodOwner(String namespace, String kind, String name) {
+        static PodOwner of(PodStatus pod) {
+            var kind = pod.owner().replaceFirst("/.*", "").replace("ReplicaSet", "Deployment");
+            return new PodOwner(pod.namespace(), kind, kind.isEmpty() ? pod.name() : pod.controller());
+        }
+    }
+
+    private TargetHealth(Cluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /** Counts the Ready pods now, before any fault. Empty if the stack's own checks cover all the targets. */
+    static Optional<SteadyCheck> of(Cluster cluster, String stackNamespace, Collection<PodStatus> targets) {
+        var health = new TargetHealth(cluster);
+        targets.stream()
+                .map(PodOwner::of)
+                .distinct()
+                .filter(owner -> !owner.kind().equals("Job"))
+                .filter(owner -> !owner.namespace().equals(stackNamespace) || !WITH_ROLLOUT.contains(owner.kind()))
+                .forEach(owner -> health.wanted.put(owner, health.ready(owner)));
+        return health.wanted.isEmpty() ? Optional.empty() : Optional.of(health);
+    }
+
+    private long ready(PodOwner owner) {
+        return cluster.pods(owner.namespace(), Map.of()).stream()
+                .filter(pod -> pod.ready() && !pod.terminating())
+                .filter(pod -> PodOwner.of(pod).equals(owner))
+                .count();
+    }
+
+    @Override
+    public Look look() {
+        List<String> missing = wanted.keySet().stream()
+                .flatMap(owner -> missing(owner).stream())
+                .toList();
+        return new Look(missing.isEmpty(), missing.isEmpty() ? "all pods ready" : String.join("; ", missing));
+    }
+
+    /** An autoscaler may change the size of a Deployment or StatefulSet, so their own status counts. */
+    private Optional<String> missing(PodOwner owner) {
+        var rollout = WITH_ROLLOUT.contains(owner.kind())
+                ? cluster.rollouts(owner.namespace()).stream()
+                        .filter(one ->
+                                one.kind().equals(owner.kind()) && one.name().equals(owner.name()))
+                        .findFirst()
+                : Optional.<Rollout>empty();
+        if (rollout.isPresent()) {
+            return rollout.filter(one -> !one.complete()).map(one -> owner.namespace() + "/" + one);
+        }
+        var ready = ready(owner);
+        return ready >= wanted.get(owner)
+                ? Optional.empty()
+                : Optional.of(
+                        owner.namespace() + "/" + owner.name() + ": " + ready + " of " + wanted.get(owner) + " ready");
+    }
+
+    @Override
+    public String toString() {
+        return "the targeted workloads have all their pods";
+    }
+}

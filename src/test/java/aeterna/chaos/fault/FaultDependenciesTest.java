@@ -1,0 +1,31 @@
+package aeterna.chaos.fault;
+
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.INTERFACES;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import aeterna.chaos.mutation.SimulatedFault;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import org.junit.jupiter.api.Test;
+
+/** Only the fault package and the scenarios name the classes of faults. */
+class FaultDependenciesTest {
+    /** What lists, tries or measures faults takes them from {@link FaultKind}. The simulated one breaks nothing real. */
+    @Test
+    void aNewFaultTakesItsFileAndOneLineThere() {
+        var harness = new ClassFileImporter()
+                .withImportOption(new ImportOption.DoNotIncludeTests())
+                .importPackages("aeterna.chaos");
+        assertThat(harness.contain(FaultKind.class)).isTrue();
+        noClasses()
+                .that()
+                .resideOutsideOfPackages("aeterna.chaos.fault", "aeterna.chaos.scenarios")
+                .should()
+                .dependOnClassesThat(
+                        assignableTo(Fault.class).and(not(INTERFACES)).and(not(assignableTo(SimulatedFault.class))))
+                .check(harness);
+    }
+}
