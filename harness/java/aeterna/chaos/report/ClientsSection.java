@@ -105,7 +105,7 @@ final class ClientsSection {
                 .sorted()
                 .toArray();
         page.raw("<tr><th scope=\"row\">").text(client.name()).raw("<br><small>");
-        page.text("one request every " + Words.of(client.spacing()) + ", timeout " + Words.of(client.deadline()));
+        page.text(schedule(client) + ", timeout " + Words.of(client.deadline()));
         if (!client.caveat().isEmpty()) {
             page.raw("<br>").element("strong", "", client.caveat());
         }
@@ -117,6 +117,14 @@ final class ClientsSection {
         }
         page.element("td", "class=\"n\"", millis(latencies, 50)).element("td", "class=\"n\"", millis(latencies, 99));
         page.element("td", "", mostFrequent(ops)).raw("</tr>\n");
+    }
+
+    /** Durations are shown in whole milliseconds, which is too coarse for a fast client. */
+    private static String schedule(Client client) {
+        var nanos = client.spacing().toNanos();
+        return nanos % 1_000_000 == 0
+                ? "one request every " + Words.of(client.spacing())
+                : Math.round(1e9 / nanos) + " requests a second";
     }
 
     private static String outage(History history, Client client) {
