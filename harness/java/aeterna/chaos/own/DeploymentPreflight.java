@@ -62,9 +62,7 @@ record DeploymentPreflight(Cluster cluster, StackFile file, OwnManifests manifes
                         !FIRST.contains(OwnManifests.kind(object)) && !defined.contains(OwnManifests.kind(object)))
                 .forEach(object -> refusals(object, objections).forEach(refusal -> add(object, refusal, objections)));
         objections.raise(
-                file.clients().get(0).place().file(),
-                "cannot be deployed on the testbed",
-                "Fix these errors, and run the command again.");
+                file.location(), "cannot be deployed on the testbed", "Fix these errors, and run the command again.");
     }
 
     private List<Refusal> refusals(Yaml object, Objections objections) {

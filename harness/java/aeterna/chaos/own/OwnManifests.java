@@ -79,10 +79,7 @@ public record OwnManifests(List<Yaml> objects, List<RenderedStep> steps, Map<Str
             if (!manifests.haveOperators() && manifests.steps.stream().noneMatch(SetupCommand.class::isInstance)) {
                 file.clients().forEach(client -> manifests.demandServiceOf(client, file.namespace(), objections));
             }
-            objections.raise(
-                    file.clients().get(0).place().file(),
-                    "does not match its manifests",
-                    "Fix the stack file or the manifests.");
+            objections.raise(file.location(), "does not match its manifests", "Fix the stack file or the manifests.");
         }
         return manifests;
     }

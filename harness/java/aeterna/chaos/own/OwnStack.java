@@ -153,9 +153,16 @@ public final class OwnStack extends ComponentStack {
 
     /**
      * The workload of all clients in the stack file. They run in this process on a testbed, and in {@link #probes} in an existing cluster.
+     * It includes the file's container clients, background loads and checks.
      */
     public Workload clients() {
-        return component().clientSide().clients();
+        return new UserWorkloads(
+                        file.userWork(),
+                        settings().testbed(),
+                        file.namespace(),
+                        replaced,
+                        settings().clock())
+                .with(component().clientSide().clients(), file.promises().nothingLost());
     }
 
     /** The checks that must pass while the clients run; otherwise the verdict is VOID. */

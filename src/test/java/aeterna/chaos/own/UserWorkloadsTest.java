@@ -1,0 +1,108 @@
+package aeterna.chaos.own;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.cluster.UserContainers;
+import aeterna.chaos.cluster.UserProgram;
+import aeterna.chaos.fakes.FakeCluster;
+import aeterna.chaos.fakes.FakeTestbed;
+import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.Op;
+import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.RunEvent;
+import aeterna.chaos.stack.StackSettings;
+import aeterna.chaos.time.SimulatedTime;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** The example's stack file, from the parser to the containers that it starts. */
+class UserWorkloadsTest implements UserContainers {
+    private static final StackFile FILE = StackFile.read(Path.of("examples/container-client/stack.yaml"));
+
+    private final SimulatedTime time = new SimulatedTime();
+    private final FakeCluster cluster = new FakeCluster();
+    private final List<ContainerRequest> started = new ArrayList<>();
+    private final Set<String> stored = new HashSet<>();
+    private int running;
+
+    @Override
+    public UserProgram program(ContainerRequest request) {
+        return listener -> {
+            started.add(request);
+            running++;
+            if (request.command().get(request.command().size() - 1).contains("verify")) {
+                listener.exited(0);
+            }
+            return new UserProgram.RunningProgram() {
+                @Override
+                public void send(String line) {
+                    var key = line.substring(line.indexOf(' ') + 1);
+                    var copies = line.startsWith("find") ? ",\"copies\":" + (stored.contains(key) ? 1 : 0) : "";
+                    if (line.startsWith("write")) {
+                        stored.add(key);
+                    }
+                    var result = "{\"key\":\"" + key + "\",\"start\":0,\"end\":0,\"outcome\":\"ok\"" + copies + "}\n";
+                    time.at(time.nanos(), () -> listener.stdout(result.getBytes(UTF_8)));
+                }
+
+                @Override
+                public void close() {
+                    running--;
+                }
+            };
+        };
+    }
+
+    @Override
+    public void removeAll() {
+        throw new UnsupportedOperationException();
+    }
+
+    private OwnStack stack() {
+        cluster.objects.put(
+                "Service/store", "{\"spec\": {\"clusterIP\": \"10.43.0.7\", \"ports\": [{\"port\": 7000}]}}");
+        var testbed = (Testbed) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {Testbed.class},
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "cluster" -> cluster;
+                    case "disposable" -> true;
+                    case "userContainers" -> Optional.of(this);
+                    default -> method.invoke(new FakeTestbed(null, Set.of()), arguments);
+                });
+        return new OwnStack(
+                FILE,
+                new OwnManifests(List.of()),
+                Map.of("busybox:1.37.0", "substitute"),
+                new StackSettings(testbed, Path.of("stack"), OwnStack.profile(FILE), Map.of(), Map.of(), time));
+    }
+
+    @Test
+    void theStacksClientsIncludeTheLoadTheContainerClientAndTheCheck() {
+        var entries = new ArrayList<Entry>();
+        try (var clients = stack().clients().start(time, entries::add)) {
+            time.pass(Duration.ofSeconds(1));
+        }
+
+        assertThat(started).extracting(ContainerRequest::interactive).containsExactly(false, true, true, false);
+        assertThat(started).extracting(ContainerRequest::image).containsOnly("substitute");
+        assertThat(started.get(1).environment())
+                .isEqualTo(Map.of("CHAOS_HOST", "10.43.0.7", "CHAOS_PORT", "7000", "CHAOS_DEADLINE", "1"));
+        assertThat(entries)
+                .filteredOn(entry -> entry instanceof Op op && op.acknowledged())
+                .hasSizeGreaterThan(9);
+        assertThat(entries).hasAtLeastOneElementOfType(RunEvent.Checked.class);
+        assertThat(running).isZero();
+        assertThat(FILE.allPromises()).extracting(Promise::id).contains("noDataLoss", "check.no-empty-records");
+    }
+}
