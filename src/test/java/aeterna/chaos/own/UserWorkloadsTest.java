@@ -7,7 +7,7 @@ import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.UserContainers;
 import aeterna.chaos.cluster.UserProgram;
 import aeterna.chaos.fakes.FakeCluster;
-import aeterna.chaos.fakes.FakeTestbed;
+import aeterna.chaos.fakes.ForeignTestbed;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Promise;
@@ -78,7 +78,7 @@ class UserWorkloadsTest implements UserContainers {
                     case "cluster" -> cluster;
                     case "disposable" -> true;
                     case "userContainers" -> Optional.of(this);
-                    default -> method.invoke(new FakeTestbed(null, Set.of()), arguments);
+                    default -> method.invoke(new ForeignTestbed(cluster), arguments);
                 });
         return new OwnStack(
                 FILE,
