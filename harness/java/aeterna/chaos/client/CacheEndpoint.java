@@ -2,6 +2,7 @@ package aeterna.chaos.client;
 
 import aeterna.chaos.model.Op;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -19,8 +20,8 @@ import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.DefaultJedisClientConfig;
-import redis.clients.jedis.DefaultJedisSocketFactory;
 import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.Response;
@@ -214,9 +215,8 @@ public class CacheEndpoint implements OwnEndpoint {
         login.ifPresent(known ->
                 settings.user(known.user().isEmpty() ? null : known.user()).password(known.password()));
         var config = settings.build();
-        var plain = new DefaultJedisSocketFactory(address, config);
         try {
-            return new Connection(() -> secured(plain.createSocket()), config);
+            return tls.isPresent() ? new Connection(() -> tlsSocket(config), config) : new Connection(address, config);
         } catch (JedisDataException refused) {
             // A server that does not know AUTH quotes its arguments.
             var passwords = login.stream().map(SqlEndpoint.Login::password).toList();
@@ -224,11 +224,18 @@ public class CacheEndpoint implements OwnEndpoint {
         }
     }
 
-    private Socket secured(Socket socket) {
+    private Socket tlsSocket(JedisClientConfig config) {
         try {
-            return tls.isPresent() ? tls.get().secure(socket) : socket;
+            var server = new InetSocketAddress(address.getHost(), address.getPort());
+            return tls.orElseThrow()
+                    .secure(new PromptSockets()
+                            .connect(
+                                    server,
+                                    null,
+                                    config.getConnectionTimeoutMillis(),
+                                    config.getSocketTimeoutMillis()));
         } catch (IOException failed) {
-            throw new JedisConnectionException("the TLS handshake failed", failed);
+            throw new JedisConnectionException("cannot open a TLS connection", failed);
         }
     }
 

@@ -187,6 +187,7 @@ public class SqlEndpoint implements OwnEndpoint {
         // With "require" the driver never falls back to plain text, and leaves verification to the factory.
         settings.setProperty("sslmode", tls.isPresent() ? "require" : "disable");
         tls.ifPresent(json -> {
+            settings.setProperty("socketFactory", PromptSockets.class.getName());
             settings.setProperty("sslfactory", TlsSockets.class.getName());
             settings.setProperty("sslfactoryarg", json);
         });

@@ -105,7 +105,7 @@ public final class TcpEndpoint implements OwnEndpoint {
 
     private Reply request(Duration within) {
         var millis = Math.toIntExact(Math.max(1, within.toMillis()));
-        try (var socket = new Socket()) {
+        try (var socket = new PromptSockets().createSocket()) {
             socket.connect(new InetSocketAddress(host, port), millis);
             socket.setSoTimeout(millis);
             try (var stream = tls.isPresent() ? tls.get().secure(socket) : socket) {

@@ -16,11 +16,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSocket;
 import mockwebserver3.MockResponse;
 import mockwebserver3.MockWebServer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -142,6 +144,33 @@ class TlsClientsTest {
                             .ping()
                             .error())
                     .contains("untrusted");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
+    @Timeout(value = 5, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void closingDoesNotWaitForASilentServer(String version) throws Exception {
+        try (var server = certificates
+                .server()
+                .getServerSocketFactory()
+                .createServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            var accepted = new FutureTask<>(() -> {
+                var socket = (SSLSocket) server.accept();
+                socket.setEnabledProtocols(new String[] {version});
+                socket.getOutputStream().write(1);
+                return socket;
+            });
+            new Thread(accepted).start();
+            var plain = new PromptSockets().createSocket(server.getInetAddress(), server.getLocalPort());
+            plain.setSoTimeout(Integer.MAX_VALUE);
+            var client = new TlsSockets(certificates.mutual()).secure(plain);
+            assertThat(client.getInputStream().read()).isEqualTo(1);
+
+            client.close();
+
+            assertThat(plain.isClosed()).isTrue();
+            accepted.get().close();
         }
     }
 
