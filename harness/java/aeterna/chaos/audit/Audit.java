@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Looks at manifests with rules.
+ * Runs rules on manifests.
  *
  * @param rules in any order
  */
@@ -13,7 +13,7 @@ public record Audit(List<Rule> rules) {
         rules = List.copyOf(rules);
     }
 
-    /** Everything that the rules find, the gravest first. */
+    /** All findings, most severe first. */
     public List<PlacedFlaw> of(Manifests manifests) {
         return rules.stream().flatMap(rule -> found(rule, manifests)).sorted().toList();
     }

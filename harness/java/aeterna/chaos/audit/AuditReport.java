@@ -49,7 +49,21 @@ public record AuditReport(
      */
     public static AuditReport of(
             List<Rule> rules, AuditInput input, Topology topology, Function<Flaw, Optional<String>> known) {
-        return new AuditRun(rules, topology, known).report(input);
+        return of(rules, input, topology, false, known);
+    }
+
+    /**
+     * Runs the rules on a topology that may be only a default.
+     *
+     * @param topologyAssumed if true, findings that depend on the number of nodes or zones are not errors
+     */
+    public static AuditReport of(
+            List<Rule> rules,
+            AuditInput input,
+            Topology topology,
+            boolean topologyAssumed,
+            Function<Flaw, Optional<String>> known) {
+        return new AuditRun(rules, topology, topologyAssumed, known).report(input);
     }
 
     /** The problem of an input in which no rule can have checked a pod. */

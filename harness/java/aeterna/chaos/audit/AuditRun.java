@@ -19,6 +19,7 @@ import java.util.function.Function;
 final class AuditRun {
     private final List<Rule> rules;
     private final Topology topology;
+    private final boolean topologyAssumed;
     private final Function<Flaw, Optional<String>> known;
 
     private final List<PlacedFlaw> found = new ArrayList<>();
@@ -31,9 +32,10 @@ final class AuditRun {
     private int objects;
     private int workloads;
 
-    AuditRun(List<Rule> rules, Topology topology, Function<Flaw, Optional<String>> known) {
+    AuditRun(List<Rule> rules, Topology topology, boolean topologyAssumed, Function<Flaw, Optional<String>> known) {
         this.rules = rules;
         this.topology = topology;
+        this.topologyAssumed = topologyAssumed;
         this.known = known;
     }
 
@@ -61,14 +63,16 @@ final class AuditRun {
     }
 
     private void examine(AuditInput input) {
-        var manifests = Manifests.of(input, topology);
+        var manifests = Manifests.of(input, topology, topologyAssumed);
         texts += input.texts();
         objects += input.objects().size();
         workloads += manifests.podControllers().size();
         problems.addAll(input.problems());
         rendered.putAll(input.rendered());
         var allowances = new Allowances(input.allowances());
-        for (var one : findings(manifests)) {
+        var all = findings(manifests);
+        var causes = new Causes(all);
+        for (var one : all) {
             var object = manifests.around(one.place());
             origins.put(
                     one,
@@ -79,7 +83,11 @@ final class AuditRun {
             allowances
                     .reason(one, object)
                     .or(() -> known.apply(one.flaw()))
-                    .ifPresentOrElse(because -> accepted.add(new AcceptedFlaw(one, because)), () -> found.add(one));
+                    .ifPresentOrElse(because -> accepted.add(new AcceptedFlaw(one, because)), () -> {
+                        if (!causes.explain(one)) {
+                            found.add(one);
+                        }
+                    });
         }
         skipped.addAll(input.skipped());
         skipped.addAll(unknownKinds(manifests));

@@ -6,48 +6,124 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Takes what one rule finds. */
+/** Collects the findings of one rule. The methods that return {@code Findings} give a view that adds to the same list. */
 public final class Findings {
     private final About about;
     private final Manifests manifests;
-    private final List<PlacedFlaw> found = new ArrayList<>();
+    private final List<PlacedFlaw> found;
+    private final Optional<PodController> workload;
+    private final String remark;
 
     Findings(About about, Manifests manifests) {
+        this(about, manifests, new ArrayList<>(), Optional.empty(), "");
+    }
+
+    private Findings(
+            About about, Manifests manifests, List<PlacedFlaw> found, Optional<PodController> workload, String remark) {
         this.about = about;
         this.manifests = manifests;
+        this.found = found;
+        this.workload = workload;
+        this.remark = remark;
+    }
+
+    /** For findings that affect this workload, wherever they are located. See {@link Causes}. */
+    public Findings of(PodController pods) {
+        return new Findings(about, manifests, found, Optional.of(pods), remark);
+    }
+
+    /** For findings that depend on this workload's replica count. They are notes if the count is not certain. */
+    public Findings counting(PodController pods) {
+        return of(pods).unless(pods.replicasDoubt());
+    }
+
+    /** Lowers the severity if the condition holds. */
+    public Findings atMost(Severity severity, boolean condition) {
+        return condition && severity.compareTo(about.severity()) > 0 ? with(severity, about.fix(), remark) : this;
+    }
+
+    /** If there is a reason to doubt the findings, they are notes that give the reason. */
+    public Findings unless(Optional<String> doubt) {
+        return doubt.map(reason -> with(Severity.INFO, about.fix(), " (not certain: " + reason + ")"))
+                .orElse(this);
+    }
+
+    /** For findings that depend on the number of nodes or zones. They are not errors if these numbers are only assumed. */
+    public Findings onTopology(boolean condition) {
+        var topology = manifests.topology();
+        return condition && manifests.isTopologyAssumed() && remark.isEmpty()
+                ? with(
+                                about.severity(),
+                                about.fix(),
+                                " (assuming " + topology.workers().size() + " nodes in "
+                                        + topology.zones().size() + " zones; see --topology)")
+                        .atMost(Severity.WARNING, true)
+                : this;
+    }
+
+    /** Replaces the rule's general advice if the condition holds. */
+    public Findings advising(String fix, boolean condition) {
+        return condition ? with(about.severity(), fix, remark) : this;
+    }
+
+    private Findings with(Severity severity, String fix, String text) {
+        return new Findings(
+                new About(about.id(), severity, about.harm(), fix, about.source(), about.scenario()),
+                manifests,
+                found,
+                workload,
+                text);
     }
 
     /**
-     * Something is wrong.
+     * Reports a finding.
      *
-     * @param place the value that is wrong, or the object that lacks one: its line is shown
-     * @param object who has the flaw, such as {@code Deployment/api} ({@link Manifests#id}); profiles name it, so it has no line
-     *     numbers or other things that change
-     * @param what what was found, in one line with its numbers; no full stop
+     * @param place the wrong value, or the object that lacks a value; its line is shown
+     * @param object the affected object, such as {@code Deployment/api} ({@link Manifests#id}). Profiles and baselines refer to it, so
+     *     it contains no line numbers
+     * @param what what was found, in one line without a full stop
      */
     public void at(Yaml place, String object, String what) {
-        add(place, object, what, Optional.empty(), Optional.empty());
+        at(place, object, what, Optional.empty());
     }
 
     /**
-     * Something is wrong, and this mends it.
+     * Reports a finding with a patch. The patch must not cause a finding of the same or a higher severity.
      *
-     * @param patch YAML: a strategic merge patch of the object in which the place is, such as {@code "spec: {replicas: 3}"}; or a
-     *     whole object with {@code apiVersion} and {@code kind}, which is missing beside it
+     * @param patch YAML: a strategic merge patch of the object that contains the place, such as {@code "spec: {replicas: 3}"}, or a
+     *     complete missing object that starts with {@code apiVersion}. Users' names go through {@link YamlText}
      */
     public void at(Yaml place, String object, String what, String patch) {
-        var isWhole = patch.stripLeading().startsWith("apiVersion:");
-        var around = isWhole ? Optional.<Yaml>empty() : manifests.around(place);
-        // What an operator or a chart makes is not what its author writes: the patch would fit nothing.
-        var fits = isWhole || (around.isPresent() && !around.get().isMade() && !place.isMade());
-        add(place, object, what, Optional.of(patch).filter(text -> fits), around.filter(there -> fits));
+        at(place, object, what, Optional.of(patch));
     }
 
-    private void add(Yaml place, String object, String what, Optional<String> patch, Optional<Yaml> patched) {
-        found.add(new PlacedFlaw(about, new Flaw(about.kind(), object, what), place, patch, patched));
+    /** Reports a finding with a patch, if there is a safe one. */
+    public void at(Yaml place, String object, String what, Optional<String> patch) {
+        var around = manifests.around(place);
+        var isWhole = patch.filter(text -> text.stripLeading().startsWith("apiVersion:"))
+                .isPresent();
+        // A patch fits neither an object that an operator or a chart creates, nor a custom resource with unknown
+        // fields.
+        var isEditable =
+                around.filter(there -> !there.isMade() && !place.isMade()).isPresent()
+                        && workload.filter(PodController::isCustom).isEmpty();
+        var offered = patch.filter(text -> remark.isEmpty() && (isWhole || isEditable));
+        var subject = workload.map(PodController::object)
+                .map(there -> manifests.isWritten(there)
+                        ? there
+                        : manifests.around(there).orElse(there))
+                .or(() -> around)
+                .orElse(place);
+        found.add(new PlacedFlaw(
+                about,
+                new Flaw(about.kind(), object, what + remark),
+                place,
+                offered,
+                around.filter(there -> offered.isPresent() && !isWhole),
+                subject));
     }
 
-    /** All of them, in the order in which they were told. */
+    /** All findings, in the order in which they were reported. */
     List<PlacedFlaw> all() {
         return List.copyOf(found);
     }

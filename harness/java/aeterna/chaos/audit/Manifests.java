@@ -4,7 +4,7 @@ import aeterna.chaos.cluster.KubernetesFields;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.yaml.Yaml;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -14,165 +14,195 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Everything that is audited together, with what operators make of it, and the nodes and zones where it shall run. */
+/** The objects that are audited together, the objects that operators create for them, and the nodes and zones that they run on. */
 public final class Manifests {
-    /** Kubernetes' own groups without a dot in their name; all others of its own end in {@link #KUBERNETES}. */
+    /** Kubernetes' own API groups without a dot; the others end in {@code .k8s.io}. */
     private static final Set<String> GROUPS = Set.of("", "apps", "autoscaling", "batch", "extensions", "policy");
 
-    private static final String KUBERNETES = ".k8s.io";
-
     private final AuditInput input;
-    /** Kubernetes' own objects, those that operators make among them, by kind. */
-    private final Map<String, List<Yaml>> byKind;
-
-    private final List<PodController> podControllers;
-    /** By each label of their pods, such as {@code app=api}. */
-    private final Map<String, List<PodController>> byLabel = new HashMap<>();
-
-    private final Set<Yaml> written;
     private final Topology topology;
+    private final boolean topologyAssumed;
+    private final Set<Yaml> written;
     private final Set<String> groups;
+    /** By {@link #type}; includes the objects that operators create. */
+    private final Map<String, List<Yaml>> byType = new HashMap<>();
+    /** The same objects by type, and by type and name. */
+    private final NamespaceIndex<Yaml> index = new NamespaceIndex<>();
+
     private final Map<String, NavigableMap<Integer, Yaml>> byPlace = new HashMap<>();
+    private final UnknownControllers controllers;
+    private final List<PodController> podControllers;
+    private final PodIndex pods;
     private final Set<String> asked = new HashSet<>();
+    private final Set<Yaml> examined = new HashSet<>();
     private final Map<String, Map<PodController, List<Yaml>>> selecting = new HashMap<>();
+    private final Map<Class<?>, Object> derived = new HashMap<>();
     private KubernetesFields fields;
 
-    private Manifests(AuditInput input, Topology topology) {
+    private Manifests(AuditInput input, Topology topology, boolean topologyAssumed) {
         this.input = input;
         this.topology = topology;
-        input.objects()
-                .forEach(object -> byPlace.computeIfAbsent(object.file(), any -> new TreeMap<>())
-                        .putIfAbsent(object.line(), object));
-        byKind = input.objects().stream()
-                .flatMap(object -> Stream.concat(Stream.of(object), OperatorResources.of(object).stream()))
-                .filter(Manifests::isKubernetes)
-                .collect(Collectors.groupingBy(Manifests::kind));
-        var autoscalers = ofKind("HorizontalPodAutoscaler").stream()
-                .collect(Collectors.groupingBy(autoscaler ->
-                        autoscaler.textAt("spec", "scaleTargetRef", "kind").orElse("") + "/"
-                                + autoscaler
-                                        .textAt("spec", "scaleTargetRef", "name")
-                                        .orElse("")));
-        podControllers = PodController.KINDS.stream()
-                .flatMap(kind -> ofKind(kind).stream())
-                .map(object -> PodController.of(
-                        object,
-                        autoscalers.getOrDefault(id(object), List.of()).stream()
-                                .filter(autoscaler -> shareNamespace(autoscaler, object))
-                                .toList(),
-                        topology))
-                .toList();
-        podControllers.forEach(podController -> podController
-                .labels()
-                .forEach((key, value) -> byLabel.computeIfAbsent(key + "=" + value, any -> new ArrayList<>())
-                        .add(podController)));
+        this.topologyAssumed = topologyAssumed;
         written = Set.copyOf(input.objects());
         groups = written.stream().map(Manifests::group).collect(Collectors.toUnmodifiableSet());
+        var custom = new ArrayList<Yaml>();
+        for (var object : input.objects()) {
+            byPlace.computeIfAbsent(object.file(), any -> new TreeMap<>()).putIfAbsent(object.line(), object);
+            add(object);
+            if (!isKubernetes(object)) {
+                var made = OperatorResources.of(object);
+                made.forEach(this::add);
+                if (made.isEmpty()) {
+                    custom.add(object);
+                } else {
+                    examined.add(object);
+                }
+            }
+        }
+        controllers = new UnknownControllers(input.objects());
+        podControllers = new Workloads(index, ofKind("HorizontalPodAutoscaler"), controllers, topology)
+                .of(
+                        Workloads.KINDS.stream()
+                                .flatMap(kind -> ofKind(kind).stream())
+                                .toList(),
+                        custom);
+        podControllers.forEach(workload -> examined.add(workload.object()));
+        pods = new PodIndex(podControllers);
     }
 
-    /** Objects that will run together on a cluster of that shape. */
+    private void add(Yaml object) {
+        var type = type(object);
+        byType.computeIfAbsent(type, any -> new ArrayList<>()).add(object);
+        index.add(type, object, object);
+        index.add(type + "/" + name(object), object, object);
+    }
+
+    /** The kind of Kubernetes' own objects; group and kind of custom resources. */
+    private static String type(Yaml object) {
+        return isKubernetes(object) ? kind(object) : group(object) + " " + kind(object);
+    }
+
+    /** Objects that run together on a cluster with this topology. */
     public static Manifests of(List<Yaml> objects, Topology topology) {
         return of(AuditInput.of(objects), topology);
     }
 
-    /** All that was given to audit. */
     static Manifests of(AuditInput input, Topology topology) {
-        return new Manifests(input, topology);
+        return of(input, topology, false);
     }
 
-    /** The objects as they are written, whatever their kind. */
+    /**
+     * The input of an audit.
+     *
+     * @param topologyAssumed true if the topology is a default and not the user's cluster
+     */
+    static Manifests of(AuditInput input, Topology topology, boolean topologyAssumed) {
+        return new Manifests(input, topology, topologyAssumed);
+    }
+
+    /** The objects of the input, of every kind. */
     public List<Yaml> objects() {
         return input.objects();
     }
 
-    /** Whether an object stands in a file or is made of a chart's values, and not by an operator. */
+    /** Whether an object is part of the input, and not created by an operator. */
     public boolean isWritten(Yaml object) {
         return written.contains(object);
     }
 
-    /** The API groups of the objects as they are written. */
+    /** The API groups of the input. */
     public Set<String> groups() {
         return groups;
     }
 
-    /** Documents that are no objects, such as the values of a Helm chart, as they are written. */
+    /** Documents that are not objects, such as the values of a Helm chart. */
     public List<Yaml> settings() {
         return input.settings();
     }
 
-    /** What pages tell their readers to type. */
+    /** The commands in Markdown pages. */
     public List<Command> commands() {
         return input.commands();
     }
 
-    /** What the authors of the files accept. */
+    /** The findings that the authors of the files accept. */
     public List<Allowance> allowances() {
         return input.allowances();
     }
 
-    /** The object in which a value stands. */
+    /** The object that contains a value. */
     public Optional<Yaml> around(Yaml place) {
         return Optional.ofNullable(byPlace.get(place.file()))
                 .map(objectsOfFile -> objectsOfFile.floorEntry(place.line()))
                 .map(Map.Entry::getValue);
     }
 
-    /** The objects that no rule can have looked at: their fields are not known, and no rule has asked for their kind so far. */
+    /** The objects that no rule has examined so far: their schema is unknown, and no rule has requested their kind. */
     List<Yaml> unknown() {
         return objects().stream()
-                .filter(object -> !fields().knows(object)
-                        && !asked.contains(isKubernetes(object) ? kind(object) : group(object) + " " + kind(object)))
+                .filter(object ->
+                        !fields().knows(object) && !examined.contains(object) && !asked.contains(type(object)))
                 .toList();
     }
 
-    /** Kubernetes' own objects of a kind, such as {@code Service}, and those that operators make, with the place of their resource. */
+    /** Kubernetes' own objects of a kind, such as {@code Service}. Those that an operator creates have the place of their resource. */
     public List<Yaml> ofKind(String kind) {
         asked.add(kind);
-        return byKind.getOrDefault(kind, List.of());
+        return Collections.unmodifiableList(byType.getOrDefault(kind, List.of()));
     }
 
-    /** Objects of an operator, in any version: {@code ofKind("postgresql.cnpg.io", "Cluster")}. */
+    /** Custom resources in any version: {@code ofKind("postgresql.cnpg.io", "Cluster")}. */
     public List<Yaml> ofKind(String group, String kind) {
-        asked.add(group + " " + kind);
-        return objects().stream()
-                .filter(object -> kind(object).equals(kind) && group(object).equals(group))
-                .toList();
+        return ofKind(group + " " + kind);
     }
 
-    /** Whatever makes pods. */
+    /** The objects of a kind in a namespace. The kind of a custom resource is its group, a space and its kind. */
+    public Stream<Yaml> inNamespace(String kind, String namespace) {
+        asked.add(kind);
+        return index.get(kind, namespace);
+    }
+
+    /** The object of a kind with this name in a namespace; in any namespace if that is empty. */
+    public Optional<Yaml> named(String kind, String name, String namespace) {
+        asked.add(kind);
+        return index.get(kind + "/" + name, namespace).findFirst();
+    }
+
+    /** All workloads. */
     public List<PodController> podControllers() {
         return podControllers;
     }
 
-    /** Those whose pods an object selects: in its namespace, or in any when one of both does not say where it is. */
+    /** The workloads in the namespace of an object. */
+    public Stream<PodController> podControllersBeside(Yaml object) {
+        return pods.all(namespace(object));
+    }
+
+    /** The workloads with this name in a namespace; in any namespace if that is empty. */
+    public Stream<PodController> podControllersNamed(String name, String namespace) {
+        return pods.named(name, namespace);
+    }
+
+    /** The workloads in an object's namespace whose pods match a selector. */
     public List<PodController> selected(Yaml object, Selector selector) {
-        return selected(selector).stream()
-                .filter(podController -> shareNamespace(object, podController.object()))
-                .toList();
+        return pods.selected(selector, namespace(object)).toList();
     }
 
-    /** Those whose pods a selector selects in any namespace. */
-    public List<PodController> selected(Selector selector) {
-        // Few of many have the rarest of the labels; all are looked at only where a label's value is not known here.
-        return selector.labels().entrySet().stream()
-                .filter(label -> !byLabel.containsKey(label.getKey() + "=" + PodController.ANY))
-                .map(label -> byLabel.getOrDefault(label.getKey() + "=" + label.getValue(), List.of()))
-                .min(Comparator.comparing(List::size))
-                .orElse(podControllers)
-                .stream()
-                .filter(selector::selects)
-                .toList();
+    /** The workloads in any namespace whose pods match a selector. */
+    public Stream<PodController> selectedAnywhere(Selector selector) {
+        return pods.selected(selector, "");
     }
 
-    /** Those that an object selects by its own selector; none when it has no selector. */
+    /** The workloads that match an object's own selector; none if it has no selector. */
     public List<PodController> selected(Yaml object) {
         return Selector.in(object).map(selector -> selected(object, selector)).orElse(List.of());
     }
 
-    /** The objects of a kind that select the pods of a controller: its budgets, its services, its policies. */
+    /** The objects of a kind, such as Services or PodDisruptionBudgets, that select a workload's pods. */
     public List<Yaml> selecting(String kind, PodController podController) {
         return selecting.computeIfAbsent(kind, this::selecting).getOrDefault(podController, List.of());
     }
@@ -186,7 +216,20 @@ public final class Manifests {
         return found;
     }
 
-    /** The fields that Kubernetes has. */
+    /** Why an object's namespace may contain pods, pod labels or Services that the manifests do not show; empty if nothing suggests it. */
+    public Optional<String> unknownController(Yaml near) {
+        return controllers.beside(near);
+    }
+
+    /** A value that is computed once per audit, such as an index that several rules use. */
+    public <T> T once(Class<T> type, Function<Manifests, T> compute) {
+        if (!derived.containsKey(type)) {
+            derived.put(type, compute.apply(this));
+        }
+        return type.cast(derived.get(type));
+    }
+
+    /** The schema of Kubernetes' API. */
     public KubernetesFields fields() {
         if (fields == null) {
             fields = KubernetesFields.ofRelease();
@@ -194,19 +237,23 @@ public final class Manifests {
         return fields;
     }
 
-    /** Where all of it shall run. */
+    /** The nodes and zones of the cluster. */
     public Topology topology() {
         return topology;
     }
 
-    /** Whether two objects may be in the same namespace: one that does not say where it is may be anywhere. */
+    boolean isTopologyAssumed() {
+        return topologyAssumed;
+    }
+
+    /** Whether two objects can be in the same namespace. An object without a namespace can be in any. */
     public static boolean shareNamespace(Yaml one, Yaml other) {
-        var here = one.textAt("metadata", "namespace");
-        var there = other.textAt("metadata", "namespace");
+        var here = namespace(one);
+        var there = namespace(other);
         return here.isEmpty() || there.isEmpty() || here.equals(there);
     }
 
-    /** Whether an object was read from a cluster: that has accepted it, and filled in what its author left out. */
+    /** Whether an object was read from a cluster, which has validated it and filled in defaults. */
     public static boolean runs(Yaml object) {
         return object.at("metadata", "uid").isPresent();
     }
@@ -223,18 +270,24 @@ public final class Manifests {
                 .orElse("(without a name)");
     }
 
+    /** An object's namespace; empty if it specifies none. */
+    public static String namespace(Yaml object) {
+        return object.textAt("metadata", "namespace").orElse("");
+    }
+
     /** An object's kind and name, such as {@code Service/api}. */
     public static String id(Yaml object) {
         return kind(object) + "/" + name(object);
     }
 
-    private static String group(Yaml object) {
+    static String group(Yaml object) {
         var version = object.textAt("apiVersion").orElse("");
         return version.substring(0, Math.max(0, version.indexOf('/')));
     }
 
-    private static boolean isKubernetes(Yaml object) {
+    /** Whether an object belongs to one of Kubernetes' own API groups. */
+    public static boolean isKubernetes(Yaml object) {
         var group = group(object);
-        return GROUPS.contains(group) || group.endsWith(KUBERNETES);
+        return GROUPS.contains(group) || group.endsWith(".k8s.io");
     }
 }

@@ -1,133 +1,256 @@
 package aeterna.chaos.audit;
 
+import aeterna.chaos.model.Zone;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** What operators make of their resources, as far as the rules look at it: where pods may be, what they are called, and their budgets. */
+/** The workloads, PodDisruptionBudgets and autoscalers that well-known operators create for their custom resources. */
 final class OperatorResources {
+    private static final String NAME = "app.kubernetes.io/name";
+    private static final String INSTANCE = "app.kubernetes.io/instance";
+    private static final String COMPONENT = "app.kubernetes.io/component";
+    private static final String MANAGED_BY = "app.kubernetes.io/managed-by";
+    private static final String STATEFUL_SET = "StatefulSet";
+    private static final String CNPG_CLUSTER = "cnpg.io/cluster";
+    private static final String STRIMZI_CLUSTER = "strimzi.io/cluster";
+    private static final Pattern VALID_NAME = Pattern.compile("[\\w.-]+");
+
     private OperatorResources() {}
 
-    /** The workload and the budget that an operator makes of an object; none of what it has nothing to do with. */
+    /** What the operator creates for an object; nothing for objects of other kinds. */
     static List<Yaml> of(Yaml object) {
-        // Such as a template's that was not filled: nothing can be made of it.
-        if (!Manifests.name(object).matches("[\\w.-]+") || object.at("spec").isEmpty()) {
+        // An unrendered template has no name yet.
+        if (!VALID_NAME.matcher(Manifests.name(object)).matches()
+                || object.at("spec").isEmpty()) {
             return List.of();
         }
-        var kind = object.textAt("apiVersion").orElse("") + " " + Manifests.kind(object);
-        return switch (kind) {
-            case "postgresql.cnpg.io/v1 Cluster" -> cluster(object);
-            case "postgresql.cnpg.io/v1 Pooler" -> pooler(object);
-            case "dragonflydb.io/v1alpha1 Dragonfly" -> dragonfly(object);
+        return switch (Manifests.group(object) + " " + Manifests.kind(object)) {
+            case "postgresql.cnpg.io Cluster" -> postgres(object);
+            case "postgresql.cnpg.io Pooler" -> pooler(object);
+            case "dragonflydb.io Dragonfly" -> dragonfly(object);
+            case "monitoring.coreos.com Prometheus" -> monitoring(object, "prometheus", "prometheus", 9090);
+            case "monitoring.coreos.com PrometheusAgent" -> monitoring(object, "prom-agent", "prometheus-agent", 9090);
+            case "monitoring.coreos.com Alertmanager" -> monitoring(object, "alertmanager", "alertmanager", 9093);
+            case "monitoring.coreos.com ThanosRuler" -> monitoring(object, "thanos-ruler", "thanos-ruler", 10902);
+            case "kafka.strimzi.io Kafka" -> kafka(object);
+            case "kafka.strimzi.io KafkaNodePool" -> kafkaPool(object);
+            case "rabbitmq.com RabbitmqCluster" -> rabbitmq(object);
+            case "keda.sh ScaledObject" -> keda(object);
             default -> List.of();
         };
     }
 
-    /**
-     * CloudNativePG has two budgets, each over the pods of one role: no pod is under both, and together they keep all
-     * instances but one.
-     */
-    private static List<Yaml> cluster(Yaml object) {
+    /** CloudNativePG creates one PDB for the primary and one for the standbys. Together they allow one eviction. */
+    private static List<Yaml> postgres(Yaml object) {
+        var name = Manifests.name(object);
         var spec = object.get("spec");
-        var affinity = spec.at("affinity");
-        var apart = affinity.flatMap(all -> all.textAt("podAntiAffinityType"))
-                .filter("required"::equals)
-                .map(required ->
-                        affinity.flatMap(all -> all.textAt("topologyKey")).orElse("kubernetes.io/hostname"));
-        return made(object, """
-            apiVersion: apps/v1
-            kind: StatefulSet
-            metadata:
-              name: %1$s
-              annotations:
-                aeterna.chaos/needs-majority: a commit
-                aeterna.chaos/labels-set-later: cnpg.io/instanceRole, cnpg.io/instanceName
-            spec:
-              replicas: %2$s
-              template:
-                metadata: {labels: {cnpg.io/cluster: %1$s, cnpg.io/podRole: instance, app.kubernetes.io/name: postgresql}}
-                spec:
-                  affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [%3$s]}}
-                  topologySpreadConstraints: %4$s
-                  containers: [{name: postgres, ports: [{name: postgresql, containerPort: 5432}, {name: metrics, containerPort: 9187}]}]
-            ---
-            apiVersion: policy/v1
-            kind: PodDisruptionBudget
-            metadata: {name: %1$s}
-            spec: {maxUnavailable: 1, selector: {matchLabels: {cnpg.io/cluster: %1$s, cnpg.io/podRole: instance}}}
-            """.formatted(
-                        Manifests.name(object),
-                        spec.numberAt("instances").orElse(1),
-                        apart.map(key -> "{topologyKey: " + key + ", labelSelector: {matchLabels: {cnpg.io/cluster: "
-                                        + Manifests.name(object) + ", cnpg.io/podRole: instance}}}")
-                                .orElse(""),
-                        below(spec.at("topologySpreadConstraints"), 8, "[]")));
+        var instances = Map.of(CNPG_CLUSTER, name, "cnpg.io/podRole", "instance");
+        var workload = new OperatedWorkload(object, STATEFUL_SET, name)
+                .spec("replicas", spec.at("instances"))
+                .labels(spec.textsAt("inheritedMetadata", "labels"))
+                .labels(instances)
+                .labels(Map.of(NAME, "postgresql", INSTANCE, name, COMPONENT, "database", MANAGED_BY, "cloudnative-pg"))
+                .labelsSetLater("cnpg.io/instanceRole", "cnpg.io/instanceName", "role")
+                .voters(waitsForStandbys(spec), "synchronous replication", name)
+                .pod("topologySpreadConstraints", spec.at("topologySpreadConstraints"))
+                .container("postgres", Map.of("postgresql", 5432, "metrics", 9187, "status", 8000))
+                .budget(!is(spec, "false", "enablePDB"), instances);
+        var term = "{topologyKey: "
+                + YamlText.of(spec.textAt("affinity", "topologyKey").orElse("kubernetes.io/hostname"))
+                + ", labelSelector: {matchLabels: " + YamlText.of(instances) + "}}";
+        if (!is(spec, "false", "affinity", "enablePodAntiAffinity")) {
+            workload.pod(
+                    "affinity",
+                    is(spec, "required", "affinity", "podAntiAffinityType")
+                            ? "{podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [" + term + "]}}"
+                            : "{podAntiAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{podAffinityTerm: "
+                                    + term + "}]}}");
+        }
+        return workload.objects();
     }
 
-    /** Its own labels are beside those of the template; CloudNativePG makes no budget for it. */
+    /** With asynchronous replication, one surviving instance is enough to accept writes. */
+    private static boolean waitsForStandbys(Yaml spec) {
+        return (spec.at("postgresql", "synchronous").isPresent()
+                        && (!is(spec, "preferred", "postgresql", "synchronous", "dataDurability")
+                                || is(spec, "true", "postgresql", "synchronous", "failoverQuorum")))
+                || spec.numberAt("minSyncReplicas").orElse(0) > 0
+                || spec.at("postgresql", "synchronous_standby_names").isPresent()
+                || spec.at("postgresql", "parameters", "synchronous_standby_names")
+                        .isPresent();
+    }
+
+    /** CloudNativePG creates no PDB for a Pooler. */
     private static List<Yaml> pooler(Yaml object) {
+        var name = Manifests.name(object);
         var spec = object.get("spec");
-        return made(object, """
-            apiVersion: apps/v1
-            kind: Deployment
-            metadata:
-              name: %1$s
-            spec:
-              replicas: %2$s
-              strategy: %3$s
-              template:
-                metadata: {labels: {cnpg.io/cluster: %4$s, cnpg.io/podRole: pooler, cnpg.io/poolerName: %1$s}}
-                spec: %5$s
-            """.formatted(
-                        Manifests.name(object),
-                        spec.numberAt("instances").orElse(1),
-                        below(spec.at("deploymentStrategy"), 4, "{}"),
-                        spec.textAt("cluster", "name").orElse("\"\""),
-                        below(spec.at("template", "spec"), 8, "{containers: []}")));
+        var workload = new OperatedWorkload(object, "Deployment", name)
+                .spec("replicas", spec.at("instances"))
+                .spec("strategy", spec.at("deploymentStrategy"))
+                .labels(spec.textsAt("template", "metadata", "labels"))
+                .labels(Map.of(
+                        CNPG_CLUSTER,
+                        spec.textAt("cluster", "name").orElse(""),
+                        "cnpg.io/podRole",
+                        "pooler",
+                        "cnpg.io/poolerName",
+                        name))
+                .pod("containers", "[]");
+        spec.at("template", "spec")
+                .filter(Yaml::isMapping)
+                .ifPresent(pod -> pod.map().keySet().forEach(key -> workload.pod(key, pod.at(key))));
+        return workload.objects();
     }
 
     private static List<Yaml> dragonfly(Yaml object) {
+        var name = Manifests.name(object);
+        var labels = Map.of("app", name, NAME, "dragonfly");
+        return new OperatedWorkload(object, STATEFUL_SET, name)
+                .spec("replicas", object.at("spec", "replicas"))
+                .labels(labels)
+                .labelsSetLater("role")
+                .placedBy(object.at("spec"))
+                .container("dragonfly", Map.of("redis", 6379, "admin", 9999))
+                .budget(true, labels)
+                .objects();
+    }
+
+    private static List<Yaml> monitoring(Yaml object, String prefix, String application, int port) {
+        var name = Manifests.name(object);
         var spec = object.get("spec");
-        return made(object, """
-            apiVersion: apps/v1
-            kind: StatefulSet
-            metadata:
-              name: %1$s
-              annotations:
-                aeterna.chaos/labels-set-later: role
-            spec:
-              replicas: %2$s
-              template:
-                metadata: {labels: {app: %1$s, app.kubernetes.io/name: dragonfly}}
-                spec:
-                  affinity: %3$s
-                  topologySpreadConstraints: %4$s
-                  containers: [{name: dragonfly, ports: [{name: redis, containerPort: 6379}, {name: admin, containerPort: 9999}]}]
-            ---
-            apiVersion: policy/v1
-            kind: PodDisruptionBudget
-            metadata: {name: %1$s}
-            spec: {maxUnavailable: 1, selector: {matchLabels: {app: %1$s, app.kubernetes.io/name: dragonfly}}}
-            """.formatted(
-                        Manifests.name(object),
-                        spec.numberAt("replicas").orElse(1),
-                        below(spec.at("affinity"), 8, "{}"),
-                        below(spec.at("topologySpreadConstraints"), 8, "[]")));
+        var shards = spec.numberAt("shards").orElse(1);
+        var replicas =
+                spec.numberAt("replicas").or(() -> spec.at("replicas").isEmpty() ? Optional.of(1) : Optional.empty());
+        return new OperatedWorkload(object, STATEFUL_SET, prefix + "-" + name)
+                .spec(
+                        "replicas",
+                        replicas.map(each -> object.makes(String.valueOf((long) each * shards))
+                                        .get(0))
+                                .or(() -> spec.at("replicas")))
+                .labels(spec.textsAt("podMetadata", "labels"))
+                .labels(Map.of(
+                        NAME,
+                        application,
+                        INSTANCE,
+                        name,
+                        MANAGED_BY,
+                        "prometheus-operator",
+                        application,
+                        name,
+                        "operator.prometheus.io/name",
+                        name))
+                .labelsSetLater("operator.prometheus.io/shard")
+                .placedBy(object.at("spec"))
+                .container(application, Map.of(spec.textAt("portName").orElse("web"), port))
+                .objects();
     }
 
-    /**
-     * A value for the place behind a key.
-     *
-     * @param indentation the key's
-     * @param otherwise what stands there when there is none
-     */
-    private static String below(Optional<Yaml> value, int indentation, String otherwise) {
-        return value.map(
-                        there -> "\n" + there.document().indent(indentation + 2).stripTrailing())
-                .orElse(otherwise);
+    /** A Kafka resource has pods of its own only in ZooKeeper mode; otherwise they belong to its KafkaNodePools. */
+    private static List<Yaml> kafka(Yaml object) {
+        var cluster = Manifests.name(object);
+        return Stream.of("kafka", "zookeeper")
+                .filter(part -> object.at("spec", "zookeeper").isPresent()
+                        && object.at("spec", part, "replicas").isPresent())
+                .flatMap(part -> strimzi(object, object.get("spec").get(part), cluster, part, part)
+                        .voters(part.equals("zookeeper"), "ZooKeeper", cluster)
+                        .objects()
+                        .stream())
+                .toList();
     }
 
-    private static List<Yaml> made(Yaml object, String text) {
-        return object.makes(text);
+    private static List<Yaml> kafkaPool(Yaml object) {
+        var cluster = object.textAt("metadata", "labels", STRIMZI_CLUSTER).orElse("kafka");
+        var roles = object.listAt("spec", "roles").stream()
+                .flatMap(role -> role.textAt().stream())
+                .toList();
+        return strimzi(object, object.get("spec"), cluster, Manifests.name(object), "kafka")
+                .labels(Map.of(
+                        "strimzi.io/controller-role", String.valueOf(roles.contains("controller")),
+                        "strimzi.io/broker-role", String.valueOf(roles.contains("broker"))))
+                .voters(roles.contains("controller"), "the Kafka controller quorum", cluster)
+                .objects();
+    }
+
+    /** Strimzi's PDB allows one eviction in the whole cluster, and therefore at most one in each pool. */
+    private static OperatedWorkload strimzi(Yaml object, Yaml spec, String cluster, String pool, String application) {
+        var own = Map.of(STRIMZI_CLUSTER, cluster, "strimzi.io/pool-name", pool);
+        return new OperatedWorkload(object, STATEFUL_SET, cluster + "-" + pool)
+                .spec("replicas", spec.at("replicas"))
+                .labels(spec.textsAt("template", "pod", "metadata", "labels"))
+                .labels(own)
+                .labels(Map.of(
+                        NAME,
+                        application,
+                        INSTANCE,
+                        cluster,
+                        MANAGED_BY,
+                        "strimzi-cluster-operator",
+                        "strimzi.io/kind",
+                        "Kafka",
+                        "strimzi.io/name",
+                        cluster + "-" + application,
+                        "strimzi.io/component-type",
+                        application))
+                .labelsSetLater("strimzi.io/pod-name")
+                .placedBy(spec.at("template", "pod"))
+                .container(application, Map.of())
+                .budget(true, own);
+    }
+
+    /** The operator prefers different zones unless its constraints are overridden. It creates no PDB. */
+    private static List<Yaml> rabbitmq(Yaml object) {
+        var name = Manifests.name(object);
+        var template = object.at("spec", "override", "statefulSet", "spec", "template");
+        return new OperatedWorkload(object, STATEFUL_SET, name + "-server")
+                .spec("replicas", object.at("spec", "replicas"))
+                .labels(template.map(there -> there.textsAt("metadata", "labels"))
+                        .orElse(Map.of()))
+                .labels(Map.of(NAME, name, COMPONENT, "rabbitmq", "app.kubernetes.io/part-of", "rabbitmq"))
+                .voters(object.numberAt("spec", "replicas").orElse(1) > 1, "RabbitMQ", name)
+                .pod(
+                        "topologySpreadConstraints",
+                        "[{maxSkew: 1, topologyKey: " + Zone.LABEL
+                                + ", whenUnsatisfiable: ScheduleAnyway, labelSelector: {matchLabels: "
+                                + YamlText.of(Map.of(NAME, name)) + "}}]")
+                .placedBy(object.at("spec"))
+                .placedBy(template.flatMap(there -> there.at("spec")))
+                .container("rabbitmq", Map.of("amqp", 5672, "management", 15672, "prometheus", 15692, "epmd", 4369))
+                .objects();
+    }
+
+    /** KEDA creates a HorizontalPodAutoscaler, unless it takes over an existing one. It scales to zero by default. */
+    private static List<Yaml> keda(Yaml object) {
+        if (is(object, "true", "metadata", "annotations", "scaledobject.keda.sh/transfer-hpa-ownership")) {
+            return List.of();
+        }
+        var spec = object.get("spec");
+        var fields = new TreeMap<String, String>();
+        fields.put("minReplicas", spec.textAt("minReplicaCount").orElse("0"));
+        spec.textAt("maxReplicaCount").ifPresent(most -> fields.put("maxReplicas", most));
+        var target = Map.of(
+                "kind",
+                spec.textAt("scaleTargetRef", "kind").orElse("Deployment"),
+                "name",
+                spec.textAt("scaleTargetRef", "name").orElse(""));
+        var metrics = spec.listAt("triggers").stream()
+                .filter(trigger -> is(trigger, "Utilization", "metricType")
+                        && trigger.at("metadata", "containerName").isEmpty())
+                .flatMap(trigger -> trigger.textAt("type").stream())
+                .map(type -> ", {resource: {name: " + YamlText.of(type) + ", target: {averageUtilization: 100}}}")
+                .collect(Collectors.joining("", "[{type: External}", "]"));
+        return object.makes("{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: "
+                + OperatedWorkload.metadata(object, "keda-hpa-" + Manifests.name(object), Map.of())
+                + ", spec: {scaleTargetRef: " + YamlText.of(target) + ", metrics: " + metrics + ", "
+                + YamlText.of(fields).substring(1) + "}");
+    }
+
+    private static boolean is(Yaml object, String value, String... path) {
+        return object.textAt(path).filter(value::equals).isPresent();
     }
 }

@@ -8,28 +8,32 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A flaw, where it is written, and how to mend it.
+ * A finding, its place in a file, and its fix.
  *
- * @param about the rule that found it
- * @param place the value that is wrong, or the object that lacks one
+ * @param about the rule that found it, with the severity and the advice of this finding
+ * @param place the wrong value, or the object that lacks a value
  * @param patch see {@link Findings#at(Yaml, String, String, String)}
- * @param patched the object that the patch changes; empty when it has none, or is an object itself
+ * @param patched the object that the patch changes; empty if there is no patch or the patch is a complete object
+ * @param subject the affected workload or, if there is none, the object that contains the place
  */
-public record PlacedFlaw(About about, Flaw flaw, Yaml place, Optional<String> patch, Optional<Yaml> patched)
+public record PlacedFlaw(
+        About about, Flaw flaw, Yaml place, Optional<String> patch, Optional<Yaml> patched, Yaml subject)
         implements Comparable<PlacedFlaw> {
-    /** What the patch changes in the file; none when that cannot be said for certain. */
+    private static final Comparator<PlacedFlaw> ORDER = Comparator.comparing(
+                    (PlacedFlaw found) -> found.about.severity())
+            .thenComparing(found -> found.place.file())
+            .thenComparing(found -> found.place.line())
+            .thenComparing(PlacedFlaw::flaw);
+
+    /** What the patch changes in the file; nothing if the change cannot be located with certainty. */
     public List<Edit> edits() {
         return patched.map(object -> object.edits(Yaml.parse("the patch of " + about.id(), patch.orElseThrow())))
                 .orElse(List.of());
     }
 
-    /** The gravest first, then in the order of the files. */
+    /** Most severe first, then in file order. */
     @Override
     public int compareTo(PlacedFlaw other) {
-        return Comparator.comparing((PlacedFlaw found) -> found.about.severity())
-                .thenComparing(found -> found.place.file())
-                .thenComparing(found -> found.place.line())
-                .thenComparing(PlacedFlaw::flaw)
-                .compare(this, other);
+        return ORDER.compare(this, other);
     }
 }

@@ -7,100 +7,99 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Whatever makes pods in a manifest: a Deployment, StatefulSet, DaemonSet, ReplicaSet, Job or CronJob, or what an operator makes; or a
- * Pod by itself.
+ * A workload: an object with a pod template, the workload that an operator creates for a custom resource, or a bare Pod.
  *
- * @param labels of its pods; those that a controller sets later have the value {@link #ANY}
- * @param replicas how many there shall be at least; of a DaemonSet one for each worker
- * @param pod the specification of its pods; an empty mapping when there is none
- * @param needsMajority what needs a majority of its pods, in its manifest's words; empty when nothing does
- * @param autoscalers those that change how many pods there are
+ * @param kind such as {@code Deployment}
+ * @param labels the labels of its pods; those that a controller sets at run time have the value {@link #ANY}
+ * @param replicas the minimum number of pods; for a DaemonSet, one per worker node
+ * @param replicasDoubt why the real number may differ
+ * @param pod the pod spec; an empty mapping if there is none
+ * @param quorum present if its pods vote
+ * @param autoscalers the HorizontalPodAutoscalers that scale it, including those that KEDA creates
  */
 public record PodController(
         Yaml object,
+        String kind,
         String name,
         Map<String, String> labels,
         int replicas,
+        Optional<String> replicasDoubt,
         Yaml pod,
-        Optional<String> needsMajority,
+        PodConfig config,
+        Optional<Quorum> quorum,
         List<Yaml> autoscalers) {
-    /** Of labels of which only the running pod knows the value. */
+    /** The value of a label that is only known at run time. */
     static final String ANY = "*";
 
-    /** The label of a StatefulSet's pods that holds each one's name. */
+    /** The label with the name of a StatefulSet's pod. */
     static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
 
-    /** The kinds of objects that are one. */
-    static final List<String> KINDS =
-            List.of("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Job", "CronJob", "Pod");
+    static final String SET_LATER = "aeterna.chaos/labels-set-later";
 
     private static final String HOSTNAME = "kubernetes.io/hostname";
-    private static final String SET_LATER = "aeterna.chaos/labels-set-later";
     private static final String INSTRUMENT = "aeterna.chaos/instrument";
-    private static final String MAJORITY = "aeterna.chaos/needs-majority";
     private static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
     private static final String PREFERRED = "preferredDuringSchedulingIgnoredDuringExecution";
+    private static final Set<String> HOOKS_OUTSIDE_SERVICE =
+            Set.of("test", "test-success", "test-failure", "pre-install", "pre-delete", "post-delete");
 
-    static PodController of(Yaml object, List<Yaml> autoscalers, Topology topology) {
-        var kind = Manifests.kind(object);
-        var template =
-                switch (kind) {
-                    case "Pod" -> Optional.of(object);
-                    case "CronJob" -> object.at("spec", "jobTemplate", "spec", "template");
-                    default -> object.at("spec", "template");
-                };
-        var labels = new TreeMap<>(
-                template.map(there -> there.textsAt("metadata", "labels")).orElse(Map.of()));
-        annotation(object, SET_LATER)
-                .ifPresent(keys -> Arrays.stream(keys.split(", *", -1)).forEach(key -> labels.put(key, ANY)));
-        if (kind.equals("StatefulSet")) {
-            labels.put(POD_NAME, ANY);
-        }
-        return new PodController(
-                object,
-                Manifests.name(object),
-                labels,
-                kind.equals("DaemonSet") ? topology.workers().size() : least(object, autoscalers),
-                template.flatMap(there -> there.at("spec"))
-                        .orElseGet(() -> object.makes("{}").get(0)),
-                annotation(object, MAJORITY),
-                autoscalers);
+    PodController withQuorum(Optional<Quorum> other) {
+        return new PodController(object, kind, name, labels, replicas, replicasDoubt, pod, config, other, autoscalers);
     }
 
-    /** Whether a Service finds these pods by a label that their operator sets, such as the primary's. */
+    static Stream<String> labelsSetLater(Yaml object) {
+        return annotation(object, SET_LATER).stream().flatMap(keys -> Arrays.stream(keys.split(", *", -1)));
+    }
+
+    /** Whether a Service selects these pods by a label that their operator sets, such as the primary's role. */
     public boolean isRoutedByOperator(Yaml service) {
-        return annotation(object, SET_LATER).stream()
-                .flatMap(keys -> Arrays.stream(keys.split(", *", -1)))
-                .anyMatch(service.textsAt("spec", "selector")::containsKey);
-    }
-
-    private static int least(Yaml object, List<Yaml> autoscalers) {
-        return autoscalers.stream()
-                .findFirst()
-                .map(autoscaler -> autoscaler.numberAt("spec", "minReplicas"))
-                .orElseGet(() -> object.numberAt("spec", "replicas"))
-                .orElse(1);
+        return labelsSetLater(object).anyMatch(service.textsAt("spec", "selector")::containsKey);
     }
 
     private static Optional<String> annotation(Yaml object, String key) {
         return object.textAt("metadata", "annotations", key);
     }
 
-    /** Such as {@code Deployment}. */
-    public String kind() {
-        return Manifests.kind(object);
+    /** Whether it is a custom resource with a pod template, such as an Argo Rollout. */
+    public boolean isCustom() {
+        return !Manifests.isKubernetes(object);
+    }
+
+    /** Whether its pods run to completion. */
+    public boolean isJob() {
+        return kind().endsWith("Job")
+                || (!Workloads.KINDS.contains(kind)
+                        && !pod.textAt("restartPolicy").orElse("Always").equals("Always"));
+    }
+
+    /** Whether its pods keep running, and a controller replaces a lost one on another node. */
+    public boolean isLongRunning() {
+        return !isJob() && !kind().equals("Pod") && !kind().endsWith("DaemonSet");
+    }
+
+    /** Whether it is a Helm hook that runs only in tests, before the installation or during the uninstallation. */
+    public boolean isHookOutsideService() {
+        return annotation(object, "helm.sh/hook")
+                .filter(hooks ->
+                        HOOKS_OUTSIDE_SERVICE.containsAll(List.of(hooks.strip().split(" *, *", -1))))
+                .isPresent();
+    }
+
+    /** The voters of its quorum, including those in other workloads. */
+    public int voters() {
+        return replicas + quorum.map(Quorum::otherVoters).orElse(0);
     }
 
     /** Kind and name, such as {@code Deployment/api}. */
     public String id() {
-        return Manifests.id(object);
+        return kind + "/" + name;
     }
 
-    /** True for what only looks: it says so, or stands beside the zones, where the control plane is. */
+    /** Whether it only observes the stack: it has the annotation, or tolerates the control plane. */
     public boolean isInstrument() {
         return annotation(object, INSTRUMENT).isPresent() || toleratesTheControlPlane();
     }
@@ -111,7 +110,7 @@ public record PodController(
                 .anyMatch("node-role.kubernetes.io/control-plane"::equals);
     }
 
-    /** How many of its pods there is room for beside each other: one in each domain that it must not share with itself. */
+    /** How many of its pods can be scheduled, given its required anti-affinity to itself. */
     public int places(Topology topology) {
         var places = Integer.MAX_VALUE;
         if (apart(HOSTNAME)) {
@@ -123,7 +122,7 @@ public record PodController(
         return places;
     }
 
-    /** How many of its pods one zone may hold. */
+    /** How many of its pods one zone can hold in the worst case. */
     public int mostInOneZone(Topology topology) {
         var there = Math.min(replicas, places(topology));
         var zones = Math.max(1, topology.zones().size());
@@ -172,7 +171,7 @@ public record PodController(
                 .map(term -> term.at("podAffinityTerm").orElse(term));
     }
 
-    /** Every selector by which its pods seek or avoid others; of namespaces that are named, the pods may be in other files. */
+    /** The selectors of its pod affinities and anti-affinities, except those for other namespaces. */
     public List<Selector> neighbours() {
         return Stream.of("podAffinity", "podAntiAffinity")
                 .flatMap(affinity -> Stream.of(REQUIRED, PREFERRED).flatMap(strength -> terms(strength, affinity)))
@@ -183,12 +182,12 @@ public record PodController(
                 .toList();
     }
 
-    /** Its containers, without those that end before these start. */
+    /** Its containers, without init containers. */
     public List<Yaml> containers() {
         return pod.listAt("containers");
     }
 
-    /** The ports that its containers say they listen on, by number and by name. */
+    /** The numbers and names of the ports that its containers declare. */
     public List<String> ports() {
         return containers().stream()
                 .flatMap(container -> container.listAt("ports").stream())

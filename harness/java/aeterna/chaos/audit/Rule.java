@@ -1,16 +1,16 @@
 package aeterna.chaos.audit;
 
 /**
- * One thing that can be wrong with manifests. A rule is a small class without state, named for what is wrong, with a line in the list of
- * its package, and it proves itself on two files, {@code bad.yaml} and {@code good.yaml} in {@code src/test/resources/audit/<id>/}.
+ * One check of manifests. A rule is a stateless class with a line in its package's list, a row in {@code docs/audit-rules.md}, and the
+ * files {@code bad.yaml} and {@code good.yaml} in {@code src/test/resources/audit/<id>/}.
  *
- * <p>It reads what people wrote for anything: {@link aeterna.chaos.yaml.Yaml#at} and its like take a missing value for an answer. A
- * rule that is not sure says nothing.
+ * <p>Any value can be missing or have the wrong type, so rules read with {@link aeterna.chaos.yaml.Yaml#at}. An error must be certain:
+ * see {@link Findings#unless}. The time must grow linearly: look objects up through {@link Manifests}, and do not scan them in a loop.
  */
 public interface Rule {
-    /** What it looks for, and why. */
+    /** What the rule finds, and why it matters. */
     About about();
 
-    /** Tells every place where it is so. */
+    /** Reports every finding. */
     void look(Manifests manifests, Findings findings);
 }

@@ -1,28 +1,51 @@
 package aeterna.chaos.audit;
 
 import aeterna.chaos.yaml.Yaml;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A label selector in a manifest. */
 public final class Selector {
     private static final Pattern ROLE = Pattern.compile("(?i)role|active|leader|master|primary");
 
-    private final List<Predicate<Map<String, String>>> requirements = new ArrayList<>();
-    private final List<String> words = new ArrayList<>();
-    private final List<String> keys = new ArrayList<>();
-    private final Map<String, String> labels;
+    private final List<Requirement> requirements;
 
-    private Selector(Map<String, String> labels) {
-        this.labels = labels;
+    private Selector(List<Requirement> requirements) {
+        this.requirements = requirements;
     }
 
-    /** By which an object selects pods; empty when it has no selector. */
+    /** One label or expression; the operator of a plain label is {@code =}. */
+    private record Requirement(String key, String operator, List<String> values) {
+        boolean listsValues() {
+            return operator.equals("=") || operator.equals("In");
+        }
+
+        boolean matches(Map<String, String> labels) {
+            var value = labels.get(key);
+            return switch (operator) {
+                case "=", "In" -> value != null && (values.contains(value) || value.equals(PodController.ANY));
+                case "NotIn" -> value == null || !values.contains(value);
+                case "Exists" -> value != null;
+                default -> value == null;
+            };
+        }
+
+        @Override
+        public String toString() {
+            return operator.equals("=")
+                    ? key + "=" + values.get(0)
+                    : key + " " + operator + (values.isEmpty() ? "" : " " + values);
+        }
+    }
+
+    /** The pod selector of an object; empty if it has none. */
     public static Optional<Selector> in(Yaml object) {
         return switch (Manifests.kind(object)) {
             case "Service" ->
@@ -34,70 +57,92 @@ public final class Selector {
         };
     }
 
-    /** Reads {@code matchLabels} and {@code matchExpressions}; without them it selects everything. */
+    /** Reads {@code matchLabels} and {@code matchExpressions}. A selector without either matches everything. */
     public static Selector of(Yaml selector) {
-        var read = ofLabels(selector.textsAt("matchLabels"));
-        selector.listAt("matchExpressions")
-                .forEach(expression -> read.expression(
+        var expressions = selector.listAt("matchExpressions").stream()
+                .map(expression -> new Requirement(
                         expression.textAt("key").orElse(""),
-                        expression.textAt("operator").orElse(""),
-                        expression.listAt("values").stream().map(Yaml::text).toList()));
-        return read;
+                        expression
+                                .textAt("operator")
+                                .filter(operator -> !operator.equals("="))
+                                .orElse(""),
+                        expression.listAt("values").stream()
+                                .flatMap(value -> value.textAt().stream())
+                                .toList()));
+        return new Selector(Stream.concat(ofLabels(selector.textsAt("matchLabels")).requirements.stream(), expressions)
+                .toList());
     }
 
     /** Reads the plain labels of a Service's selector. */
     public static Selector ofLabels(Map<String, String> labels) {
-        var read = new Selector(labels);
-        labels.forEach((key, value) -> {
-            read.requirements.add(pod -> value.equals(pod.get(key)) || PodController.ANY.equals(pod.get(key)));
-            read.words.add(key + "=" + value);
-            read.keys.add(key);
-        });
-        return read;
+        return new Selector(labels.entrySet().stream()
+                .map(label -> new Requirement(label.getKey(), "=", List.of(label.getValue())))
+                .toList());
     }
 
-    private void expression(String key, String operator, List<String> values) {
-        requirements.add(
-                switch (operator) {
-                    case "In" -> pod -> values.contains(pod.get(key)) || PodController.ANY.equals(pod.get(key));
-                    case "NotIn" -> pod -> !values.contains(pod.get(key));
-                    case "Exists" -> pod -> pod.containsKey(key);
-                    default -> pod -> !pod.containsKey(key);
-                });
-        words.add(key + " " + operator + (values.isEmpty() ? "" : " " + values));
-        keys.add(key);
+    /** The labels that must have one of a list of values. */
+    public Map<String, List<String>> values() {
+        var values = new LinkedHashMap<String, List<String>>();
+        requirements.stream()
+                .filter(Requirement::listsValues)
+                .forEach(label -> values.putIfAbsent(label.key(), label.values()));
+        return values;
     }
 
-    /** The labels that it asks for by their values. */
-    Map<String, String> labels() {
-        return labels;
+    /** All labels that the selector tests. */
+    public List<String> keys() {
+        return requirements.stream().map(Requirement::key).toList();
     }
 
-    /** Whether pods of these workloads' templates can carry what is asked for. */
-    public boolean selects(PodController podController) {
-        return !namesPodOfAnother(podController)
-                && requirements.stream().allMatch(requirement -> requirement.test(podController.labels()));
+    /** Whether an object with these labels matches. */
+    public boolean matches(Map<String, String> labels) {
+        return requirements.stream().allMatch(requirement -> requirement.matches(labels));
     }
 
-    private boolean namesPodOfAnother(PodController podController) {
-        var pod = labels().get(PodController.POD_NAME);
-        return pod != null && !pod.matches(Pattern.quote(podController.name()) + "-\\d+");
+    /** Whether a pod of this workload can match. */
+    public boolean selects(PodController pods) {
+        var names = values().get(PodController.POD_NAME);
+        return (names == null
+                        || names.stream()
+                                .anyMatch(pod -> pod.replaceFirst("-\\d+$", "").equals(pods.name())))
+                && matches(pods.labels());
     }
 
-    /** Whether it would select them once they are labelled by their role, as programs mark the one that leads. */
-    public boolean selectsByRole(PodController podController) {
-        if (namesPodOfAnother(podController) || keys.stream().noneMatch(podController.labels()::containsKey)) {
-            return false;
-        }
-        var labelled = new HashMap<>(podController.labels());
-        keys.stream()
+    /** Whether the result depends on a label that is set at run time, so that only some pods of the workload match. */
+    public boolean selectsSome(PodController pods) {
+        return values().keySet().stream()
+                .anyMatch(key -> PodController.ANY.equals(pods.labels().get(key)));
+    }
+
+    /** Whether no pod can match both selectors, because they require different values of one label. */
+    public boolean excludes(Selector other) {
+        var theirs = other.values();
+        return values().entrySet().stream()
+                .anyMatch(label -> theirs.containsKey(label.getKey())
+                        && Collections.disjoint(label.getValue(), theirs.get(label.getKey())));
+    }
+
+    /** This selector without the labels that applications put on their leader; empty if it has none of them, or nothing else. */
+    public Optional<Selector> withoutRoles() {
+        var others = requirements.stream()
+                .filter(label -> !ROLE.matcher(label.key()).find())
+                .toList();
+        return others.isEmpty() || others.size() == requirements.size()
+                ? Optional.empty()
+                : Optional.of(new Selector(others));
+    }
+
+    /** Whether the pods would match once their application labels them with their role. */
+    public boolean selectsByRole(PodController pods) {
+        var labelled = new HashMap<>(pods.labels());
+        keys().stream()
                 .filter(key -> ROLE.matcher(key).find())
                 .forEach(key -> labelled.putIfAbsent(key, PodController.ANY));
-        return requirements.stream().allMatch(requirement -> requirement.test(labelled));
+        return matches(labelled);
     }
 
     @Override
     public String toString() {
-        return String.join(",", words);
+        return requirements.stream().map(Requirement::toString).collect(Collectors.joining(","));
     }
 }

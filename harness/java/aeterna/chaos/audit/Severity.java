@@ -2,13 +2,13 @@ package aeterna.chaos.audit;
 
 import java.util.Locale;
 
-/** How grave it is when a rule finds something, the gravest first. */
+/** The severity of a finding, most severe first. */
 public enum Severity {
-    /** It breaks by itself or with the first ordinary failure, and there is no setting in which it is right. */
+    /** Certain to hurt availability, at once or with the first ordinary failure. */
     ERROR,
-    /** It makes a failure longer or wider than it must be; there may be reasons for it. */
+    /** Can make a failure longer or wider than necessary. It may be intended. */
     WARNING,
-    /** Worth knowing; nothing has to be changed. */
+    /** Worth knowing, or not certain. Nothing has to change. */
     INFO;
 
     /** Its name in options and files. */

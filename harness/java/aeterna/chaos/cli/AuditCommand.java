@@ -193,7 +193,8 @@ final class AuditCommand implements Callable<Integer> {
     }
 
     private int printFindings(Subject subject, AuditText text) {
-        var report = AuditReport.of(AuditRules.all(), subject.input(), subject.topology(), subject.known());
+        var report = AuditReport.of(
+                AuditRules.all(), subject.input(), subject.topology(), subject.topologyAssumed(), subject.known());
         var problems = new ArrayList<>(report.problems());
         if (updateBaseline && !problems.isEmpty()) {
             problems.add(new Problem(
@@ -279,12 +280,18 @@ final class AuditCommand implements Callable<Integer> {
     /**
      * What is audited.
      *
+     * @param topologyAssumed whether the topology is only the default
      * @param timers the name of its node failure timers; empty if they are unknown
      * @param known the reason for allowing a finding, from a source other than the files
      */
-    private record Subject(AuditInput input, Topology topology, String timers, Function<Flaw, Optional<String>> known) {
-        Subject(AuditInput input, Topology topology) {
-            this(input, topology, "", flaw -> Optional.empty());
+    private record Subject(
+            AuditInput input,
+            Topology topology,
+            boolean topologyAssumed,
+            String timers,
+            Function<Flaw, Optional<String>> known) {
+        Subject(AuditInput input, Topology topology, boolean topologyAssumed) {
+            this(input, topology, topologyAssumed, "", flaw -> Optional.empty());
         }
     }
 
@@ -301,21 +308,22 @@ final class AuditCommand implements Callable<Integer> {
                 namespace.isEmpty() ? "default" : namespace,
                 values.stream().map(directory::resolve).toList(),
                 set);
-        return new Subject(InputReader.read(paths, System.in, renderer), nodes);
+        return new Subject(InputReader.read(paths, System.in, renderer), nodes, topology.isEmpty());
     }
 
     /** A live namespace on its cluster's nodes, unless --topology is given or the nodes cannot be read. */
     private Subject running(LiveNamespace live) {
         var there = live.read();
         if (!topology.isEmpty()) {
-            return new Subject(there, topology(topology));
+            return new Subject(there, topology(topology), false);
         }
         return live.topology()
-                .map(nodes -> new Subject(there, nodes))
+                .map(nodes -> new Subject(there, nodes, false))
                 .orElseGet(() -> new Subject(
                         there.skipping(List.of("not read: nodes; the audit assumes " + TestbedDefaults.TOPOLOGY
                                 + " unless you specify --topology")),
-                        topology(TestbedDefaults.TOPOLOGY)));
+                        topology(TestbedDefaults.TOPOLOGY),
+                        true));
     }
 
     /** The project's own stack; what its profile knows of itself is allowed, with the profile's reason. */
@@ -338,6 +346,7 @@ final class AuditCommand implements Callable<Integer> {
         return new Subject(
                 AuditInput.of(manifests.objects()),
                 where,
+                false,
                 configured.testbed().getOrDefault("timers", TestbedDefaults.TIMERS),
                 flaw -> known.because(flaw.kind(), flaw.object()));
     }

@@ -6,7 +6,6 @@ import aeterna.chaos.floor.Configuration;
 import aeterna.chaos.floor.FloorTable;
 import aeterna.chaos.floor.Suggestion;
 import aeterna.chaos.model.FailureMode;
-import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.time.DurationText;
 import aeterna.chaos.yaml.Yaml;
@@ -16,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The audit's options for minimum recovery times; a picocli mixin. */
@@ -70,12 +70,15 @@ final class FloorOptions {
         }
         limit.ifPresent(within -> {
             var lines = new ArrayList<>(FloorTable.suggestions(configuration, within));
+            lines.addAll(FloorTable.unknown(configuration));
             if (lines.isEmpty()) {
                 lines.add("no known timer prevents recovery within " + promise);
             }
             lines.addAll(footer);
-            var rows = Suggestion.of(configuration, within).stream()
-                    .map(suggestion -> row(suggestion, name))
+            var rows = Stream.concat(
+                            Suggestion.of(configuration, within).stream().map(suggestion -> row(suggestion, name)),
+                            floors(configuration, name).stream()
+                                    .filter(row -> FloorTable.UNKNOWN.equals(row.get("floor"))))
                     .toList();
             tables.add(new AuditTable("suggestions", "Changes for recovery within " + promise, lines, rows));
         });
@@ -86,11 +89,13 @@ final class FloorOptions {
         var rows = new ArrayList<Map<String, Object>>();
         for (var formula : configuration.formulas()) {
             for (var fault : FailureMode.values()) {
-                var time = formula.after(fault);
+                var cells = FloorTable.cells(formula, fault);
                 var row = row(formula.object(), fault, timers);
-                row.put("floor", time.least().said());
-                row.put("worstCase", time.most().said());
-                time.least().guilty().map(Floor.Part::timer).ifPresent(timer -> row.put("dominantTimer", timer));
+                row.put("floor", cells.get(0));
+                row.put("worstCase", cells.get(1));
+                if (!cells.get(2).equals("-")) {
+                    row.put("dominantTimer", cells.get(2));
+                }
                 rows.add(row);
             }
         }

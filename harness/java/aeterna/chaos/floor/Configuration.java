@@ -69,7 +69,7 @@ public record Configuration(List<Yaml> objects, NodeTimers nodeTimers, Duration 
                                 ? QdrantRecovery.of(object, this)
                                 : CacheRecovery.isOperated(object)
                                         ? CacheRecovery.of(object, this)
-                                        : ServedPods.of(object, this));
+                                        : ElectingPods.of(object, ServedPods.of(object, this), this));
             default -> Optional.empty();
         };
     }

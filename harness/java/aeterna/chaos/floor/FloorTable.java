@@ -12,6 +12,9 @@ import java.util.stream.Stream;
 
 /** Formats the floors of a configuration, and the settings that would make a promised recovery time achievable. */
 public final class FloorTable {
+    /** Stands for a time that depends on a timer which no formula models. */
+    public static final String UNKNOWN = "unknown";
+
     private static final List<String> HEADER = List.of("OBJECT", "FAULT", "FLOOR", "WORST CASE", "DOMINANT TIMER");
 
     private FloorTable() {}
@@ -22,18 +25,33 @@ public final class FloorTable {
         for (var formula : configuration.formulas()) {
             Map<List<String>, List<String>> faults = new LinkedHashMap<>();
             for (var failureMode : FailureMode.values()) {
-                var time = formula.after(failureMode);
-                var told = List.of(
-                        time.least().said(),
-                        time.most().said(),
-                        time.least().guilty().map(Floor.Part::timer).orElse("-"));
-                faults.computeIfAbsent(told, none -> new ArrayList<>()).add(failureMode.words());
+                faults.computeIfAbsent(cells(formula, failureMode), none -> new ArrayList<>())
+                        .add(failureMode.words());
             }
             faults.forEach((told, which) ->
                     rows.add(Stream.concat(Stream.of(formula.object(), String.join("; ", which)), told.stream())
                             .toList()));
         }
         return aligned(rows);
+    }
+
+    /** The floor, the worst case and the dominant timer ({@code -} if there is none) of one fault. */
+    public static List<String> cells(Formula formula, FailureMode failureMode) {
+        var time = formula.after(failureMode);
+        return formula.unknownTimer()
+                .map(timer -> List.of(UNKNOWN, UNKNOWN, timer))
+                .orElseGet(() -> List.of(
+                        time.least().said(),
+                        time.most().said(),
+                        time.least().guilty().map(Floor.Part::timer).orElse("-")));
+    }
+
+    /** A line for each object of which it is unknown whether it can meet a limit. */
+    public static List<String> unknown(Configuration configuration) {
+        return configuration.formulas().stream()
+                .flatMap(formula -> formula.unknownTimer().stream()
+                        .map(timer -> formula.object() + ": unknown because of " + timer))
+                .toList();
     }
 
     private static List<String> aligned(List<List<String>> rows) {

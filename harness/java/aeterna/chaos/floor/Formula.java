@@ -1,6 +1,7 @@
 package aeterna.chaos.floor;
 
 import aeterna.chaos.model.FailureMode;
+import java.util.Optional;
 
 /** How one part of a stack recovers, by its own timers and those of Kubernetes. */
 public interface Formula {
@@ -13,5 +14,10 @@ public interface Formula {
     /** The recovery from losing a pod that does not lead. */
     default RecoveryTime afterAnother(FailureMode failureMode) {
         return after(failureMode);
+    }
+
+    /** A wait that the formula leaves out. If there is one, the recovery time is unknown and the formula is only a lower bound. */
+    default Optional<String> unknownTimer() {
+        return Optional.empty();
     }
 }

@@ -27,6 +27,10 @@ public record Suggestion(String object, FailureMode failureMode, Floor now, List
     /** For everything that cannot keep a promise to serve again within that time. */
     public static List<Suggestion> of(Configuration configuration, Duration promise) {
         return configuration.served().stream()
+                .filter(object -> configuration
+                        .formula(object)
+                        .flatMap(Formula::unknownTimer)
+                        .isEmpty())
                 .flatMap(object -> Stream.of(FailureMode.values())
                         .flatMap(failureMode -> new Search(object, failureMode, promise).in(configuration).stream()))
                 .toList();

@@ -14,14 +14,14 @@ import java.util.stream.Stream;
 public final class AuditRules {
     private AuditRules() {}
 
-    /** Refuses a profile that knows flaws of kinds that there are not. */
+    /** Rejects a profile that expects findings of an unknown rule. */
     static void check(Profile profile) {
         var kinds = new HashSet<>(Flaw.Kind.ofStacks());
         all().forEach(rule -> kinds.add(rule.about().kind()));
         profile.expected().requireKinds(kinds);
     }
 
-    /** Every one. */
+    /** All rules. */
     public static List<Rule> all() {
         return Stream.of(KubernetesRules.all(), StoreRules.all(), List.<Rule>of(new AllowedWithoutReason()))
                 .flatMap(List::stream)

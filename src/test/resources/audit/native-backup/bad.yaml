@@ -21,4 +21,20 @@ metadata:
 spec:
   cluster: {name: db}
   schedule: "0 0 2 * * *"
+  method: barmanObjectStore
+---
+apiVersion: postgresql.cnpg.io/v1
+kind: Cluster
+metadata: {name: migrated}
+spec:
+  instances: 3
+  storage: {size: 1Gi}
+  plugins: [{name: barman-cloud.cloudnative-pg.io, isWALArchiver: true}]
+---
+apiVersion: postgresql.cnpg.io/v1
+kind: ScheduledBackup
+metadata: {name: migrated}
+spec:
+  cluster: {name: migrated}
+  schedule: "0 0 2 * * *"
   method: barmanObjectStore   # <- here

@@ -127,7 +127,12 @@ true:
       PodDisruptionBudget/loki-read: the policy is not set, and the readers keep no data
     evicted-late:
       Deployment/loki-read: nothing is written, and Kubernetes adds 300 s
+  kafka:
+    zone-loss:
+      events-combined: the controllers are not required to be in different zones
   nats:
+    no-memory-request:
+      StatefulSet/nats: one of its containers requests no memory
     zone-loss:
       nats: only nodes are told apart, so that two of three servers may be in one zone
     zone-not-drained:

@@ -46,8 +46,25 @@ public record LiveNamespace(Programs programs, String context, String namespace)
             "pods.metrics.k8s.io");
 
     /** Whoever owns an object of these makes it anew from them: they are looked at instead. */
-    private static final Set<String> OWNERS =
-            Set.of("Cluster", "Pooler", "Dragonfly", "Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "CronJob");
+    private static final Set<String> OWNERS = Set.of(
+            "Cluster",
+            "Pooler",
+            "Dragonfly",
+            "Deployment",
+            "StatefulSet",
+            "DaemonSet",
+            "ReplicaSet",
+            "CronJob",
+            "Rollout",
+            "ScaledObject",
+            "Prometheus",
+            "PrometheusAgent",
+            "Alertmanager",
+            "ThanosRuler",
+            "Kafka",
+            "KafkaNodePool",
+            "StrimziPodSet",
+            "RabbitmqCluster");
 
     /** How kubectl begins to tell an error. */
     private static final Pattern SERVER = Pattern.compile("^(Error from server \\(\\w+\\)|error): ");

@@ -7,13 +7,13 @@ import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 import java.util.regex.Pattern;
 
-/** A readiness probe that cannot fail. */
+/** A readiness probe that always succeeds. */
 record AlwaysReady() implements PodRule {
     private static final About ABOUT = new About(
             "always-ready",
             Severity.WARNING,
-            "Clients are sent to pods whatever state they are in, because their probe cannot say no.",
-            "Ask for something that fails when clients would fail.",
+            "The Service sends requests to pods in any state, because the probe cannot fail.",
+            "Use a probe that fails when client requests would fail.",
             "https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#types-of-probe",
             "AeternaPodLossScenario");
 
@@ -30,6 +30,6 @@ record AlwaysReady() implements PodRule {
         ContainerProbe.all(pods, "readinessProbe")
                 .filter(probe -> CANNOT_FAIL.matcher(probe.command()).matches())
                 .forEach(probe -> findings.at(
-                        probe.written(), pods.id(), "'" + probe.command() + "' succeeds whatever the pod can do"));
+                        probe.written(), pods.id(), "the readiness probe '" + probe.command() + "' always succeeds"));
     }
 }

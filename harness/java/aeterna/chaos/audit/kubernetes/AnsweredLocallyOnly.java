@@ -8,13 +8,13 @@ import aeterna.chaos.audit.Severity;
 import aeterna.chaos.yaml.Yaml;
 import java.util.Optional;
 
-/** A Service that answers on nodes with one of its pods, and not on others. */
+/** A Service with a Local traffic policy whose pods do not run on every node. */
 record AnsweredLocallyOnly() implements Rule {
     private static final About ABOUT = new About(
             "local-only",
             Severity.WARNING,
-            "Clients that come by a node without one of its pods get no answer; after a lost pod these are more nodes.",
-            "Use the policy Cluster, or a DaemonSet that has a pod on every node.",
+            "Requests that arrive at a node without one of the Service's pods get no response. Each lost pod can add such a node.",
+            "Use the traffic policy Cluster, or run the pods as a DaemonSet.",
             "https://kubernetes.io/docs/reference/networking/virtual-ips/#traffic-policies",
             "AeternaPodLossScenario");
 
@@ -35,7 +35,7 @@ record AnsweredLocallyOnly() implements Rule {
                         .ifPresent(policy -> findings.at(
                                 policy,
                                 Manifests.id(service),
-                                "it has no answer on nodes without a pod of "
+                                "traffic is dropped on nodes without a pod of "
                                         + selected.get(0).name()));
             }
         }

@@ -5,14 +5,16 @@ import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
+import aeterna.chaos.audit.YamlText;
+import java.util.Optional;
 
-/** Pods that cannot start without the registry of their image, although the node has it. */
+/** A container with imagePullPolicy: Always. */
 record AsksRegistryToStart() implements PodRule {
     private static final About ABOUT = new About(
             "asks-registry-to-start",
             Severity.INFO,
-            "While the registry cannot be reached, no lost pod is replaced, even where its image lies ready.",
-            "Set imagePullPolicy: IfNotPresent.",
+            "While the registry is unreachable, no replacement pod can start, even on a node that has the image.",
+            "Set imagePullPolicy: IfNotPresent, and use a fixed tag or a digest.",
             "https://kubernetes.io/docs/concepts/configuration/overview/#container-images",
             "AeternaPodLossScenario");
 
@@ -28,9 +30,12 @@ record AsksRegistryToStart() implements PodRule {
                     .ifPresent(policy -> findings.at(
                             policy,
                             pods.id(),
-                            "container " + Backends.name(container) + " starts only when its registry answers",
-                            "spec: {template: {spec: {containers: [{name: " + Backends.name(container)
-                                    + ", imagePullPolicy: IfNotPresent}]}}}"));
+                            "container " + Backends.name(container) + " needs its registry for every start",
+                            Optional.of("spec: {template: {spec: {containers: [{name: "
+                                            + YamlText.of(Backends.name(container))
+                                            + ", imagePullPolicy: IfNotPresent}]}}}")
+                                    .filter(patch -> MovingTag.isFixed(
+                                            container.textAt("image").orElse("")))));
         }
     }
 }

@@ -6,13 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** A budget that lets the majority of voters go. */
+/** A PodDisruptionBudget that allows so many evictions that a quorum loses its majority. */
 record BudgetBelowMajority() implements Rule {
     private static final About ABOUT = new About(
             "budget-below-majority",
             Severity.ERROR,
-            "Draining nodes for an upgrade can stop all writes: too few voters are left to agree.",
-            "Write maxUnavailable: 1.",
+            "A node drain can stop all writes, because too few voters remain.",
+            "Set maxUnavailable: 1.",
             "https://kubernetes.io/docs/tasks/run-application/configure-pdb/#think-about-how-your-application-reacts-to-disruptions",
             "QdrantQuorumLossScenario");
 
@@ -24,17 +24,21 @@ record BudgetBelowMajority() implements Rule {
     @Override
     public void look(Manifests manifests, Findings findings) {
         for (var budget : EvictionBudget.all(manifests)) {
-            var majority = budget.pods() / 2 + 1;
-            // Of two voters none may go, and a budget that says so can never be drained.
-            if (budget.over().size() == 1
-                    && budget.pods() > 2
-                    && budget.over().get(0).needsMajority().isPresent()
-                    && budget.staying() < majority) {
-                findings.at(
-                        budget.place(),
-                        Manifests.id(budget.object()),
-                        budget.staying() + " of " + budget.pods() + " voters must stay, and a majority is " + majority,
-                        "spec: {minAvailable: null, maxUnavailable: 1}");
+            var pods = budget.over().get(0);
+            var majority = pods.voters() / 2 + 1;
+            var staying = Math.max(0, budget.staying()) + pods.voters() - pods.replicas();
+            if (budget.over().size() == 1 && pods.voters() > 1 && staying < majority && EvenVoters.vote(pods)) {
+                budget.counted(findings)
+                        .advising(
+                                "Run three voters, and allow one eviction. With two voters, no PDB both keeps the quorum"
+                                        + " and lets a drain finish.",
+                                budget.hasTwoVoters())
+                        .at(
+                                budget.place(),
+                                Manifests.id(budget.object()),
+                                "evictions can leave " + staying + " of " + pods.voters() + " voters, and "
+                                        + pods.quorum().orElseThrow().name() + " needs " + majority,
+                                budget.allowingOne());
             }
         }
     }

@@ -6,13 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** A budget that wants as many pods to stay as there can be. */
+/** A PodDisruptionBudget that requires all pods that can run to stay available. */
 record BudgetBlocksEvictions() implements Rule {
     private static final About ABOUT = new About(
             "budget-blocks",
             Severity.ERROR,
-            "No pod can be evicted: draining a node for an upgrade never ends.",
-            "Let one pod go: maxUnavailable: 1, or minAvailable below the number of pods that there is room for.",
+            "No pod can be evicted, so a node drain never finishes.",
+            "Allow one eviction: set maxUnavailable: 1, or set minAvailable below the number of pods that can be scheduled.",
             "https://kubernetes.io/docs/tasks/run-application/configure-pdb/",
             "NodeDrainScenario");
 
@@ -26,10 +26,14 @@ record BudgetBlocksEvictions() implements Rule {
         for (var budget : EvictionBudget.all(manifests)) {
             var there = budget.places(manifests.topology());
             if (budget.staying() >= there && !BudgetRoundsUp.isWhy(budget, there)) {
-                findings.at(
-                        budget.place(),
-                        Manifests.name(budget.object()),
-                        there + " pods of " + budget.names() + " can be there and " + budget.staying() + " must stay");
+                budget.blocking(findings)
+                        .onTopology(budget.staying() < budget.pods())
+                        .at(
+                                budget.place(),
+                                Manifests.name(budget.object()),
+                                "the PDB requires " + budget.staying() + " available, and " + budget.names() + " has "
+                                        + there + (there < budget.pods() ? " schedulable" : "")
+                                        + (there == 1 ? " pod" : " pods"));
             }
         }
     }

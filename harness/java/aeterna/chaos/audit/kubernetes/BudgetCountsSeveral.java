@@ -6,13 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** A budget over several controllers that lets all pods of one go, because it counts them together. */
+/** A PodDisruptionBudget that counts several workloads together, so that one of them can lose all its pods. */
 record BudgetCountsSeveral() implements Rule {
     private static final About ABOUT = new About(
             "budget-counts-several",
             Severity.WARNING,
-            "A drain may take away all pods of one application, because those of another count for them.",
-            "Give each of them a budget of its own, with all labels of its pods.",
+            "A drain can evict all pods of one workload, because the pods of another satisfy the PDB.",
+            "Give each workload its own PodDisruptionBudget.",
             "https://kubernetes.io/docs/tasks/run-application/configure-pdb/",
             "ZoneDrainScenario");
 
@@ -28,11 +28,12 @@ record BudgetCountsSeveral() implements Rule {
             budget.over().stream()
                     .filter(pods -> budget.over().size() > 1 && pods.replicas() > 1 && pods.replicas() <= mayGo)
                     .findFirst()
-                    .ifPresent(pods -> findings.at(
-                            budget.object().at("spec", "selector").orElse(budget.object()),
-                            Manifests.id(budget.object()),
-                            "it counts " + budget.names() + " together: all " + pods.replicas() + " pods of "
-                                    + pods.name() + " may go"));
+                    .ifPresent(pods -> budget.counted(findings)
+                            .at(
+                                    budget.object().at("spec", "selector").orElse(budget.object()),
+                                    Manifests.id(budget.object()),
+                                    "the PDB counts " + budget.names() + " together, so all " + pods.replicas()
+                                            + " pods of " + pods.name() + " can be evicted"));
         }
     }
 }

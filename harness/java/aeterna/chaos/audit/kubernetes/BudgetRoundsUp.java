@@ -6,13 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** A budget's share of pods that is less than all, and all when it is rounded up. */
+/** A minAvailable percentage that is rounded up to all pods. */
 record BudgetRoundsUp() implements Rule {
     private static final About ABOUT = new About(
             "budget-rounds-up",
             Severity.ERROR,
-            "No pod can be evicted: draining a node for an upgrade never ends.",
-            "Write maxUnavailable: 1, which holds for any number of pods.",
+            "No pod can be evicted, so a node drain never finishes.",
+            "Set maxUnavailable: 1, which works for any number of pods.",
             "https://kubernetes.io/docs/tasks/run-application/configure-pdb/#rounding-logic-when-specifying-percentages",
             "NodeDrainScenario");
 
@@ -25,12 +25,14 @@ record BudgetRoundsUp() implements Rule {
     public void look(Manifests manifests, Findings findings) {
         for (var budget : EvictionBudget.all(manifests)) {
             if (isWhy(budget, budget.places(manifests.topology()))) {
-                findings.at(
-                        budget.place(),
-                        Manifests.id(budget.object()),
-                        budget.least().orElseThrow() + " of " + budget.pods() + " pods are rounded up to "
-                                + budget.staying(),
-                        "spec: {minAvailable: null, maxUnavailable: 1}");
+                budget.blocking(findings)
+                        .onTopology(budget.staying() < budget.pods())
+                        .at(
+                                budget.place(),
+                                Manifests.id(budget.object()),
+                                budget.least().orElseThrow() + " of " + budget.pods() + " is rounded up to "
+                                        + budget.staying(),
+                                budget.allowingOne());
             }
         }
     }

@@ -4,16 +4,19 @@ import aeterna.chaos.audit.About;
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
+import aeterna.chaos.audit.Selector;
 import aeterna.chaos.audit.Severity;
+import aeterna.chaos.yaml.Yaml;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Pods under more than one budget. */
+/** Pods that more than one PodDisruptionBudget selects. */
 record BudgetsOverlap() implements Rule {
     private static final About ABOUT = new About(
             "budgets-overlap",
             Severity.ERROR,
-            "The API server refuses to evict a pod of two budgets, so that draining its node never ends.",
-            "Keep one budget for these pods, or let the selectors of the budgets exclude each other.",
+            "The API server refuses to evict a pod that has two PDBs, so a drain of its node never finishes.",
+            "Keep one PDB for these pods, or make the selectors mutually exclusive.",
             "https://kubernetes.io/docs/tasks/run-application/configure-pdb/",
             "NodeDrainScenario");
 
@@ -24,16 +27,40 @@ record BudgetsOverlap() implements Rule {
 
     @Override
     public void look(Manifests manifests, Findings findings) {
-        for (var podController : manifests.podControllers()) {
-            var budgets = manifests.selecting("PodDisruptionBudget", podController);
+        for (var pods : manifests.podControllers()) {
+            // A drain does not evict the pods of a DaemonSet.
+            if (pods.kind().equals("DaemonSet") || pods.isHookOutsideService()) {
+                continue;
+            }
+            var all = manifests.selecting("PodDisruptionBudget", pods);
+            var budgets = all.stream()
+                    .filter(one -> all.stream().anyMatch(other -> overlap(one, other)))
+                    .toList();
             if (budgets.size() > 1) {
-                findings.at(
-                        budgets.get(1),
-                        podController.name(),
-                        "its pods are under "
-                                + budgets.stream().map(Manifests::name).collect(Collectors.joining(" and "))
-                                + ", and the API server refuses to evict a pod of two budgets");
+                var optional = pods.labels().containsKey("strimzi.io/cluster")
+                        && pods.object().isMade()
+                        && budgets.size() == 2;
+                findings.of(pods)
+                        .atMost(Severity.WARNING, !pods.isLongRunning())
+                        .unless(Optional.of("Strimzi can be configured to create no PDB")
+                                .filter(doubt -> optional))
+                        .at(
+                                budgets.get(1),
+                                pods.name(),
+                                "its pods are selected by the PDBs "
+                                        + budgets.stream()
+                                                .map(budget -> Manifests.name(budget)
+                                                        + (manifests.isWritten(budget)
+                                                                ? ""
+                                                                : " (created by the operator)"))
+                                                .collect(Collectors.joining(" and ")));
             }
         }
+    }
+
+    private static boolean overlap(Yaml one, Yaml other) {
+        return !one.equals(other)
+                && Manifests.shareNamespace(one, other)
+                && !Selector.in(one).orElseThrow().excludes(Selector.in(other).orElseThrow());
     }
 }

@@ -6,13 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 
-/** An autoscaler that watches a share of a request that is not there. */
+/** An autoscaler with a utilization target for a resource that a container does not request. */
 record CannotMeasure() implements PodRule {
     private static final About ABOUT = new About(
             "cannot-measure",
             Severity.ERROR,
-            "The autoscaler never adds a pod, whatever the load: a share of nothing cannot be computed.",
-            "Write resources.requests for every container of the pod.",
+            "The autoscaler cannot compute the utilization, so this metric never adds a pod.",
+            "Set resources.requests for every container of the pod.",
             "https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/#how-does-a-horizontalpodautoscaler-work",
             "HpaUnderLoadScenario");
 
@@ -23,23 +23,28 @@ record CannotMeasure() implements PodRule {
 
     @Override
     public void look(PodController pods, Manifests manifests, Findings findings) {
-        if (!manifests.ofKind("LimitRange").isEmpty()) {
+        if (NothingRequested.hasDefaults(pods, manifests)) {
             return;
         }
         for (var autoscaler : pods.autoscalers()) {
             for (var resource : ScalingMetrics.shares(autoscaler)) {
                 pods.containers().stream()
                         // A limit without a request is one as well.
+                        .filter(container -> ScalingMetrics.measures(autoscaler, resource, container))
                         .filter(container -> container
                                         .at("resources", "requests", resource)
                                         .isEmpty()
                                 && container.at("resources", "limits", resource).isEmpty())
                         .findFirst()
-                        .ifPresent(container -> findings.at(
-                                container,
-                                pods.id(),
-                                Manifests.name(autoscaler) + " watches a share of " + resource + ", and container "
-                                        + Backends.name(container) + " requests none"));
+                        .ifPresent(container -> findings
+                                // A LimitRange that is not among the manifests could supply the request.
+                                .atMost(Severity.WARNING, !Manifests.runs(pods.object()))
+                                .at(
+                                        container,
+                                        pods.id(),
+                                        Manifests.name(autoscaler) + " scales on " + resource
+                                                + " utilization, and container " + Backends.name(container)
+                                                + " requests no " + resource));
             }
         }
     }

@@ -7,14 +7,13 @@ import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import java.util.stream.Collectors;
 
-/** Autoscalers that ask for more pods than there is room for, or that are in each other's way. */
+/** An autoscaler whose maximum cannot be scheduled, or two autoscalers for one workload. */
 record CannotScale() implements Rule {
     private static final About ABOUT = new About(
             "cannot-scale",
             Severity.WARNING,
-            "Under load the number of pods stops growing long before the limit that was set.",
-            "Keep one autoscaler for each workload, and let maxReplicas fit the nodes or zones that its pods must not"
-                    + " share.",
+            "Under load, the number of pods stops growing below the configured maximum.",
+            "Use one autoscaler per workload. Keep maxReplicas within the nodes or zones that the required anti-affinity leaves.",
             "https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/",
             "HpaUnderLoadScenario");
 
@@ -33,17 +32,18 @@ record CannotScale() implements Rule {
                         autoscalers.get(1),
                         podController.name(),
                         autoscalers.stream().map(Manifests::name).collect(Collectors.joining(" and "))
-                                + " both scale it, and Kubernetes lets neither");
+                                + " both scale this workload, so Kubernetes disables both");
             }
             for (var autoscaler : autoscalers) {
                 autoscaler
                         .numberAt("spec", "maxReplicas")
                         .filter(most -> most > places)
-                        .ifPresent(most -> findings.at(
-                                autoscaler.at("spec", "maxReplicas").orElse(autoscaler),
-                                podController.name(),
-                                Manifests.id(autoscaler).replace('/', ' ') + " may ask for " + most
-                                        + " pods, which must be apart, and there is room for " + places));
+                        .ifPresent(most -> findings.onTopology(true)
+                                .at(
+                                        autoscaler.at("spec", "maxReplicas").orElse(autoscaler),
+                                        podController.name(),
+                                        Manifests.id(autoscaler) + " can scale to " + most
+                                                + " pods, and the required anti-affinity allows " + places));
             }
         }
     }

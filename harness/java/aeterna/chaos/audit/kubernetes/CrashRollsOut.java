@@ -7,13 +7,13 @@ import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 import java.util.stream.Stream;
 
-/** An update that goes on although its pods crash moments after their start. */
+/** Several replicas with neither a readiness probe nor minReadySeconds. */
 record CrashRollsOut() implements PodRule {
     private static final About ABOUT = new About(
             "crash-rolls-out",
             Severity.WARNING,
-            "A version that crashes seconds after its start replaces every working pod.",
-            "Add a readinessProbe, or set minReadySeconds to what a crash takes to show.",
+            "A version that crashes a few seconds after its start can replace all working pods.",
+            "Add a readinessProbe, or set minReadySeconds to the time that a crash takes to appear.",
             "https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#min-ready-seconds",
             "RollingUpdateScenario");
 
@@ -34,7 +34,7 @@ record CrashRollsOut() implements PodRule {
             findings.at(
                     pods.object(),
                     pods.id(),
-                    "a new pod counts as available as soon as its process runs",
+                    "a new pod counts as available as soon as its process starts",
                     "spec: {minReadySeconds: 10}");
         }
     }

@@ -8,13 +8,13 @@ import aeterna.chaos.audit.Severity;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Pods that write to a folder of their node. */
+/** Pods that write to a hostPath volume. */
 record DataOnNode() implements PodRule {
     private static final About ABOUT = new About(
             "data-on-node",
             Severity.WARNING,
-            "A pod that starts on another node, as after a failure, finds none of what it wrote.",
-            "Use a PersistentVolumeClaim, or mount the folder with readOnly: true.",
+            "A pod that starts on another node, for example after a node failure, does not find its data.",
+            "Use a PersistentVolumeClaim, or mount the directory with readOnly: true.",
             "https://kubernetes.io/docs/concepts/storage/volumes/#hostpath");
 
     /** Folders by which pods talk to their node, and keep nothing. */
@@ -39,6 +39,6 @@ record DataOnNode() implements PodRule {
                 .flatMap(volume -> Written.value(volume, "hostPath", "path").stream())
                 .filter(path -> !OF_THE_NODE.matcher(path.text()).matches())
                 .forEach(path ->
-                        findings.at(path, pods.id(), "it writes to " + path.text() + " of whatever node it is on"));
+                        findings.at(path, pods.id(), "the pods write to " + path.text() + " on their current node"));
     }
 }

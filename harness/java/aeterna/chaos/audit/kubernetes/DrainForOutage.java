@@ -7,14 +7,13 @@ import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import java.util.regex.Pattern;
 
-/** A drained node that shall stand for a zone that fails. */
+/** A runbook that simulates a zone outage by draining a node. */
 record DrainForOutage() implements Rule {
     private static final About ABOUT = new About(
             "drain-for-outage",
             Severity.WARNING,
-            "The test passes, and the first zone that really fails is an outage: it takes all its nodes at once,"
-                    + " without notice.",
-            "Cut or stop all nodes of the zone at the same time.",
+            "The test passes, but a real zone failure removes all nodes of the zone at once and without notice.",
+            "Stop or isolate all nodes of the zone at the same time.",
             "https://kubernetes.io/docs/concepts/workloads/pods/disruptions/#voluntary-and-involuntary-disruptions",
             "ZoneOutageScenario");
 
@@ -33,6 +32,8 @@ record DrainForOutage() implements Rule {
                 .filter(command -> command.is("kubectl", "drain")
                         && OUTAGE.matcher(command.said()).find())
                 .forEach(command -> findings.at(
-                        command.place(), command.toString(), "its pods leave in order, which no failure lets them do"));
+                        command.place(),
+                        command.toString(),
+                        "a drain shuts pods down gracefully, and an outage does not"));
     }
 }

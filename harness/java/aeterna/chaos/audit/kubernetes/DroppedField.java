@@ -5,15 +5,21 @@ import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
+import java.util.regex.Pattern;
 
-/** Fields that Kubernetes does not have. */
+/** A field that the Kubernetes API does not have. */
 record DroppedField() implements Rule {
     private static final About ABOUT = new About(
             "dropped",
             Severity.ERROR,
-            "What the field should do never happens, and no message says so.",
-            "Write the field by the name and at the place that the API reference gives it.",
+            "The setting has no effect. Without strict validation, nothing reports this.",
+            "Use the field name and location from the API reference.",
             "https://kubernetes.io/docs/reference/kubernetes-api/");
+
+    /** Parts of the paths of the settings that decide availability, and of their usual misspellings. */
+    private static final Pattern AVAILABILITY = Pattern.compile(
+            "(?i)affinity|spread|replica|probe|strategy|toleration|lifecycle|graceperiod|available|selector|priority"
+                    + "|volumemount|volumeclaim|synchronous|instances|backup");
 
     @Override
     public About about() {
@@ -26,10 +32,10 @@ record DroppedField() implements Rule {
             manifests
                     .fields()
                     .unknownKeys(object)
-                    .forEach((path, key) -> findings.at(
-                            key,
-                            Manifests.id(object) + " " + path,
-                            "Kubernetes has no such field, and without strict validation says nothing"));
+                    .forEach((path, key) -> findings.atMost(
+                                    Severity.WARNING,
+                                    !AVAILABILITY.matcher(path).find())
+                            .at(key, Manifests.id(object) + " " + path, "the API has no such field"));
         }
     }
 }

@@ -4,15 +4,17 @@ import aeterna.chaos.audit.About;
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
+import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** An even number of voters. */
-record EvenVoters() implements PodRule {
+/** A quorum with an even number of voters. */
+record EvenVoters() implements Rule {
     private static final About ABOUT = new About(
             "even-voters",
             Severity.WARNING,
-            "The last voter adds a pod that can fail and none that may: with two, the loss of either one stops writes.",
-            "Run an odd number: three survive the loss of one, five of two.",
+            "The extra voter tolerates no additional failure. With two voters, the loss of either one stops writes.",
+            "Run an odd number of voters: three tolerate one failure, and five tolerate two. Add members by the"
+                    + " application's own procedure.",
             "https://kubernetes.io/docs/tasks/run-application/configure-pdb/#think-about-how-your-application-reacts-to-disruptions",
             "QdrantPeerLossScenario");
 
@@ -22,14 +24,28 @@ record EvenVoters() implements PodRule {
     }
 
     @Override
-    public void look(PodController pods, Manifests manifests, Findings findings) {
-        if (pods.needsMajority().isPresent() && pods.replicas() > 0 && pods.replicas() % 2 == 0) {
-            findings.at(
-                    pods.object().at("spec", "replicas").orElse(pods.object()),
-                    pods.id(),
-                    pods.replicas() + " voters survive the loss of " + (pods.replicas() / 2 - 1) + ", as "
-                            + (pods.replicas() - 1) + " do",
-                    "spec: {replicas: " + (pods.replicas() + 1) + "}");
+    public void look(Manifests manifests, Findings findings) {
+        for (var pods : manifests.podControllers()) {
+            var voters = pods.voters();
+            // Of the workloads of one quorum, the one with most voters gets the finding.
+            if (vote(pods)
+                    && voters > 0
+                    && voters % 2 == 0
+                    && 2 * pods.replicas() >= voters
+                    && pods.containers().stream().noneMatch(StoreImages::isArbiter)) {
+                findings.counting(pods)
+                        .at(
+                                pods.object().at("spec", "replicas").orElse(pods.object()),
+                                pods.id(),
+                                pods.quorum().orElseThrow().name() + " has " + voters
+                                        + " voters, and tolerates the loss of "
+                                        + (voters == 2 ? "none" : "only " + (voters / 2 - 1)));
+            }
         }
+    }
+
+    /** CloudNativePG's instances elect no leader. Separate rules check how many of them a commit needs. */
+    static boolean vote(PodController pods) {
+        return pods.quorum().isPresent() && !pods.labels().containsKey("cnpg.io/podRole");
     }
 }

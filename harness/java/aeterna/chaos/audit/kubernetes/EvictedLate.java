@@ -6,14 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 
-/** Pods that are replaced minutes after their node died. */
+/** Stateless pods that stay on a failed node for more than a minute. */
 record EvictedLate() implements PodRule {
     private static final About ABOUT = new About(
             "evicted-late",
             Severity.INFO,
-            "After a node dies, its pods are replaced only minutes later, while the others carry their load.",
-            "Tolerate node.kubernetes.io/unreachable and node.kubernetes.io/not-ready for some ten seconds"
-                    + " (tolerationSeconds).",
+            "After a node fails, its pods are replaced only minutes later. The other pods carry their load until then.",
+            "Tolerate node.kubernetes.io/unreachable and node.kubernetes.io/not-ready with a tolerationSeconds of 60 or less.",
             "https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/#taint-based-evictions",
             "ZoneOutageScenario");
 
@@ -44,8 +43,8 @@ record EvictedLate() implements PodRule {
             findings.at(
                     written.orElse(pods.object()),
                     pods.id(),
-                    "its pods stay on a dead node for " + seconds + " s"
-                            + (written.isEmpty() ? ", as is the default" : ""));
+                    "the pods stay on a failed node for " + seconds + " s"
+                            + (written.isEmpty() ? " (the default)" : ""));
         }
     }
 }

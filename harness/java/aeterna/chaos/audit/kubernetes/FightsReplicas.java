@@ -6,14 +6,14 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 
-/** A number of replicas beside an autoscaler that sets it too. */
+/** A replica count in a workload that an autoscaler also scales. */
 record FightsReplicas() implements PodRule {
     private static final About ABOUT = new About(
             "fights-replicas",
             Severity.WARNING,
-            "Each time the manifest is applied, as by a release under load, the number of pods falls back to what is"
-                    + " written.",
-            "Remove spec.replicas: the autoscaler's minReplicas takes its place.",
+            "Each apply of the manifest resets the number of pods, even under load.",
+            "Remove spec.replicas. In a running cluster, first remove it with kubectl apply edit-last-applied, or the"
+                    + " workload briefly scales to one pod.",
             "https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/"
                     + "#migrating-deployments-and-statefulsets-to-horizontal-autoscaling",
             "HpaUnderLoadScenario");
@@ -32,7 +32,7 @@ record FightsReplicas() implements PodRule {
                 .ifPresent(replicas -> findings.at(
                         replicas,
                         pods.id(),
-                        "an autoscaler and the manifest both say how many pods there are",
+                        "both spec.replicas and an autoscaler set the number of pods",
                         "spec: {replicas: null}"));
     }
 }

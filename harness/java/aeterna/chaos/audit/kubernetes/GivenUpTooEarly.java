@@ -6,13 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 
-/** An update that is called failed while its pods may still be starting. */
+/** A progress deadline that is shorter than the start time that the probes allow. */
 record GivenUpTooEarly() implements PodRule {
     private static final About ABOUT = new About(
             "given-up-early",
             Severity.WARNING,
-            "An update that goes well but slowly is reported as failed, and tools roll it back.",
-            "Set progressDeadlineSeconds above what a pod may take to start, plus minReadySeconds.",
+            "A slow but healthy rollout is reported as failed, and deployment tools may roll it back.",
+            "Set progressDeadlineSeconds above the longest start time plus minReadySeconds.",
             "https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#progress-deadline-seconds",
             "RollingUpdateScenario");
 
@@ -33,12 +33,17 @@ record GivenUpTooEarly() implements PodRule {
         var needed = start + pods.object().numberAt("spec", "minReadySeconds").orElse(0);
         var given = pods.object().numberAt("spec", "progressDeadlineSeconds").orElse(600);
         if (needed >= given) {
-            findings.at(
-                    pods.object().at("spec", "progressDeadlineSeconds").orElse(pods.object()),
-                    pods.id(),
-                    "a pod may take " + needed + " s to count as available, and the update is given up after " + given
-                            + " s",
-                    "spec: {progressDeadlineSeconds: " + (needed + 60) + "}");
+            findings
+                    // A generous startup probe alone does not mean that the start is slow.
+                    .atMost(
+                            Severity.INFO,
+                            pods.object().at("spec", "progressDeadlineSeconds").isEmpty())
+                    .at(
+                            pods.object().at("spec", "progressDeadlineSeconds").orElse(pods.object()),
+                            pods.id(),
+                            "a pod is allowed " + needed + " s to become available, and the rollout fails after "
+                                    + given + " s",
+                            "spec: {progressDeadlineSeconds: " + (needed + 60) + "}");
         }
     }
 }

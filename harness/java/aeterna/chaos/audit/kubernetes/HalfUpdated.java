@@ -6,13 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 
-/** A StatefulSet of which some pods keep the old version. */
+/** A StatefulSet with a rolling update partition. */
 record HalfUpdated() implements PodRule {
     private static final About ABOUT = new About(
             "half-updated",
             Severity.WARNING,
-            "Some pods run the old version for good, and return to it whenever they are replaced.",
-            "Remove the partition once the new version has proven itself.",
+            "The pods below the partition keep the old version, even when they are recreated.",
+            "Remove the partition when the new version is verified.",
             "https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#partitions",
             "RollingUpdateScenario");
 
@@ -28,7 +28,7 @@ record HalfUpdated() implements PodRule {
                 .ifPresent(partition -> findings.at(
                         partition,
                         pods.id(),
-                        "pods below number " + partition.text() + " are not updated",
+                        "pods with an ordinal below " + partition.text() + " are not updated",
                         "spec: {updateStrategy: {rollingUpdate: {partition: 0}}}"));
     }
 }

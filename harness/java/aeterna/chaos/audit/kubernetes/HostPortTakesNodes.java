@@ -6,15 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 
-/** Pods that take a port of their node: no two of them fit on one. */
+/** More pods with a host port than there are nodes. */
 record HostPortTakesNodes() implements PodRule {
     private static final About ABOUT = new About(
             "host-port",
             Severity.ERROR,
-            "A pod stays Pending because each node has its port only once: replicas are missing, or an update never"
-                    + " ends.",
-            "Use a Service of type NodePort or LoadBalancer instead of hostPort, or let one pod be away during an"
-                    + " update.",
+            "A host port is available once per node. Some replicas stay Pending, or a rollout never finishes.",
+            "Use a NodePort or LoadBalancer Service instead of hostPort, or allow one unavailable pod during a rollout.",
             "https://kubernetes.io/docs/concepts/configuration/overview/#services",
             "RollingUpdateScenario");
 
@@ -32,13 +30,15 @@ record HostPortTakesNodes() implements PodRule {
             Backends.ports(pods).stream()
                     .filter(port -> onHost || port.numberAt("hostPort").orElse(0) > 0)
                     .findFirst()
-                    .ifPresent(port -> findings.at(
-                            port,
-                            pods.id(),
-                            needed + " pods want port "
-                                    + port.textAt("hostPort")
-                                            .or(() -> port.textAt("containerPort"))
-                                            .orElse("") + " of a node, and there are " + nodes + " nodes"));
+                    .ifPresent(port -> findings.counting(pods)
+                            .onTopology(true)
+                            .at(
+                                    port,
+                                    pods.id(),
+                                    needed + " pods need host port "
+                                            + port.textAt("hostPort")
+                                                    .or(() -> port.textAt("containerPort"))
+                                                    .orElse("") + ", and there are " + nodes + " nodes"));
         }
     }
 }

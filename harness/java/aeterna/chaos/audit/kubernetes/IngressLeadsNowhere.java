@@ -9,13 +9,13 @@ import aeterna.chaos.yaml.Yaml;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** An Ingress to a Service, or a port of one, that is not there. */
+/** An Ingress backend whose Service or port does not exist. */
 record IngressLeadsNowhere() implements Rule {
     private static final About ABOUT = new About(
             "leads-nowhere",
             Severity.ERROR,
-            "Users get an error page for every address below that path.",
-            "Write the name of a Service, and one of its ports.",
+            "Every request for this path gets an error page.",
+            "Use the name of an existing Service and one of its ports.",
             "https://kubernetes.io/docs/concepts/services-networking/ingress/#ingress-rules");
 
     /** How AWS' controller marks a backend that is no Service. */
@@ -29,17 +29,24 @@ record IngressLeadsNowhere() implements Rule {
     @Override
     public void look(Manifests manifests, Findings findings) {
         for (var ingress : manifests.ofKind("Ingress")) {
-            var services = manifests.ofKind("Service").stream()
-                    .filter(service -> Manifests.shareNamespace(service, ingress))
-                    .toList();
-            if (!services.isEmpty()) {
+            // Without any Service in the namespace, the Services are in other files.
+            if (manifests
+                    .inNamespace("Service", Manifests.namespace(ingress))
+                    .findAny()
+                    .isPresent()) {
                 backends(ingress)
-                        .filter(backend -> services.stream().noneMatch(service -> isThere(backend, service)))
-                        .forEach(backend -> findings.at(
-                                backend,
-                                Manifests.id(ingress),
-                                "there is no Service " + backend.textAt("name").orElse("") + " with a port "
-                                        + port(backend)));
+                        .filter(backend -> service(backend, ingress, manifests)
+                                .filter(service -> hasPort(backend, service))
+                                .isEmpty())
+                        .forEach(backend -> findings.unless(manifests
+                                        .unknownController(ingress)
+                                        .filter(doubt -> service(backend, ingress, manifests)
+                                                .isEmpty()))
+                                .at(
+                                        backend,
+                                        Manifests.id(ingress),
+                                        "there is no Service "
+                                                + backend.textAt("name").orElse("") + " with port " + port(backend)));
             }
         }
     }
@@ -60,9 +67,13 @@ record IngressLeadsNowhere() implements Rule {
                 .orElse("");
     }
 
-    private static boolean isThere(Yaml backend, Yaml service) {
-        return backend.textAt("name").equals(Optional.of(Manifests.name(service)))
-                && service.listAt("spec", "ports").stream()
+    private static Optional<Yaml> service(Yaml backend, Yaml ingress, Manifests manifests) {
+        return manifests.named("Service", backend.textAt("name").orElse(""), Manifests.namespace(ingress));
+    }
+
+    private static boolean hasPort(Yaml backend, Yaml service) {
+        return Written.says(service, "ExternalName", "spec", "type")
+                || service.listAt("spec", "ports").stream()
                         .flatMap(port -> Stream.of("port", "name").flatMap(key -> port.textAt(key).stream()))
                         .anyMatch(port(backend)::equals);
     }

@@ -8,14 +8,13 @@ import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import java.util.regex.Pattern;
 
-/** A command for one instance of a store by its number, where an operator decides which one leads. */
+/** A runbook that deletes an instance by its number, although an operator chooses the primary. */
 record InstanceByNumber() implements Rule {
     private static final About ABOUT = new About(
             "instance-by-number",
             Severity.WARNING,
-            "The primary moves with each failover: the command hits a standby, and a test of the failover passes"
-                    + " without one.",
-            "Ask who leads first, such as kubectl get cluster NAME -o jsonpath={.status.currentPrimary}.",
+            "The primary changes with each failover. The command can hit a standby, and a failover test then passes without a failover.",
+            "Look up the primary first, for example with kubectl get cluster NAME -o jsonpath={.status.currentPrimary}.",
             "https://cloudnative-pg.io/docs/1.30/failover/",
             "PostgresPrimaryLossScenario");
 
@@ -40,7 +39,8 @@ record InstanceByNumber() implements Rule {
                     .forEach(pod -> findings.at(
                             command.place(),
                             pods.name(),
-                            "any of its " + pods.replicas() + " instances may lead, and the command is for " + pod));
+                            "the command deletes " + pod + ", but any of the " + pods.replicas()
+                                    + " instances can be the primary"));
         }
     }
 }

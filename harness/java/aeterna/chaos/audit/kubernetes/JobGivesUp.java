@@ -8,14 +8,13 @@ import aeterna.chaos.audit.Severity;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A job that is not tried again. */
+/** A Job with backoffLimit: 0 and no pod failure policy. */
 record JobGivesUp() implements Rule {
     private static final About ABOUT = new About(
             "job-gives-up",
             Severity.INFO,
-            "A drained or lost node ends the job for good, although another node could run it.",
-            "Allow some tries (backoffLimit), or let a podFailurePolicy ignore pods with the condition"
-                    + " DisruptionTarget.",
+            "A node drain or node failure fails the Job permanently, although another node could run it.",
+            "Allow retries with backoffLimit, or add a podFailurePolicy that ignores the condition DisruptionTarget.",
             "https://kubernetes.io/docs/concepts/workloads/controllers/job/#pod-backoff-failure-policy",
             "BackupRestoreScenario");
 
@@ -32,6 +31,7 @@ record JobGivesUp() implements Rule {
                         .flatMap(template -> template.at("spec"))
                         .filter(spec -> spec.at("podFailurePolicy").isEmpty())
                         .flatMap(spec -> Written.word(spec, "0", "backoffLimit"))
-                        .ifPresent(limit -> findings.at(limit, Manifests.id(job), "its first lost pod is its last")));
+                        .ifPresent(limit ->
+                                findings.at(limit, Manifests.id(job), "the Job fails when its first pod is lost")));
     }
 }

@@ -6,13 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** A job on a schedule that must start faster than Kubernetes looks. */
+/** A CronJob with a starting deadline below 10 seconds. */
 record JobMissesStart() implements Rule {
     private static final About ABOUT = new About(
             "job-misses-start",
             Severity.WARNING,
-            "Runs are left out without an error, more of them when the control plane is busy.",
-            "Set startingDeadlineSeconds to a minute or more.",
+            "Runs can be skipped without an error, especially when the control plane is busy.",
+            "Set startingDeadlineSeconds to 60 or more.",
             "https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#job-creation",
             "BackupRestoreScenario");
 
@@ -29,7 +29,7 @@ record JobMissesStart() implements Rule {
                     .ifPresent(seconds -> findings.at(
                             job.at("spec", "startingDeadlineSeconds").orElseThrow(),
                             Manifests.id(job),
-                            "it must start within " + seconds + " s, and Kubernetes looks every 10 s",
+                            "a run must start within " + seconds + " s, and the CronJob controller can take 10 s",
                             "spec: {startingDeadlineSeconds: 300}"));
         }
     }

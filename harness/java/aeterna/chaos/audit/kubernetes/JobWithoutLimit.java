@@ -6,14 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** A job on a schedule that may run for ever. */
+/** A CronJob without activeDeadlineSeconds. */
 record JobWithoutLimit() implements Rule {
     private static final About ABOUT = new About(
             "job-without-limit",
             Severity.WARNING,
-            "A run that hangs, as on a lost connection, stops all later ones or piles up with them: there are no new"
-                    + " backups.",
-            "Set spec.jobTemplate.spec.activeDeadlineSeconds to more than the longest run takes.",
+            "A run that hangs, for example on a lost connection, blocks all later runs or piles up with them.",
+            "Set spec.jobTemplate.spec.activeDeadlineSeconds above the duration of the longest run.",
             "https://kubernetes.io/docs/concepts/workloads/controllers/job/#job-termination-and-cleanup",
             "BackupRestoreScenario");
 
@@ -35,9 +34,8 @@ record JobWithoutLimit() implements Rule {
                         job.at("spec", "jobTemplate").orElse(job),
                         Manifests.id(job),
                         policy.equals("Forbid")
-                                ? "a run that hangs keeps all later ones from starting"
-                                : "runs that hang pile up",
-                        "spec: {jobTemplate: {spec: {activeDeadlineSeconds: 3600}}}");
+                                ? "a run has no time limit, and no later run starts while it hangs"
+                                : "a run has no time limit, so runs that hang pile up");
             }
         }
     }

@@ -10,13 +10,13 @@ import aeterna.chaos.audit.Severity;
 import aeterna.chaos.yaml.Yaml;
 import java.util.stream.Stream;
 
-/** Pods that others keep off every node: an anti-affinity holds for those who come later, whatever they say themselves. */
+/** Pods that another workload's required anti-affinity excludes from every node. */
 record KeptOut() implements Rule {
     private static final About ABOUT = new About(
             "kept-out",
             Severity.ERROR,
-            "The pods stay Pending, and a release that waits for such a job never ends.",
-            "Give them labels that the podAntiAffinity of the others does not select.",
+            "The pods stay Pending. A release that waits for such a Job never finishes.",
+            "Give these pods labels that the other workload's podAntiAffinity does not select.",
             "https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#inter-pod-affinity-and-anti-affinity",
             "RollingUpdateScenario");
 
@@ -32,11 +32,20 @@ record KeptOut() implements Rule {
                     .filter(term -> isEverywhere(holder, term, manifests))
                     .findFirst()
                     .ifPresent(term -> keptOut(holder, term, manifests)
-                            .forEach(other -> findings.at(
-                                    other.object(),
-                                    other.id(),
-                                    "each node has a pod of " + holder.name()
-                                            + ", which lets no pod with these labels beside it")));
+                            .forEach(other -> findings.counting(holder)
+                                    .of(other)
+                                    .onTopology(!holder.kind().equals("DaemonSet"))
+                                    .atMost(
+                                            Severity.WARNING,
+                                            holder.pod().at("nodeSelector").isPresent()
+                                                    || holder.pod()
+                                                            .at("affinity", "nodeAffinity")
+                                                            .isPresent())
+                                    .at(
+                                            other.object(),
+                                            other.id(),
+                                            "the anti-affinity of " + holder.name()
+                                                    + " excludes these pods from every node")));
         }
     }
 
@@ -53,6 +62,7 @@ record KeptOut() implements Rule {
     private static Stream<PodController> keptOut(PodController holder, Yaml term, Manifests manifests) {
         return term.at("labelSelector").stream()
                 .flatMap(selector -> manifests.selected(holder.object(), Selector.of(selector)).stream())
-                .filter(other -> !other.equals(holder) && !Placement.isBesideTheStack(other));
+                .filter(other ->
+                        !other.equals(holder) && !other.isHookOutsideService() && !Placement.isBesideTheStack(other));
     }
 }

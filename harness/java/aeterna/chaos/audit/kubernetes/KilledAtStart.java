@@ -6,12 +6,12 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 
-/** Containers that are ended before a slow start is over. */
+/** A probe that restarts a container which needs more than 10 seconds to start. */
 record KilledAtStart() implements PodRule {
     private static final About ABOUT = new About(
             "killed-at-start",
             Severity.WARNING,
-            "On a busy node, as after a failure, the container is ended before it has started, again and again.",
+            "On a busy node, for example after a failure, the container can be restarted repeatedly before it finishes starting.",
             "Add a startupProbe whose failureThreshold x periodSeconds covers the slowest start.",
             "https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#when-should-you-use-a-startup-probe",
             "AeternaPodLossScenario");
@@ -31,7 +31,7 @@ record KilledAtStart() implements PodRule {
                 .forEach(probe -> findings.at(
                         probe.written(),
                         pods.id(),
-                        "container " + Backends.name(probe.container()) + " must answer within " + probe.startTime()
-                                + " s of its start"));
+                        "container " + Backends.name(probe.container()) + " is restarted if it does not respond within "
+                                + probe.startTime() + " s of its start"));
     }
 }

@@ -6,13 +6,14 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 
-/** A store that is ended while it recovers from a crash. */
+/** A probe that gives a data store 30 seconds or less to start. */
 record KilledInRecovery() implements PodRule {
     private static final About ABOUT = new About(
             "killed-in-recovery",
             Severity.WARNING,
-            "After a crash the store reads its log before it answers; it is ended meanwhile, and never gets through.",
-            "Add a startupProbe that allows minutes: failureThreshold: 60 with periodSeconds: 5.",
+            "After a crash, the store replays its log before it responds. If that takes longer, the probe restarts it and"
+                    + " recovery never finishes.",
+            "Add a startupProbe that allows several minutes, such as failureThreshold: 60 with periodSeconds: 5.",
             "https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/"
                     + "#define-startup-probes",
             "PostgresPrimaryLossScenario");
@@ -33,6 +34,6 @@ record KilledInRecovery() implements PodRule {
                         probe.written(),
                         pods.id(),
                         "container " + Backends.name(probe.container()) + " has " + probe.startTime()
-                                + " s to recover from a crash"));
+                                + " s for crash recovery"));
     }
 }

@@ -8,17 +8,17 @@ import aeterna.chaos.audit.Severity;
 import aeterna.chaos.yaml.Yaml;
 import java.util.regex.Pattern;
 
-/** Pods that wait before they end for as long as they are given in all. */
+/** A preStop sleep that uses up the termination grace period. */
 record KilledWhileLeaving() implements PodRule {
     private static final About ABOUT = new About(
             "killed-while-leaving",
             Severity.ERROR,
-            "The container is killed while it still waits: requests under way are cut off, and a store has a crash to"
-                    + " recover from.",
-            "Set terminationGracePeriodSeconds to the wait, plus the longest request, plus some seconds.",
+            "The container is killed without time to shut down. Requests in progress fail, and a data store needs crash recovery.",
+            "Set terminationGracePeriodSeconds to the sleep plus the longest request plus a few seconds.",
             "https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination",
             "RollingUpdateScenario");
 
+    private static final Pattern BRANCH = Pattern.compile("\\b(if|while|until|for|case)\\b|\\|\\|");
     private static final Pattern SLEEP = Pattern.compile("\\bsleep (\\d{1,6})\\b");
 
     @Override
@@ -33,11 +33,21 @@ record KilledWhileLeaving() implements PodRule {
             container
                     .at("lifecycle", "preStop")
                     .filter(hook -> limit > 0 && wait(hook) >= limit)
-                    .ifPresent(hook -> findings.at(
-                            hook,
-                            pods.id(),
-                            "it waits " + wait(hook) + " s of the " + limit + " s that it has",
-                            "spec: {template: {spec: {terminationGracePeriodSeconds: " + (wait(hook) + 30) + "}}}"));
+                    .ifPresent(hook -> findings
+                            // A sidecar may sleep in order to outlive the application, and a script may not reach its
+                            // sleep.
+                            .atMost(
+                                    Severity.WARNING,
+                                    pods.containers().size() > 1
+                                            || BRANCH.matcher(String.join(" ", Written.words(hook, "exec", "command")))
+                                                    .find())
+                            .at(
+                                    hook,
+                                    pods.id(),
+                                    "the preStop hook of container " + Backends.name(container) + " sleeps "
+                                            + wait(hook) + " s, and the grace period is " + limit + " s",
+                                    "spec: {template: {spec: {terminationGracePeriodSeconds: " + (wait(hook) + 30)
+                                            + "}}}"));
         }
     }
 

@@ -6,14 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 
-/** Pods with data that are given no time to end. */
+/** A stateful workload with terminationGracePeriodSeconds: 0. */
 record KilledWithoutNotice() implements PodRule {
     private static final About ABOUT = new About(
             "killed-without-notice",
             Severity.ERROR,
-            "Each deletion is a crash, and a second pod of the same name can write to the data while the first still"
-                    + " runs.",
-            "Leave terminationGracePeriodSeconds away, or set it to what a clean end takes.",
+            "Each pod deletion is a crash. A replacement pod can write to the data while the old pod still runs.",
+            "Remove terminationGracePeriodSeconds, or set it to the duration of a clean shutdown.",
             "https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#deployment-and-scaling-guarantees");
 
     @Override
@@ -28,7 +27,7 @@ record KilledWithoutNotice() implements PodRule {
                     .ifPresent(seconds -> findings.at(
                             seconds,
                             pods.id(),
-                            "its pods are killed at once, and forgotten before they are gone",
+                            "the pods are deleted without waiting for their containers to stop",
                             "spec: {template: {spec: {terminationGracePeriodSeconds: 30}}}"));
         }
     }

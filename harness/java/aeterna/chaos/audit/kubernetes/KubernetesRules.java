@@ -3,14 +3,14 @@ package aeterna.chaos.audit.kubernetes;
 import aeterna.chaos.audit.Rule;
 import java.util.List;
 
-/** The rules of this package. */
+/** The rules for Kubernetes' own objects. */
 public final class KubernetesRules {
     private KubernetesRules() {}
 
-    /** Every one, a line each. */
+    /** All rules of this package. */
     public static List<Rule> all() {
         return List.of(
-                // where pods may be
+                // Scheduling
                 new PodsWithoutPlace(),
                 new MayShareNode(),
                 new MayShareZone(),
@@ -23,28 +23,29 @@ public final class KubernetesRules {
                 new HostPortTakesNodes(),
                 new NeverEvicted(),
                 new EvictedLate(),
-                // what drains may take
+                // Disruption budgets
                 new NoBudget(),
                 new BudgetBlocksEvictions(),
                 new BudgetRoundsUp(),
                 new BudgetsOverlap(),
+                new BudgetTakesJobs(),
                 new BudgetKeepsNone(),
                 new BudgetCountsSeveral(),
                 new UnhealthyBlocksDrain(),
                 new ZoneCannotBeDrained(),
-                // majorities
+                // Quorums
                 new ZoneTakesMajority(),
                 new EvenVoters(),
                 new BudgetBelowMajority(),
                 new ScalesVoters(),
-                // volumes
+                // Volumes
                 new VolumeTaken(),
                 new VolumeShared(),
                 new VolumeHoldsPod(),
                 new VolumeBoundTooEarly(),
                 new DataInPod(),
                 new DataOnNode(),
-                // probes
+                // Probes
                 new NoReadiness(),
                 new AlwaysReady(),
                 new OpenPortIsReady(),
@@ -55,11 +56,12 @@ public final class KubernetesRules {
                 new OneSlowAnswer(),
                 new KilledAtStart(),
                 new KilledInRecovery(),
-                // how pods leave
+                // Termination
                 new LeavesAtOnce(),
+                new PreStopNeedsShell(),
                 new KilledWhileLeaving(),
                 new KilledWithoutNotice(),
-                // updates
+                // Rollouts
                 new NoRoomForUpdate(),
                 new UpdatedAllAtOnce(),
                 new RecreatedForUpdate(),
@@ -68,7 +70,7 @@ public final class KubernetesRules {
                 new HalfUpdated(),
                 new NeverUpdated(),
                 new NoWayBack(),
-                // how many pods there are
+                // Replicas and autoscaling
                 new SingleReplica(),
                 new BarePod(),
                 new CannotScale(),
@@ -77,7 +79,7 @@ public final class KubernetesRules {
                 new ScalesToOne(),
                 new ScalesNothing(),
                 new ScaledTwoWays(),
-                // the way to them
+                // Networking
                 new SelectsNothing(),
                 new NoSuchPort(),
                 new ServiceTakesJobs(),
@@ -85,23 +87,25 @@ public final class KubernetesRules {
                 new ServesUnready(),
                 new PodsWithoutNames(),
                 new IngressLeadsNowhere(),
+                new ProxyCachesAddresses(),
                 new ClosedPort(),
                 new PolicyCutsService(),
                 new NamesForgotten(),
-                // whether they can run at all
+                // Admission, resources and images
                 new DroppedField(),
                 new RemovedVersion(),
                 new WebhookStopsPods(),
                 new NoSuchPriority(),
                 new OutrankedData(),
                 new NothingRequested(),
+                new NoMemoryRequest(),
                 new MovingTag(),
                 new AsksRegistryToStart(),
-                // jobs
+                // Jobs
                 new JobWithoutLimit(),
                 new JobMissesStart(),
                 new JobGivesUp(),
-                // what pages tell people to type
+                // Runbooks
                 new NoSuchPod(),
                 new InstanceByNumber(),
                 new DrainForOutage(),

@@ -5,20 +5,18 @@ import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
-import aeterna.chaos.yaml.Yaml;
-import java.util.function.Function;
+import aeterna.chaos.audit.YamlText;
+import aeterna.chaos.floor.QuorumSystem;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** Pods that stop answering before their Service has forgotten them. */
+/** A container behind a Service that has no preStop delay. */
 record LeavesAtOnce() implements PodRule {
     private static final About ABOUT = new About(
             "leaves-at-once",
             Severity.WARNING,
-            "At every update, drain or scaling down some requests are refused: endpoints forget a leaving pod a moment"
-                    + " too late.",
-            "Let the container wait before it ends: lifecycle.preStop.sleep.seconds: 5.",
+            "During a rollout, drain or scale-down, some requests can be refused, because a terminating pod is removed"
+                    + " from the endpoints with a delay.",
+            "Delay the shutdown with lifecycle.preStop.sleep.seconds: 5, and keep the termination grace period longer than that.",
             "https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination",
             "RollingUpdateScenario");
 
@@ -32,7 +30,8 @@ record LeavesAtOnce() implements PodRule {
 
     @Override
     public void look(PodController pods, Manifests manifests, Findings findings) {
-        if (pods.replicas() < 2) {
+        // The clients of a quorum keep their connections and reconnect to another member.
+        if (pods.replicas() < 2 || pods.quorum().isPresent()) {
             return;
         }
         var services = Backends.services(manifests, pods).stream()
@@ -44,29 +43,21 @@ record LeavesAtOnce() implements PodRule {
                 // Clients of a store keep their connections, which its end cuts in any case.
                 .filter(container -> container.at("lifecycle", "preStop").isEmpty()
                         && !StoreImages.areIn(container)
-                        && !WAITS.matcher(settings(container, pods, manifests)).find())
+                        && !WAITS.matcher(QuorumSystem.settings(container)).find()
+                        && !pods.config().contains(WAITS))
                 .forEach(container -> findings.at(
                         container,
                         pods.id(),
-                        "container " + Backends.name(container) + " ends while " + Manifests.name(services.get(0))
-                                + " still sends requests to it",
-                        "spec: {template: {spec: {containers: [{name: " + Backends.name(container)
+                        "container " + Backends.name(container) + " can stop while Service "
+                                + Manifests.name(services.get(0)) + " still sends it requests",
+                        "spec: {template: {spec: {"
+                                + (pods.pod()
+                                                        .numberAt("terminationGracePeriodSeconds")
+                                                        .orElse(30)
+                                                < 10
+                                        ? "terminationGracePeriodSeconds: 30, "
+                                        : "")
+                                + "containers: [{name: " + YamlText.of(Backends.name(container))
                                 + ", lifecycle: {preStop: {sleep: {seconds: 5}}}}]}}}"));
-    }
-
-    /** All that the container is told: its arguments and variables, and the ConfigMaps of its pod. */
-    private static String settings(Yaml container, PodController pods, Manifests manifests) {
-        var maps = pods.pod().listAt("volumes").stream()
-                .flatMap(volume -> volume.textAt("configMap", "name").stream())
-                .toList();
-        return Stream.of(
-                        Stream.of("command", "args").flatMap(key -> Written.words(container, key).stream()),
-                        container.listAt("env").stream().flatMap(variable -> variable.textAt("name").stream()),
-                        manifests.ofKind("ConfigMap").stream()
-                                .filter(map -> maps.contains(Manifests.name(map))
-                                        && Manifests.shareNamespace(map, pods.object()))
-                                .flatMap(map -> map.textsAt("data").values().stream()))
-                .flatMap(Function.identity())
-                .collect(Collectors.joining("\n"));
     }
 }

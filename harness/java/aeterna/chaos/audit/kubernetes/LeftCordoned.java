@@ -6,13 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** A page that has its readers drain a node, and never give it back. */
+/** A runbook that drains a node and does not uncordon it. */
 record LeftCordoned() implements Rule {
     private static final About ABOUT = new About(
             "left-cordoned",
             Severity.WARNING,
-            "The node takes no pods any more: the next failure or update has one node less to move to.",
-            "Add kubectl uncordon with the same node behind the work.",
+            "The node accepts no pods, so the next failure or rollout has one node fewer to use.",
+            "Add kubectl uncordon for the node at the end of the procedure.",
             "https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/",
             "NodeDrainScenario");
 
@@ -29,7 +29,7 @@ record LeftCordoned() implements Rule {
                             .noneMatch(later -> later.is("kubectl", "uncordon")
                                     && later.place().file().equals(drain.place().file())
                                     && later.place().line() > drain.place().line())) {
-                findings.at(drain.place(), drain.toString(), "no kubectl uncordon follows on the page");
+                findings.at(drain.place(), drain.toString(), "no kubectl uncordon follows on this page");
             }
         }
     }

@@ -7,14 +7,13 @@ import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 import java.util.regex.Pattern;
 
-/** A liveness probe that asks whether the pod is ready, which it is not while it misses what it depends on. */
+/** A liveness probe that requests a readiness endpoint. */
 record LivenessAsksReadiness() implements PodRule {
     private static final About ABOUT = new About(
             "liveness-asks-readiness",
             Severity.WARNING,
-            "When a database or another service is away, all pods are restarted for it, and are still starting when it"
-                    + " is back.",
-            "Ask for a page that tells of the process alone, such as /livez or /healthz.",
+            "If the endpoint checks a dependency such as a database, an outage of that dependency restarts all pods.",
+            "Use an endpoint that checks only the process, such as /livez or /healthz.",
             "https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#when-should-you-use-a-readiness-probe",
             "PostgresPrimaryLossScenario");
 
@@ -29,7 +28,13 @@ record LivenessAsksReadiness() implements PodRule {
     public void look(PodController pods, Manifests manifests, Findings findings) {
         ContainerProbe.all(pods, "livenessProbe")
                 .filter(probe -> READY.matcher(probe.path()).matches())
-                .forEach(probe ->
-                        findings.at(probe.written(), pods.id(), "it is restarted when " + probe.path() + " says no"));
+                .forEach(probe -> findings
+                        // The readiness of an admission webhook usually depends only on its own server.
+                        .atMost(Severity.INFO, AdmissionWebhook.isServedBy(pods, manifests))
+                        .at(
+                                probe.written(),
+                                pods.id(),
+                                "container " + Backends.name(probe.container()) + " is restarted when " + probe.path()
+                                        + " fails"));
     }
 }

@@ -7,13 +7,13 @@ import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.model.Zone;
 
-/** Replicas that nothing but the scheduler's weak default keeps off one node. */
+/** Replicas without an anti-affinity or a topology spread constraint. */
 record MayShareNode() implements PodRule {
     private static final About ABOUT = new About(
             "one-node",
             Severity.WARNING,
-            "One dead node can take all replicas, and the service with them.",
-            "Add a podAntiAffinity or a topologySpreadConstraint over kubernetes.io/hostname that selects these pods.",
+            "One node failure can take down all replicas.",
+            "Add a podAntiAffinity or a topologySpreadConstraint on kubernetes.io/hostname that selects these pods.",
             "https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#inter-pod-affinity-and-anti-affinity",
             "NodeDrainScenario");
 
@@ -25,9 +25,10 @@ record MayShareNode() implements PodRule {
     @Override
     public void look(PodController pods, Manifests manifests, Findings findings) {
         if (pods.replicas() > 1
+                && !Backends.takeHostPort(pods)
                 && !Placement.keepsApart(pods, Placement.NODE)
                 && !Placement.keepsApart(pods, Zone.LABEL)) {
-            findings.at(pods.object(), pods.id(), "all its " + pods.replicas() + " pods may be on one node");
+            findings.at(pods.object(), pods.id(), "all " + pods.replicas() + " pods can be scheduled on one node");
         }
     }
 }

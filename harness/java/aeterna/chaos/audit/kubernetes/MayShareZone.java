@@ -7,13 +7,13 @@ import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.model.Zone;
 
-/** Replicas that are kept off each other's node, and may still all be in one zone. */
+/** Replicas that are spread over nodes but not over zones. */
 record MayShareZone() implements PodRule {
     private static final About ABOUT = new About(
             "one-zone",
             Severity.INFO,
-            "The failure of one zone can take all replicas although others run on.",
-            "Spread them over topology.kubernetes.io/zone as well.",
+            "One zone failure can take down all replicas.",
+            "Also spread the pods over topology.kubernetes.io/zone.",
             "https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/",
             "ZoneOutageScenario");
 
@@ -33,7 +33,7 @@ record MayShareZone() implements PodRule {
             findings.at(
                     pods.object(),
                     pods.id(),
-                    "all its " + pods.replicas() + " pods may be in one of "
+                    "all " + pods.replicas() + " pods can be scheduled in one of "
                             + topology.zones().size() + " zones");
         }
     }

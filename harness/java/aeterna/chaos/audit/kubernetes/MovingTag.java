@@ -5,17 +5,18 @@ import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** An image whose name does not say which version it is. */
+/** An image with the tag latest, or without a tag. */
 record MovingTag() implements PodRule {
     private static final About ABOUT = new About(
             "moving-tag",
             Severity.WARNING,
-            "A pod that is replaced after a failure can run another version than its neighbours, which has never been"
-                    + " tried.",
-            "Name the version, or the digest, of the image.",
+            "A replacement pod can run a different, untested version than the other pods.",
+            "Use a version tag or a digest.",
             "https://kubernetes.io/docs/concepts/configuration/overview/#container-images",
             "AeternaPodLossScenario");
 
@@ -27,11 +28,35 @@ record MovingTag() implements PodRule {
     }
 
     @Override
+    public boolean includesDaemonSets() {
+        return true;
+    }
+
+    @Override
     public void look(PodController pods, Manifests manifests, Findings findings) {
-        Stream.concat(pods.containers().stream(), pods.pod().listAt("initContainers").stream())
+        var moving = Stream.concat(pods.containers().stream(), pods.pod().listAt("initContainers").stream())
                 .flatMap(container -> Written.value(container, "image").stream())
-                .filter(image -> !FIXED.matcher(image.text()).matches())
-                .forEach(image ->
-                        findings.at(image, pods.id(), "which version " + image.text() + " is can change any day"));
+                .filter(image -> !isFixed(image.text()))
+                .toList();
+        if (!moving.isEmpty()) {
+            findings.unless(Optional.of("a deployment tool may replace the name")
+                            .filter(doubt -> moving.stream().allMatch(image -> isPlaceholder(image.text()))))
+                    .at(
+                            moving.get(0),
+                            pods.id(),
+                            "no fixed version in "
+                                    + moving.stream()
+                                            .map(image -> image.text())
+                                            .distinct()
+                                            .collect(Collectors.joining(", ")));
+        }
+    }
+
+    static boolean isFixed(String image) {
+        return FIXED.matcher(image).matches();
+    }
+
+    private static boolean isPlaceholder(String image) {
+        return image.contains("$") || image.startsWith("ko://") || image.equals("auto");
     }
 }

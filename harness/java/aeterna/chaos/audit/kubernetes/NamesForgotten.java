@@ -8,17 +8,17 @@ import aeterna.chaos.audit.Severity;
 import aeterna.chaos.yaml.Yaml;
 import java.util.Set;
 
-/** Pods that may call out, and may not ask for names. */
+/** Egress NetworkPolicies that allow some traffic but not DNS. */
 record NamesForgotten() implements PodRule {
     private static final About ABOUT = new About(
             "dns-forgotten",
             Severity.ERROR,
-            "Where policies are enforced, the pods find no other service: each name takes seconds and is not found.",
-            "Open port 53 for UDP and TCP to the pods of the cluster's DNS.",
+            "Where NetworkPolicies are enforced, every DNS lookup of these pods times out.",
+            "Allow egress to the cluster DNS pods on port 53, for UDP and TCP.",
             "https://kubernetes.io/docs/concepts/services-networking/network-policies/",
             "DnsLossScenario");
 
-    private static final Set<String> DNS = Set.of("53", "dns", "dns-udp");
+    private static final Set<String> DNS = Set.of("53", "dns", "dns-udp", "5353");
 
     @Override
     public About about() {
@@ -34,11 +34,23 @@ record NamesForgotten() implements PodRule {
         // Pods that no rule lets out are sealed on purpose, and need no names.
         if (!rules.isEmpty()
                 && rules.stream().noneMatch(rule -> PolicyPorts.opens(rule, "UDP", DNS) && mayLeadToDns(rule))) {
-            findings.at(
-                    policies.get(0).at("spec", "egress").orElse(policies.get(0)),
-                    pods.id(),
-                    "its pods may call others, and not the DNS server that knows their addresses");
+            findings
+                    // Pods that only connect to fixed addresses need no names, and kube-system contains the DNS server.
+                    .atMost(
+                            Severity.WARNING,
+                            Manifests.namespace(pods.object()).equals("kube-system")
+                                    || rules.stream().allMatch(NamesForgotten::allowsOnlyAddresses))
+                    .at(
+                            policies.get(0).at("spec", "egress").orElse(policies.get(0)),
+                            pods.id(),
+                            "the egress policies allow some destinations, but not the cluster DNS");
         }
+    }
+
+    private static boolean allowsOnlyAddresses(Yaml rule) {
+        return !rule.listAt("to").isEmpty()
+                && rule.listAt("to").stream()
+                        .allMatch(peer -> peer.at("ipBlock").isPresent());
     }
 
     /** The DNS server is in a namespace of its own, which a selector of pods alone does not reach. */

@@ -6,13 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 
-/** Pods that tolerate a dead node for ever. */
+/** Stateless pods that tolerate an unreachable node without a time limit. */
 record NeverEvicted() implements PodRule {
     private static final About ABOUT = new About(
             "never-evicted",
             Severity.WARNING,
-            "Pods on a dead node are never replaced elsewhere: the others carry their load until the node is back.",
-            "Add tolerationSeconds to the toleration, or name the taint that it is really for.",
+            "Pods on a failed node are not replaced until the node returns.",
+            "Add tolerationSeconds to the toleration, or restrict it to the intended taint.",
             "https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/#taint-based-evictions",
             "ZoneOutageScenario");
 
@@ -31,6 +31,6 @@ record NeverEvicted() implements PodRule {
                 .filter(toleration -> toleration.at("tolerationSeconds").isEmpty())
                 .findFirst()
                 .ifPresent(toleration ->
-                        findings.at(toleration, pods.id(), "its pods stay on a node that is dead, without a limit"));
+                        findings.at(toleration, pods.id(), "the pods stay on a failed node without a time limit"));
     }
 }

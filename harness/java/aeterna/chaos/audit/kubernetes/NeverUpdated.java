@@ -6,12 +6,12 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 
-/** A Deployment that is paused. */
+/** A paused Deployment. */
 record NeverUpdated() implements PodRule {
     private static final About ABOUT = new About(
             "never-updated",
             Severity.WARNING,
-            "New versions and mended settings never reach the pods, and no error says so.",
+            "New versions and configuration fixes do not reach the pods, and no error reports this.",
             "Remove spec.paused.",
             "https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#paused");
 
@@ -23,6 +23,6 @@ record NeverUpdated() implements PodRule {
     @Override
     public void look(PodController pods, Manifests manifests, Findings findings) {
         Written.word(pods.object(), "true", "spec", "paused")
-                .ifPresent(paused -> findings.at(paused, pods.id(), "its updates are paused", "spec: {paused: null}"));
+                .ifPresent(paused -> findings.at(paused, pods.id(), "rollouts are paused", "spec: {paused: null}"));
     }
 }

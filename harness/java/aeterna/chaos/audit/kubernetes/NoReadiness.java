@@ -5,14 +5,15 @@ import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
+import java.util.stream.Collectors;
 
-/** Containers behind a Service that never say whether they can answer. */
+/** A container behind a Service that has no readiness probe. */
 record NoReadiness() implements PodRule {
     private static final About ABOUT = new About(
             "no-readiness",
             Severity.WARNING,
-            "Clients are sent to pods that are still starting, or that hang.",
-            "Add a readinessProbe that asks for what clients ask for.",
+            "The Service sends requests to pods that are still starting or that hang.",
+            "Add a readinessProbe that makes the same kind of request as a client.",
             "https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#types-of-probe",
             "RollingUpdateScenario");
 
@@ -22,12 +23,25 @@ record NoReadiness() implements PodRule {
     }
 
     @Override
+    public boolean includesDaemonSets() {
+        return true;
+    }
+
+    @Override
     public void look(PodController pods, Manifests manifests, Findings findings) {
-        Backends.containers(Backends.services(manifests, pods), pods).stream()
+        var unprobed = Backends.containers(Backends.services(manifests, pods), pods).stream()
                 .filter(container -> container.at("readinessProbe").isEmpty())
-                .forEach(container -> findings.at(
-                        container,
-                        pods.id(),
-                        "container " + Backends.name(container) + " is behind a Service and has no readinessProbe"));
+                .toList();
+        if (!unprobed.isEmpty()) {
+            // The probe of another container may cover the whole pod.
+            findings.atMost(
+                            Severity.INFO,
+                            ContainerProbe.all(pods, "readinessProbe").findAny().isPresent())
+                    .at(
+                            unprobed.get(0),
+                            pods.id(),
+                            "container " + unprobed.stream().map(Backends::name).collect(Collectors.joining(", "))
+                                    + " is behind a Service and has no readinessProbe");
+        }
     }
 }

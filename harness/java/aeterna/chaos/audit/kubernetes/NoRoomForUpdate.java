@@ -6,12 +6,12 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** Pods that cannot be beside each other need one place more than there are pods, unless one may be away during an update. */
+/** A rollout that needs a surge pod which the required anti-affinity cannot place. */
 record NoRoomForUpdate() implements Rule {
     private static final About ABOUT = new About(
             "no-room",
             Severity.ERROR,
-            "A new version never rolls out: its first pod stays Pending.",
+            "A rollout never finishes, because its first new pod stays Pending.",
             "Set spec.strategy.rollingUpdate to maxUnavailable: 1 and maxSurge: 0.",
             "https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#rolling-update-deployment",
             "RollingUpdateScenario");
@@ -27,14 +27,19 @@ record NoRoomForUpdate() implements Rule {
             var places = podController.places(manifests.topology());
             if (podController.kind().equals("Deployment")
                     && podController.replicas() == places
-                    && UpdateStrategy.mostAway(podController) == 0) {
-                findings.at(
-                        podController.object(),
-                        podController.name(),
-                        "none of its " + podController.replicas()
-                                + " pods may be away during an update, and there is room for " + places
-                                + ": the new one stays Pending",
-                        "spec: {strategy: {rollingUpdate: {maxUnavailable: 1, maxSurge: 0}}}");
+                    && UpdateStrategy.mostAway(podController) == 0
+                    // With matchLabelKeys, the old pods do not repel the new ones.
+                    && Placement.neighbours(podController, "podAntiAffinity", Placement.REQUIRED)
+                            .anyMatch(term ->
+                                    !Written.words(term, "matchLabelKeys").contains("pod-template-hash"))) {
+                findings.counting(podController)
+                        .onTopology(true)
+                        .at(
+                                podController.object(),
+                                podController.name(),
+                                "a rollout needs " + (places + 1)
+                                        + " pods at once, and the required anti-affinity allows " + places,
+                                "spec: {strategy: {rollingUpdate: {maxUnavailable: 1, maxSurge: 0}}}");
             }
         }
     }

@@ -6,15 +6,14 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 
-/** Pods that could run on the nodes that are left after the loss of a zone, and are forbidden to. */
+/** Scheduling constraints that cannot be met while one zone is down. */
 record NoRoomWithoutZone() implements PodRule {
     private static final About ABOUT = new About(
             "no-room-without-zone",
             Severity.WARNING,
-            "When a zone is lost, pods that were in it stay Pending although other nodes have room, until the zone is"
-                    + " back.",
-            "Set nodeTaintsPolicy: Honor, so that lost nodes do not count as empty ones, or let the rule prefer"
-                    + " instead of forbid.",
+            "During a zone outage, replacement pods stay Pending although other nodes have capacity.",
+            "Set nodeTaintsPolicy: Honor on the spread constraint, so that failed nodes are not counted, or make the"
+                    + " constraint a preference.",
             "https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/#topologyspreadconstraints-field",
             "ZoneOutageScenario");
 
@@ -33,13 +32,15 @@ record NoRoomWithoutZone() implements PodRule {
                 && !pods.kind().equals("StatefulSet")
                 && pods.replicas() <= pods.places(topology)
                 && left < pods.replicas()) {
-            findings.at(
-                    pods.pod()
-                            .at("topologySpreadConstraints")
-                            .or(() -> pods.pod().at("affinity"))
-                            .orElse(pods.object()),
-                    pods.id(),
-                    "without one zone only " + left + " of its " + pods.replicas() + " pods may run");
+            findings.counting(pods)
+                    .onTopology(true)
+                    .at(
+                            pods.pod()
+                                    .at("topologySpreadConstraints")
+                                    .or(() -> pods.pod().at("affinity"))
+                                    .orElse(pods.object()),
+                            pods.id(),
+                            "with one zone down, only " + left + " of " + pods.replicas() + " pods can be scheduled");
         }
     }
 }

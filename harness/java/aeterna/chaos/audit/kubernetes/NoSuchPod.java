@@ -8,13 +8,13 @@ import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import java.util.regex.Pattern;
 
-/** A command for a pod by a name that no pod can have. */
+/** A runbook that deletes a pod by a name which no pod of the workload has. */
 record NoSuchPod() implements Rule {
     private static final About ABOUT = new About(
             "no-such-pod",
             Severity.WARNING,
-            "The command fails with NotFound: what it shall test or mend is neither tested nor mended.",
-            "Choose one by its labels: kubectl delete $(kubectl get pod -l LABELS -o name | head -1).",
+            "The command fails with NotFound, so the step tests or repairs nothing.",
+            "Select the pod by its labels: kubectl delete $(kubectl get pod -l LABELS -o name | head -1).",
             "https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#pod-identity",
             "AeternaPodLossScenario");
 
@@ -31,14 +31,15 @@ record NoSuchPod() implements Rule {
             for (var pod : command.deletedPods()) {
                 var numbered = NUMBERED.matcher(pod);
                 if (numbered.matches()) {
-                    var named = manifests.podControllers().stream()
-                            .filter(pods -> pods.name().equals(numbered.group(1)))
+                    var named = manifests
+                            .podControllersNamed(numbered.group(1), "")
+                            .limit(2)
                             .toList();
                     named.stream()
                             .filter(pods ->
                                     named.size() == 1 && !has(pods, Integer.parseInt(numbered.group(2)), manifests))
                             .forEach(pods ->
-                                    findings.at(command.place(), pods.id(), "none of its pods is called " + pod));
+                                    findings.at(command.place(), pods.id(), "the workload has no pod named " + pod));
                 }
             }
         }

@@ -6,18 +6,17 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
-import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** A Service to a port that none of its pods has. */
+/** A Service with a targetPort that none of its pods declares. */
 record NoSuchPort() implements Rule {
     private static final About ABOUT = new About(
             "no-such-port",
             Severity.ERROR,
-            "Every connection to the Service is refused.",
-            "Write the number or name of a container's port as targetPort.",
+            "Connections to this port of the Service are refused.",
+            "Set targetPort to the number or name of a container port.",
             "https://kubernetes.io/docs/concepts/services-networking/service/#defining-a-service");
 
     @Override
@@ -29,24 +28,38 @@ record NoSuchPort() implements Rule {
     public void look(Manifests manifests, Findings findings) {
         for (var service : manifests.ofKind("Service")) {
             var selected = Backends.hasPods(service) ? manifests.selected(service) : List.<PodController>of();
-            for (var port : selected.isEmpty() ? List.<Yaml>of() : service.listAt("spec", "ports")) {
-                var target = Backends.target(port);
-                if (selected.stream().noneMatch(pods -> mayListenOn(pods, target))) {
-                    findings.at(
-                            port.at("targetPort").orElse(port),
+            var missing = service.listAt("spec", "ports").stream()
+                    .filter(port -> !selected.isEmpty()
+                            && selected.stream().noneMatch(pods -> mayListenOn(pods, Backends.target(port))))
+                    .toList();
+            if (missing.isEmpty()) {
+                continue;
+            }
+            var targets = missing.stream().map(Backends::target).toList();
+            var clients = Backends.clientPorts(service).map(Backends::target).toList();
+            // A named port must be declared. A process can listen on a number that it does not declare.
+            var named = targets.stream().noneMatch(target -> target.matches("\\d+"));
+            var unreachable = !clients.isEmpty() && targets.containsAll(clients) && !Backends.isHeadless(service);
+            findings.of(selected.get(0))
+                    .atMost(Severity.WARNING, !named || !unreachable)
+                    .atMost(
+                            Severity.INFO,
+                            !unreachable && (!named || clients.stream().noneMatch(targets::contains)))
+                    .at(
+                            missing.get(0).at("targetPort").orElse(missing.get(0)),
                             Manifests.id(service),
                             "no container of "
-                                    + selected.stream().map(PodController::name).collect(Collectors.joining(" and "))
-                                    + " has a port " + target);
-                }
-            }
+                                    + selected.stream().map(PodController::name).collect(Collectors.joining(" or "))
+                                    + " declares port " + String.join(", ", targets));
         }
     }
 
-    /** A number that is not declared may still be right where the pods declare none at all; a name cannot. */
+    /** Operators and other controllers add ports that the manifests do not show. */
     private static boolean mayListenOn(PodController pods, String target) {
         var ports = Backends.ports(pods);
         return ports.stream().anyMatch(port -> Backends.isOneOf(port, Set.of(target)))
-                || (ports.isEmpty() && target.matches("\\d+"));
+                || (ports.isEmpty() && target.matches("\\d+"))
+                || pods.object().isMade()
+                || Backends.mention(pods, target);
     }
 }

@@ -6,13 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 
-/** Pods of a priority that does not exist. */
+/** A priorityClassName that is not among the PriorityClasses of the manifests. */
 record NoSuchPriority() implements PodRule {
     private static final About ABOUT = new About(
             "no-such-priority",
-            Severity.ERROR,
-            "No pod is ever created: the API server refuses each one.",
-            "Write the name of a PriorityClass that is there.",
+            Severity.WARNING,
+            "Unless the cluster already has this PriorityClass, the API server refuses every pod.",
+            "Use the name of an existing PriorityClass.",
             "https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/#pod-priority");
 
     @Override
@@ -27,8 +27,8 @@ record NoSuchPriority() implements PodRule {
                 // Without any, they are in other files.
                 .filter(name -> !classes.isEmpty()
                         && !name.text().startsWith("system-")
-                        && classes.stream()
-                                .noneMatch(there -> Manifests.name(there).equals(name.text())))
-                .ifPresent(name -> findings.at(name, pods.id(), "there is no PriorityClass " + name.text()));
+                        && manifests.named("PriorityClass", name.text(), "").isEmpty())
+                .ifPresent(name ->
+                        findings.at(name, pods.id(), "the manifests define PriorityClasses, but not " + name.text()));
     }
 }

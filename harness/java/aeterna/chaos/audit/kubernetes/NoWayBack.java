@@ -6,13 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 
-/** A Deployment that forgets its earlier versions. */
+/** A workload with revisionHistoryLimit: 0. */
 record NoWayBack() implements PodRule {
     private static final About ABOUT = new About(
             "no-way-back",
             Severity.WARNING,
-            "After a bad update the version that worked cannot be brought back with kubectl rollout undo.",
-            "Remove spec.revisionHistoryLimit, or keep two or more.",
+            "After a bad rollout, kubectl rollout undo cannot restore the previous version.",
+            "Remove spec.revisionHistoryLimit, or set it to 2 or more.",
             "https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#revision-history-limit",
             "RollingUpdateScenario");
 
@@ -25,6 +25,6 @@ record NoWayBack() implements PodRule {
     public void look(PodController pods, Manifests manifests, Findings findings) {
         Written.word(pods.object(), "0", "spec", "revisionHistoryLimit")
                 .ifPresent(limit -> findings.at(
-                        limit, pods.id(), "no earlier version is kept", "spec: {revisionHistoryLimit: null}"));
+                        limit, pods.id(), "no previous revision is kept", "spec: {revisionHistoryLimit: null}"));
     }
 }

@@ -6,12 +6,12 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 
-/** A liveness probe that ends a container for one missing answer. */
+/** A liveness probe with failureThreshold: 1. */
 record OneSlowAnswer() implements PodRule {
     private static final About ABOUT = new About(
             "one-slow-answer",
             Severity.WARNING,
-            "One slow answer restarts the container: a busy moment becomes an outage.",
+            "One slow response restarts the container, so a load peak can become an outage.",
             "Set the failureThreshold of the livenessProbe to 3 or more.",
             "https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/",
             "LoadUnderFailureScenario");
@@ -29,6 +29,6 @@ record OneSlowAnswer() implements PodRule {
                         probe.written().at("failureThreshold").orElseThrow(),
                         pods.id(),
                         "container " + Backends.name(probe.container())
-                                + " is restarted when it does not answer once within " + probe.timeout() + " s"));
+                                + " is restarted after one response that takes longer than " + probe.timeout() + " s"));
     }
 }

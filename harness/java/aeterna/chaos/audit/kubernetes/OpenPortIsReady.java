@@ -8,13 +8,13 @@ import aeterna.chaos.audit.Severity;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 
-/** A readiness probe that looks for an open port. */
+/** A readiness probe that only opens a TCP connection. */
 record OpenPortIsReady() implements PodRule {
     private static final About ABOUT = new About(
             "open-port-is-ready",
             Severity.INFO,
-            "Clients are still sent to a pod that accepts connections and answers nothing, as one that hangs does.",
-            "Ask for an answer: by httpGet, grpc, or a command that sends a request.",
+            "A process that hangs still accepts connections, so its pod keeps receiving requests.",
+            "Use an httpGet or grpc probe, or a command that sends a request.",
             "https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#probe-check-methods",
             "PostgresPrimaryHungScenario");
 
@@ -30,7 +30,10 @@ record OpenPortIsReady() implements PodRule {
         for (var container : Backends.containers(services, pods)) {
             container
                     .at("readinessProbe", "tcpSocket")
-                    .ifPresent(probe -> findings.at(probe, pods.id(), "an open port is enough for it to be ready"));
+                    .ifPresent(probe -> findings.at(
+                            probe,
+                            pods.id(),
+                            "container " + Backends.name(container) + " is ready whenever its port is open"));
         }
     }
 }

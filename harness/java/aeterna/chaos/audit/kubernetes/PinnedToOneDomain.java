@@ -4,19 +4,20 @@ import aeterna.chaos.audit.About;
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
+import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.model.Zone;
 import aeterna.chaos.yaml.Yaml;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Pods that may run on one named node, or in one named zone. */
-record PinnedToOneDomain() implements PodRule {
+/** Pods that can run on only one node or in only one zone. */
+record PinnedToOneDomain() implements Rule {
     private static final About ABOUT = new About(
             "pinned",
             Severity.WARNING,
             "When that node or zone fails, the pods cannot start elsewhere.",
-            "Select nodes by what they are, such as their kind of disk, and not by name; name several zones.",
+            "Select nodes by a property, such as their disk type, instead of by name. Allow several zones.",
             "https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/",
             "ZoneOutageScenario");
 
@@ -26,13 +27,19 @@ record PinnedToOneDomain() implements PodRule {
     }
 
     @Override
-    public void look(PodController pods, Manifests manifests, Findings findings) {
-        pin(pods)
-                // One controller for each zone is another way to spread.
-                .filter(place -> PodRule.written(manifests)
-                        .flatMap(other -> pin(other).stream())
-                        .allMatch(other -> other.text().equals(place.text())))
-                .ifPresent(place -> findings.at(place, pods.id(), "its pods may run on " + place.text() + " alone"));
+    public void look(Manifests manifests, Findings findings) {
+        // One workload per zone is another way to spread.
+        if (PodRule.written(manifests)
+                        .flatMap(pods -> pin(pods).stream())
+                        .map(place -> place.text())
+                        .distinct()
+                        .count()
+                == 1) {
+            PodRule.written(manifests)
+                    .forEach(pods -> pin(pods)
+                            .ifPresent(place -> findings.of(pods)
+                                    .at(place, pods.id(), "the pods can run only on " + place.text())));
+        }
     }
 
     private static Optional<Yaml> pin(PodController pods) {

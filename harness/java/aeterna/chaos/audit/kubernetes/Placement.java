@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Where pods may be, as far as they look at their like. */
+/** Where pods can be scheduled, relative to the other pods of their workload. */
 final class Placement {
     static final String NODE = "kubernetes.io/hostname";
 
-    /** What fails as one: a node, a zone. */
+    /** The topology keys of the failure domains. */
     static final Set<String> DOMAINS = Set.of(NODE, Zone.LABEL);
 
     static final String REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution";
@@ -23,7 +23,7 @@ final class Placement {
 
     private Placement() {}
 
-    /** Whether they only look, by their own word, or must be where the control plane is: no failure that is planned for takes them. */
+    /** Whether the pods only observe the stack, or must run on control plane nodes. The audit plans for no failure there. */
     static boolean isBesideTheStack(PodController pods) {
         return pods.object()
                         .at("metadata", "annotations", "aeterna.chaos/instrument")
@@ -35,14 +35,18 @@ final class Placement {
                                 && !Written.says(expression, "DoesNotExist", "operator"));
     }
 
-    /** Whether anything keeps them apart over nodes or zones, even if it only prefers to. */
+    /** Whether a requirement or a preference spreads the pods over nodes or zones. */
     static boolean keepsApart(PodController pods, String topologyKey) {
+        return keepsApart(pods, topologyKey, pods.replicas());
+    }
+
+    static boolean keepsApart(PodController pods, String topologyKey, int replicas) {
         var avoided = Stream.of(REQUIRED, PREFERRED)
                 .flatMap(strength -> neighbours(pods, "podAntiAffinity", strength))
                 .filter(term -> selects(term, pods))
                 .flatMap(term -> term.textAt("topologyKey").stream());
         var spread = constraints(pods)
-                .filter(constraint -> constraint.numberAt("maxSkew").orElse(1) < pods.replicas())
+                .filter(constraint -> constraint.numberAt("maxSkew").orElse(1) < replicas)
                 .flatMap(constraint -> constraint.textAt("topologyKey").stream());
         return Stream.concat(avoided, spread).anyMatch(topologyKey::equals);
     }

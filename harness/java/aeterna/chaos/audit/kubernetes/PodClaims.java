@@ -6,37 +6,35 @@ import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Set;
 
-/** The volumes of pods that outlive them. */
+/** The volumes that outlive their pods. */
 final class PodClaims {
     private static final Set<String> ONE_NODE = Set.of("ReadWriteOnce", "ReadWriteOncePod");
 
     private PodClaims() {}
 
-    /** Whether they have any. */
+    /** Whether the pods have any. */
     static boolean has(PodController pods) {
         return !pods.object().listAt("spec", "volumeClaimTemplates").isEmpty()
                 || pods.pod().listAt("volumes").stream()
                         .anyMatch(volume -> volume.at("persistentVolumeClaim").isPresent());
     }
 
-    /** The claims that all these pods share although only one node at a time may write to them. */
+    /** The claims that all these pods share although only one node can mount them. */
     static List<Yaml> sharedOfOneNode(Manifests manifests, PodController pods) {
-        var names = pods.pod().listAt("volumes").stream()
+        return pods.pod().listAt("volumes").stream()
                 .flatMap(volume -> volume.textAt("persistentVolumeClaim", "claimName").stream())
-                .toList();
-        return manifests.ofKind("PersistentVolumeClaim").stream()
-                .filter(claim -> names.contains(Manifests.name(claim))
-                        && Manifests.shareNamespace(claim, pods.object())
-                        && isOfOneNode(claim))
+                .flatMap(name ->
+                        manifests.named("PersistentVolumeClaim", name, Manifests.namespace(pods.object())).stream())
+                .filter(PodClaims::isOfOneNode)
                 .toList();
     }
 
-    /** Whether each pod has a volume of its own that one node at a time may write to, and that is hardly ever moved to another zone. */
+    /** Whether each pod has its own single-node volume. Such a volume usually cannot move to another zone. */
     static boolean holdEach(PodController pods) {
         return pods.object().listAt("spec", "volumeClaimTemplates").stream().anyMatch(PodClaims::isOfOneNode);
     }
 
-    /** Whether only one node at a time may write to what is claimed. */
+    /** Whether only one node at a time can mount the claim. */
     static boolean isOfOneNode(Yaml claim) {
         var modes = Written.words(claim, "spec", "accessModes");
         return !modes.isEmpty() && ONE_NODE.containsAll(modes);

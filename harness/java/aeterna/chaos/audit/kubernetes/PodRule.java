@@ -4,27 +4,41 @@ import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
-import java.util.Set;
+import java.util.List;
 import java.util.stream.Stream;
 
-/** A rule about pods that run for good and serve, one controller after the other. */
+/** A rule that checks the long-running workloads one at a time. */
 interface PodRule extends Rule {
-    /** What replaces a pod that is gone, on another node if need be. */
-    Set<String> KINDS = Set.of("Deployment", "StatefulSet", "ReplicaSet");
-
-    /** Looks at the pods of one controller. */
+    /** Checks one workload. */
     void look(PodController pods, Manifests manifests, Findings findings);
 
     @Override
     default void look(Manifests manifests, Findings findings) {
-        written(manifests).forEach(pods -> look(pods, manifests, findings));
+        var daemons = manifests.podControllers().stream()
+                .filter(pods ->
+                        includesDaemonSets() && pods.kind().equals("DaemonSet") && !Placement.isBesideTheStack(pods));
+        Stream.concat(written(manifests), daemons).forEach(pods -> look(pods, manifests, findings.of(pods)));
     }
 
-    /** The controllers of such pods, but for those that an operator makes: they lack fields here that they really have. */
-    static Stream<PodController> written(Manifests manifests) {
-        return manifests.podControllers().stream()
-                .filter(pods -> KINDS.contains(pods.kind())
-                        && manifests.isWritten(pods.object())
-                        && !Placement.isBesideTheStack(pods));
+    /** Whether the rule also applies to DaemonSets, whose pods never move to another node. */
+    default boolean includesDaemonSets() {
+        return false;
     }
+
+    /** The long-running workloads of the input. Those that an operator creates are left out: most of their fields are unknown. */
+    static Stream<PodController> written(Manifests manifests) {
+        return manifests
+                .once(
+                        Checked.class,
+                        any -> new Checked(manifests.podControllers().stream()
+                                .filter(pods -> pods.isLongRunning()
+                                        && manifests.isWritten(pods.object())
+                                        && !Placement.isBesideTheStack(pods))
+                                .toList()))
+                .workloads()
+                .stream();
+    }
+
+    /** The result of {@link #written}, which most rules need. */
+    record Checked(List<PodController> workloads) {}
 }

@@ -6,12 +6,12 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 
-/** A StatefulSet whose pods cannot be found by name. */
+/** A StatefulSet whose serviceName is not a headless Service. */
 record PodsWithoutNames() implements PodRule {
     private static final About ABOUT = new About(
             "pods-without-names",
             Severity.WARNING,
-            "The pods have no names in DNS, by which peers find each other again after a restart.",
+            "The pods have no stable DNS names, so peers may not find each other after a restart.",
             "Add a Service with clusterIP: None that selects the pods, and name it in spec.serviceName.",
             "https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#stable-network-id");
 
@@ -25,14 +25,14 @@ record PodsWithoutNames() implements PodRule {
         if (!pods.kind().equals("StatefulSet") || pods.replicas() < 2) {
             return;
         }
-        var services = manifests.ofKind("Service").stream()
-                .filter(service -> Manifests.shareNamespace(service, pods.object()))
-                .toList();
+        var namespace = Manifests.namespace(pods.object());
         Written.value(pods.object(), "spec", "serviceName")
-                .filter(name -> !services.isEmpty()
-                        && services.stream()
-                                .noneMatch(service ->
-                                        Manifests.name(service).equals(name.text()) && Backends.isHeadless(service)))
+                .filter(name ->
+                        manifests.inNamespace("Service", namespace).findAny().isPresent()
+                                && manifests
+                                        .named("Service", name.text(), namespace)
+                                        .filter(Backends::isHeadless)
+                                        .isEmpty())
                 .ifPresent(name -> findings.at(name, pods.id(), "there is no headless Service " + name.text()));
     }
 }

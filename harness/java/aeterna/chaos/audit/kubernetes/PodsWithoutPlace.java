@@ -6,13 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** Pods that cannot be beside each other need as many nodes or zones as there are pods. */
+/** More replicas than the required anti-affinity can place. */
 record PodsWithoutPlace() implements Rule {
     private static final About ABOUT = new About(
             "pending",
             Severity.ERROR,
-            "Some of the pods never start, so that less is left than was planned when a node or zone fails.",
-            "Ask for no more pods than there are nodes or zones, or spread them with topologySpreadConstraints.",
+            "Some pods stay Pending, so there is less redundancy than planned.",
+            "Run no more pods than there are nodes or zones, or spread them with topologySpreadConstraints instead.",
             "https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#inter-pod-affinity-and-anti-affinity",
             "ZoneOutageScenario");
 
@@ -26,10 +26,13 @@ record PodsWithoutPlace() implements Rule {
         for (var podController : manifests.podControllers()) {
             var places = podController.places(manifests.topology());
             if (podController.replicas() > places) {
-                findings.at(
-                        podController.object().at("spec", "replicas").orElse(podController.object()),
-                        podController.name(),
-                        podController.replicas() + " pods must be apart, and there is room for " + places);
+                findings.counting(podController)
+                        .onTopology(true)
+                        .at(
+                                podController.object().at("spec", "replicas").orElse(podController.object()),
+                                podController.name(),
+                                "the required anti-affinity allows " + places + " of " + podController.replicas()
+                                        + " pods");
             }
         }
     }

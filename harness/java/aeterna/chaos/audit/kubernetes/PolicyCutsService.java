@@ -12,13 +12,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A Service to a port that the policies over its pods do not open. */
+/** A Service whose target port no NetworkPolicy of its pods allows. */
 record PolicyCutsService() implements Rule {
     private static final About ABOUT = new About(
             "policy-cuts-service",
             Severity.ERROR,
-            "Where policies are enforced, no client of the Service gets an answer.",
-            "Open the port on which the pods listen to those who need it.",
+            "Where NetworkPolicies are enforced, clients of this port get no response.",
+            "Allow ingress to the pods' port from the clients that need it.",
             "https://kubernetes.io/docs/concepts/services-networking/network-policies/",
             "NetworkPolicyHoldsScenario");
 
@@ -30,31 +30,61 @@ record PolicyCutsService() implements Rule {
     @Override
     public void look(Manifests manifests, Findings findings) {
         for (var service : manifests.ofKind("Service")) {
-            if (Backends.hasPods(service)) {
-                manifests.selected(service).forEach(pods -> look(service, pods, manifests, findings));
+            for (var pods : Backends.hasPods(service) ? manifests.selected(service) : List.<PodController>of()) {
+                var blocked = blocked(service.listAt("spec", "ports"), pods, manifests);
+                if (!blocked.isEmpty() && !pods.isJob()) {
+                    var policies = PolicyPorts.closing(manifests, pods, "Ingress");
+                    // A default-deny policy is usually complemented by policies in other files.
+                    var deniesAll = policies.stream()
+                            .allMatch(policy -> policy.listAt("spec", "ingress").isEmpty());
+                    findings.of(pods)
+                            .atMost(
+                                    Severity.WARNING,
+                                    deniesAll
+                                            || !Backends.servesClients(service)
+                                            || !isUnreachable(service, pods, manifests))
+                            .atMost(
+                                    Severity.INFO,
+                                    Backends.clientPorts(service)
+                                            .noneMatch(port -> blocked.stream()
+                                                    .anyMatch(one ->
+                                                            Backends.target(one).equals(Backends.target(port)))))
+                            .at(
+                                    blocked.get(0),
+                                    Manifests.id(service),
+                                    "port "
+                                            + blocked.stream()
+                                                    .map(Backends::target)
+                                                    .collect(Collectors.joining(", ")) + " of " + pods.name()
+                                            + " is not allowed by the NetworkPolicy "
+                                            + policies.stream()
+                                                    .map(Manifests::name)
+                                                    .collect(Collectors.joining(" or ")));
+                }
             }
         }
     }
 
-    private static void look(Yaml service, PodController pods, Manifests manifests, Findings findings) {
+    /** Whether the policies block every port that the Service offers to clients. */
+    static boolean isUnreachable(Yaml service, PodController pods, Manifests manifests) {
+        var ports = Backends.clientPorts(service).toList();
+        return !ports.isEmpty() && blocked(ports, pods, manifests).size() == ports.size();
+    }
+
+    private static List<Yaml> blocked(List<Yaml> ports, PodController pods, Manifests manifests) {
         var policies = PolicyPorts.closing(manifests, pods, "Ingress");
-        for (var port : policies.isEmpty() ? List.<Yaml>of() : service.listAt("spec", "ports")) {
-            var names = names(port, pods);
-            var protocol = port.textAt("protocol").orElse("TCP");
-            if (policies.stream()
-                    .flatMap(policy -> policy.listAt("spec", "ingress").stream())
-                    .noneMatch(rule -> PolicyPorts.opens(rule, protocol, names))) {
-                findings.at(
-                        port,
-                        Manifests.id(service),
-                        "it leads to port " + Backends.target(port) + " of " + pods.name() + ", which "
-                                + policies.stream().map(Manifests::name).collect(Collectors.joining(" and "))
-                                + " keeps closed");
-            }
-        }
+        return ports.stream()
+                .filter(port -> !policies.isEmpty())
+                // The number behind an undeclared port name is not known.
+                .filter(port -> names(port, pods).stream().anyMatch(name -> name.matches("\\d+")))
+                .filter(port -> policies.stream()
+                        .flatMap(policy -> policy.listAt("spec", "ingress").stream())
+                        .noneMatch(rule ->
+                                PolicyPorts.opens(rule, port.textAt("protocol").orElse("TCP"), names(port, pods))))
+                .toList();
     }
 
-    /** The number and the name by which policies may call the port that a Service leads to. */
+    /** The number and the name by which a policy can refer to the target of a Service port. */
     private static Set<String> names(Yaml port, PodController pods) {
         var target = Set.of(Backends.target(port));
         return Stream.concat(

@@ -5,14 +5,15 @@ import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
+import java.util.Optional;
 
-/** An update that ends all old pods before it starts the first new one, without need. */
+/** A stateless Deployment behind a Service with the strategy Recreate. */
 record RecreatedForUpdate() implements PodRule {
     private static final About ABOUT = new About(
             "recreated-for-update",
             Severity.WARNING,
-            "Every update is an outage for as long as a pod takes to start.",
-            "Remove spec.strategy: by default new pods start before old ones end.",
+            "Every rollout is an outage until the first new pod is ready.",
+            "Remove spec.strategy, unless two versions must never run together. By default, new pods start before old pods stop.",
             "https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#recreate-deployment",
             "RollingUpdateScenario");
 
@@ -25,12 +26,12 @@ record RecreatedForUpdate() implements PodRule {
     public void look(PodController pods, Manifests manifests, Findings findings) {
         if (UpdateStrategy.isRecreated(pods)
                 && !Backends.services(manifests, pods).isEmpty()
-                && !PodClaims.has(pods)) {
+                && !StoreImages.areStateful(pods)) {
             findings.at(
                     pods.object().at("spec", "strategy").orElseThrow(),
                     pods.id(),
-                    "all its pods end before the first new one starts",
-                    "spec: {strategy: null}");
+                    "all pods stop before the first new pod starts",
+                    Optional.of("spec: {strategy: null}").filter(patch -> UpdateStrategy.canSurge(pods, manifests)));
         }
     }
 }

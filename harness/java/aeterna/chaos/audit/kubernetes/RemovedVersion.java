@@ -5,17 +5,18 @@ import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
+import aeterna.chaos.yaml.Yaml;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** An object in a version that Kubernetes no longer has. */
+/** An apiVersion that Kubernetes has removed. */
 record RemovedVersion() implements Rule {
     private static final About ABOUT = new About(
             "removed-version",
             Severity.ERROR,
-            "The object is not created at all; an old one stays as it was, and cannot be changed.",
-            "Write the version that took its place.",
+            "The API server refuses the object, so it is neither created nor updated.",
+            "Use the apiVersion that replaced it. For a Helm chart, render with the --kube-version and --api-versions of your cluster.",
             "https://kubernetes.io/docs/reference/using-api/deprecation-guide/");
 
     /** What took the place of each, by version and kind; a version without a kind was removed as a whole. */
@@ -45,6 +46,12 @@ record RemovedVersion() implements Rule {
         return ABOUT;
     }
 
+    private static boolean isFromChart(Yaml object) {
+        return object.at("metadata", "labels", "helm.sh/chart").isPresent()
+                || Stream.of("heritage", "app.kubernetes.io/managed-by")
+                        .anyMatch(label -> Written.says(object, "Helm", "metadata", "labels", label));
+    }
+
     @Override
     public void look(Manifests manifests, Findings findings) {
         for (var object : manifests.objects()) {
@@ -52,10 +59,15 @@ record RemovedVersion() implements Rule {
             Stream.of(version, version + " " + Manifests.kind(object))
                     .flatMap(written -> Optional.ofNullable(REPLACED.get(written)).stream())
                     .findFirst()
-                    .ifPresent(successor -> findings.at(
-                            object.at("apiVersion").orElse(object),
-                            Manifests.id(object),
-                            version + " was removed; " + successor + " took its place"));
+                    .ifPresent(successor -> findings.unless(
+                                    Optional.of("a chart often chooses the version by the cluster's APIs")
+                                            .filter(doubt -> isFromChart(object)))
+                            .at(
+                                    object.at("apiVersion").orElse(object),
+                                    Manifests.id(object),
+                                    Manifests.kind(object).equals("PodSecurityPolicy")
+                                            ? "PodSecurityPolicy was removed; use Pod Security Admission"
+                                            : version + " was removed; use " + successor));
         }
     }
 }

@@ -5,13 +5,14 @@ import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
+import aeterna.chaos.yaml.Yaml;
 
-/** A liveness probe that asks for the same as the readiness probe, and gives up as soon. */
+/** A liveness probe that makes the same check as the readiness probe and fails no later. */
 record RestartedAtOnce() implements PodRule {
     private static final About ABOUT = new About(
             "restarted-at-once",
             Severity.WARNING,
-            "A pod that is overloaded is restarted instead of relieved, and its load makes the next one fail.",
+            "An overloaded pod is restarted instead of being taken out of the Service. Its load can then overload the next pod.",
             "Give the livenessProbe a higher failureThreshold than the readinessProbe.",
             "https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/",
             "LoadUnderFailureScenario");
@@ -23,20 +24,27 @@ record RestartedAtOnce() implements PodRule {
 
     @Override
     public void look(PodController pods, Manifests manifests, Findings findings) {
-        for (var container : pods.containers()) {
-            var readiness = ContainerProbe.of(container, "readinessProbe");
-            var liveness = ContainerProbe.of(container, "livenessProbe");
-            if (readiness.isPresent()
-                    && liveness.filter(probe -> probe.asksAs(readiness.get())
-                                    && probe.patience() <= readiness.get().patience())
-                            .isPresent()) {
-                findings.at(
-                        liveness.get().written(),
-                        pods.id(),
-                        "container " + Backends.name(container) + " is restarted after "
-                                + liveness.get().patience() + " s, and leaves the Service after "
-                                + readiness.get().patience() + " s");
-            }
-        }
+        pods.containers().stream().filter(RestartedAtOnce::isSo).forEach(container -> {
+            var liveness = ContainerProbe.of(container, "livenessProbe").orElseThrow();
+            // The overload can only spread if there are other replicas.
+            findings.atMost(
+                            Severity.INFO,
+                            pods.replicas() < 2 && pods.autoscalers().isEmpty())
+                    .at(
+                            liveness.written(),
+                            pods.id(),
+                            "container " + Backends.name(container) + " is restarted after " + liveness.patience()
+                                    + " s of failures, and marked not ready after "
+                                    + ContainerProbe.of(container, "readinessProbe")
+                                            .orElseThrow()
+                                            .patience() + " s");
+        });
+    }
+
+    static boolean isSo(Yaml container) {
+        return ContainerProbe.of(container, "readinessProbe")
+                .flatMap(readiness -> ContainerProbe.of(container, "livenessProbe")
+                        .filter(probe -> probe.asksAs(readiness) && probe.patience() <= readiness.patience()))
+                .isPresent();
     }
 }

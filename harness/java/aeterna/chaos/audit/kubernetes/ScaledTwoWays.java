@@ -3,20 +3,20 @@ package aeterna.chaos.audit.kubernetes;
 import aeterna.chaos.audit.About;
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
+import aeterna.chaos.audit.NamespaceIndex;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.yaml.Yaml;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Pods that are made more and made bigger for the same load. */
+/** A VerticalPodAutoscaler and a HorizontalPodAutoscaler that act on the same resource. */
 record ScaledTwoWays() implements PodRule {
     private static final About ABOUT = new About(
             "scaled-two-ways",
             Severity.WARNING,
-            "Two autoscalers answer the same load, each upset by the other: pods come and go without need.",
-            "Let the vertical one control another resource, or set its updateMode to Off.",
+            "The two autoscalers disturb each other, so pods are created and evicted without need.",
+            "Let the VerticalPodAutoscaler control another resource, or set its updateMode to Off.",
             "https://github.com/kubernetes/autoscaler/blob/master/vertical-pod-autoscaler/docs/known-limitations.md",
             "HpaUnderLoadScenario");
 
@@ -30,21 +30,33 @@ record ScaledTwoWays() implements PodRule {
         var watched = pods.autoscalers().stream()
                 .flatMap(autoscaler -> ScalingMetrics.shares(autoscaler).stream())
                 .collect(Collectors.toSet());
-        manifests.ofKind("VerticalPodAutoscaler").stream()
-                .filter(vertical -> targets(vertical, pods)
-                        && !Written.says(vertical, "Off", "spec", "updatePolicy", "updateMode")
+        manifests
+                .once(Verticals.class, Verticals::of)
+                .byTarget()
+                .get(pods.id(), pods.object())
+                .filter(vertical -> !Written.says(vertical, "Off", "spec", "updatePolicy", "updateMode")
                         && controlled(vertical).stream().anyMatch(watched::contains))
                 .findFirst()
                 .ifPresent(vertical -> findings.at(
                         vertical,
                         pods.id(),
-                        Manifests.name(vertical) + " changes the requests by which its number is decided"));
+                        Manifests.name(vertical)
+                                + " changes the requests that the HorizontalPodAutoscaler's utilization is based on"));
     }
 
-    private static boolean targets(Yaml vertical, PodController pods) {
-        return vertical.textAt("spec", "targetRef", "name").equals(Optional.of(pods.name()))
-                && vertical.textAt("spec", "targetRef", "kind").equals(Optional.of(pods.kind()))
-                && Manifests.shareNamespace(vertical, pods.object());
+    private record Verticals(NamespaceIndex<Yaml> byTarget) {
+        static Verticals of(Manifests manifests) {
+            var index = new NamespaceIndex<Yaml>();
+            manifests
+                    .ofKind("VerticalPodAutoscaler")
+                    .forEach(vertical -> index.add(
+                            vertical.textAt("spec", "targetRef", "kind").orElse("") + "/"
+                                    + vertical.textAt("spec", "targetRef", "name")
+                                            .orElse(""),
+                            vertical,
+                            vertical));
+            return new Verticals(index);
+        }
     }
 
     private static Set<String> controlled(Yaml vertical) {

@@ -3,18 +3,22 @@ package aeterna.chaos.audit.kubernetes;
 import aeterna.chaos.audit.About;
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
+import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
+import java.util.Set;
 
-/** An autoscaler for what is not there. */
+/** An autoscaler whose target does not exist. */
 record ScalesNothing() implements Rule {
     private static final About ABOUT = new About(
             "scales-nothing",
             Severity.ERROR,
-            "Nothing is scaled, whatever the load.",
-            "Write kind and name of the Deployment or StatefulSet into scaleTargetRef.",
+            "The workload is not scaled under load.",
+            "Set scaleTargetRef to the kind and name of the workload.",
             "https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/#how-does-a-horizontalpodautoscaler-work",
             "HpaUnderLoadScenario");
+
+    private static final Set<String> KINDS = Set.of("Deployment", "StatefulSet", "ReplicaSet");
 
     @Override
     public About about() {
@@ -24,27 +28,19 @@ record ScalesNothing() implements Rule {
     @Override
     public void look(Manifests manifests, Findings findings) {
         for (var autoscaler : manifests.ofKind("HorizontalPodAutoscaler")) {
-            // An operator's resource can be scaled as well; and where there are no pods at all, they are in other
-            // files.
-            if (autoscaler
-                            .textAt("spec", "scaleTargetRef", "kind")
-                            .filter(PodRule.KINDS::contains)
-                            .isPresent()
-                    && manifests.podControllers().stream()
-                            .noneMatch(there -> there.autoscalers().contains(autoscaler))
-                    && manifests.podControllers().stream()
-                            .anyMatch(there -> PodRule.KINDS.contains(there.kind())
-                                    && Manifests.shareNamespace(there.object(), autoscaler))) {
-                findings.at(
-                        autoscaler.at("spec", "scaleTargetRef").orElse(autoscaler),
-                        Manifests.id(autoscaler),
-                        "there is no "
-                                + autoscaler
-                                        .textAt("spec", "scaleTargetRef", "kind")
-                                        .orElse("") + " "
-                                + autoscaler
-                                        .textAt("spec", "scaleTargetRef", "name")
-                                        .orElse(""));
+            var kind = autoscaler.textAt("spec", "scaleTargetRef", "kind").orElse("");
+            var name = autoscaler.textAt("spec", "scaleTargetRef", "name").orElse("");
+            // Without any workload in the namespace, the workloads are in other files.
+            if (KINDS.contains(kind)
+                    && manifests
+                            .podControllersNamed(name, Manifests.namespace(autoscaler))
+                            .noneMatch(pods -> pods.kind().equals(kind))
+                    && manifests.podControllersBeside(autoscaler).anyMatch(PodController::isLongRunning)) {
+                findings.unless(manifests.unknownController(autoscaler))
+                        .at(
+                                autoscaler.at("spec", "scaleTargetRef").orElse(autoscaler),
+                                Manifests.id(autoscaler),
+                                "there is no " + kind + " " + name);
             }
         }
     }

@@ -6,13 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 
-/** An autoscaler that leaves a single pod when there is little load. */
+/** An autoscaler that can scale a workload behind a Service down to one pod. */
 record ScalesToOne() implements PodRule {
     private static final About ABOUT = new About(
             "scales-to-one",
             Severity.WARNING,
-            "In quiet hours a single pod is left, and its loss is an outage until another one has started.",
-            "Set minReplicas to 2 or more.",
+            "At low load only one pod runs, and its loss is an outage until a replacement is ready.",
+            "Set minReplicas to 2 or more. Spread the pods over nodes, add a PodDisruptionBudget, and give them a preStop sleep.",
             "https://kubernetes.io/docs/concepts/workloads/pods/disruptions/#dealing-with-disruptions",
             "AeternaPodLossScenario");
 
@@ -28,10 +28,15 @@ record ScalesToOne() implements PodRule {
         }
         pods.autoscalers().stream()
                 .findFirst()
-                .ifPresent(autoscaler -> findings.at(
-                        autoscaler.at("spec", "minReplicas").orElse(autoscaler),
-                        pods.id(),
-                        Manifests.name(autoscaler) + " may leave one pod",
-                        "spec: {minReplicas: 2}"));
+                .ifPresent(autoscaler -> findings.counting(pods)
+                        .at(
+                                autoscaler.at("spec", "minReplicas").orElse(autoscaler),
+                                pods.id(),
+                                Manifests.name(autoscaler) + " can scale down to one pod",
+                                SecondReplica.patch("spec: {minReplicas: 2}", pods, manifests)
+                                        .filter(patch -> autoscaler
+                                                        .numberAt("spec", "maxReplicas")
+                                                        .orElse(1)
+                                                > 1)));
     }
 }

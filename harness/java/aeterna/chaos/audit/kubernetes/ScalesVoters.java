@@ -6,14 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 
-/** An autoscaler over pods that vote. */
+/** An autoscaler for the voters of a quorum. */
 record ScalesVoters() implements PodRule {
     private static final About ABOUT = new About(
             "scales-voters",
             Severity.WARNING,
-            "After scaling down, those who are gone still count as voters, and the next lost pod can take the"
-                    + " majority.",
-            "Scale voters by hand, or by their operator, which tells the others first.",
+            "After a scale-down, the removed members still count as voters. The next pod failure can break the quorum.",
+            "Scale voters manually or with their operator, and remove members from the quorum first.",
             "https://kubernetes.io/docs/tasks/run-application/configure-pdb/#think-about-how-your-application-reacts-to-disruptions",
             "QdrantQuorumLossScenario");
 
@@ -24,11 +23,12 @@ record ScalesVoters() implements PodRule {
 
     @Override
     public void look(PodController pods, Manifests manifests, Findings findings) {
-        pods.needsMajority()
+        pods.quorum()
                 .flatMap(who -> pods.autoscalers().stream().findFirst())
                 .ifPresent(autoscaler -> findings.at(
                         autoscaler,
                         pods.id(),
-                        Manifests.name(autoscaler) + " changes the number of voters without their knowledge"));
+                        Manifests.name(autoscaler)
+                                + " changes the number of pods without changing the quorum's membership"));
     }
 }

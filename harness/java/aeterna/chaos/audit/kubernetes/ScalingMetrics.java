@@ -9,7 +9,19 @@ import java.util.stream.Stream;
 final class ScalingMetrics {
     private ScalingMetrics() {}
 
-    /** The resources, such as {@code cpu}, of whose requests it watches a share. Without any metric it is 80 % of the processor. */
+    /** Whether the utilization of a resource includes a container. A containerResource metric names only one.
+     */
+    static boolean measures(Yaml autoscaler, String resource, Yaml container) {
+        var metrics = autoscaler.listAt("spec", "metrics");
+        return metrics.isEmpty()
+                || metrics.stream()
+                        .anyMatch(metric -> Written.says(metric, resource, "resource", "name")
+                                || (Written.says(metric, resource, "containerResource", "name")
+                                        && Written.says(
+                                                metric, Backends.name(container), "containerResource", "container")));
+    }
+
+    /** The resources, such as {@code cpu}, with a utilization target. The default metric is CPU utilization. */
     static Set<String> shares(Yaml autoscaler) {
         var metrics = autoscaler.listAt("spec", "metrics");
         return metrics.isEmpty()

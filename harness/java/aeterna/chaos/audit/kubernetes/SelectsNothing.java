@@ -8,20 +8,19 @@ import aeterna.chaos.audit.Selector;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A selector that matches no pod of the manifests. */
+/** A Service, PodDisruptionBudget, NetworkPolicy or pod affinity whose selector matches no pod. */
 record SelectsNothing() implements Rule {
     private static final About ABOUT = new About(
             "selects-nothing",
             Severity.ERROR,
-            "A Service without pods refuses every connection; a budget, policy or affinity without pods does nothing.",
-            "Write the labels that the pods' template has.",
+            "A Service without pods refuses every connection. A PDB, policy or affinity without pods has no effect.",
+            "Use the labels of the pod template.",
             "https://kubernetes.io/docs/concepts/overview/working-with-objects/labels/#label-selectors");
-
-    /** Groups that are not Kubernetes' own. */
-    private static final Pattern OPERATORS = Pattern.compile("(?!.*\\.k8s\\.io/).+\\..+/.+");
 
     @Override
     public About about() {
@@ -30,56 +29,64 @@ record SelectsNothing() implements Rule {
 
     @Override
     public void look(Manifests manifests, Findings findings) {
-        manifests
-                .podControllers()
-                .forEach(
-                        podController -> look(manifests, findings, podController.object(), podController.neighbours()));
-        Stream.of("PodDisruptionBudget", "Service")
-                .flatMap(kind -> manifests.ofKind(kind).stream())
-                .forEach(object -> look(
-                        manifests,
-                        findings,
-                        object,
-                        Selector.in(object).stream().toList()));
-        for (var policy : manifests.ofKind("NetworkPolicy")) {
-            var peers = policy.listAt("spec", "ingress").stream()
-                    .flatMap(rule -> rule.listAt("from").stream())
-                    // Pods of other namespaces may be in other files.
-                    .filter(peer -> peer.at("namespaceSelector").isEmpty())
-                    .flatMap(peer -> peer.at("podSelector").stream());
+        // An operator usually labels its pods with the name of its resource.
+        var resources = manifests.objects().stream()
+                .filter(object -> !Manifests.isKubernetes(object))
+                .map(Manifests::name)
+                .filter(name ->
+                        manifests.podControllersNamed(name, "").findAny().isEmpty())
+                .collect(Collectors.toSet());
+        for (var pods : manifests.podControllers()) {
             look(
                     manifests,
-                    findings,
-                    policy,
-                    Stream.concat(policy.at("spec", "podSelector").stream(), peers)
-                            .map(Selector::of)
-                            .toList());
+                    findings.of(pods).atMost(Severity.WARNING, true),
+                    pods.object(),
+                    pods.neighbours().stream(),
+                    resources);
         }
+        // The peers of a NetworkPolicy are not checked: clients are usually deployed from other files.
+        Stream.of("PodDisruptionBudget", "NetworkPolicy", "Service")
+                .flatMap(kind -> manifests.ofKind(kind).stream())
+                .filter(object -> !Written.says(object, "ExternalName", "spec", "type"))
+                .forEach(object -> look(
+                        manifests,
+                        findings.atMost(Severity.WARNING, !isNeededByClients(object)),
+                        object,
+                        Selector.in(object).stream(),
+                        resources));
     }
 
-    private static void look(Manifests manifests, Findings findings, Yaml object, List<Selector> selectors) {
-        selectors.stream()
-                .filter(selector -> manifests.selected(selector).isEmpty()
-                        && manifests.podControllers().stream().noneMatch(selector::selectsByRole)
-                        // Where there are no pods at all, they are in other files.
-                        && manifests.podControllers().stream()
-                                .anyMatch(near -> Manifests.shareNamespace(near.object(), object))
-                        && !mayBeAnOperators(manifests, selector))
+    private static boolean isNeededByClients(Yaml object) {
+        return Manifests.kind(object).equals("Service")
+                && Backends.servesClients(object)
+                && !Backends.isHeadless(object);
+    }
+
+    private static void look(
+            Manifests manifests, Findings findings, Yaml object, Stream<Selector> selectors, Set<String> resources) {
+        selectors
+                .filter(selector -> !mayMatch(selector, object, manifests)
+                        // Without any workload in the namespace, the workloads are in other files.
+                        && manifests.podControllersBeside(object).findAny().isPresent()
+                        && selector.values().values().stream()
+                                .flatMap(List::stream)
+                                .noneMatch(resources::contains))
                 .findFirst()
-                .ifPresent(selector ->
-                        findings.at(object, Manifests.id(object), "no pod of the stack carries " + selector));
+                .ifPresent(selector -> findings.unless(doubt(object, manifests))
+                        .at(object, Manifests.id(object), "no pod matches " + selector));
     }
 
-    /** Whether it asks for the name of an operator's resource, of whose pods nothing is known here. */
-    private static boolean mayBeAnOperators(Manifests manifests, Selector selector) {
-        var words = List.of(selector.toString().split("[=,]", -1));
-        return manifests.objects().stream()
-                .filter(object -> OPERATORS
-                        .matcher(object.textAt("apiVersion").orElse(""))
-                        .matches())
-                .map(Manifests::name)
-                .anyMatch(name -> words.contains(name)
-                        && manifests.podControllers().stream()
-                                .noneMatch(podController -> podController.name().equals(name)));
+    private static boolean mayMatch(Selector selector, Yaml object, Manifests manifests) {
+        return manifests.selectedAnywhere(selector).findAny().isPresent()
+                || selector.withoutRoles()
+                        .filter(rest ->
+                                manifests.selected(object, rest).stream().anyMatch(selector::selectsByRole))
+                        .isPresent();
+    }
+
+    private static Optional<String> doubt(Yaml object, Manifests manifests) {
+        return Manifests.namespace(object).equals("kube-system") && !Manifests.runs(object)
+                ? Optional.of("the cluster runs its own pods in kube-system")
+                : manifests.unknownController(object);
     }
 }

@@ -5,19 +5,17 @@ import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
+import java.util.Optional;
 
-/** A Service that sends clients to pods that are not ready. */
+/** A Service with a cluster IP and publishNotReadyAddresses. */
 record ServesUnready() implements Rule {
     private static final About ABOUT = new About(
             "serves-unready",
             Severity.WARNING,
-            "Clients are sent to pods that are starting, ending or broken.",
-            "Keep publishNotReadyAddresses for a headless Service by which peers find each other, and give clients"
-                    + " another one.",
+            "Clients are sent to pods that are starting, terminating or broken.",
+            "Use publishNotReadyAddresses only on a headless Service for peer discovery, and give clients another Service.",
             "https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/#pod-s-hostname-and-subdomain-fields",
             "AeternaPodLossScenario");
-
-    private static final String ONE_POD = "statefulset.kubernetes.io/pod-name";
 
     @Override
     public About about() {
@@ -29,14 +27,17 @@ record ServesUnready() implements Rule {
         for (var service : manifests.ofKind("Service")) {
             Written.word(service, "true", "spec", "publishNotReadyAddresses")
                     .filter(unready -> !Backends.isHeadless(service)
-                            && service.at("spec", "selector", ONE_POD).isEmpty()
+                            && !Backends.isForOnePod(service)
                             // Those that are labelled by their role while they run are the right ones.
                             && !manifests.selected(service).isEmpty())
                     .ifPresent(unready -> findings.at(
                             unready,
                             Manifests.id(service),
-                            "it sends clients to pods whatever their readinessProbe says",
-                            "spec: {publishNotReadyAddresses: null}"));
+                            "the Service ignores the readiness of its pods",
+                            Optional.of("spec: {publishNotReadyAddresses: null}")
+                                    // Voters may need this Service to find each other before they are ready.
+                                    .filter(patch -> manifests.selected(service).stream()
+                                            .allMatch(pods -> pods.quorum().isEmpty()))));
         }
     }
 }

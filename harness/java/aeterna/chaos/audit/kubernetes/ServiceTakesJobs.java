@@ -3,22 +3,20 @@ package aeterna.chaos.audit.kubernetes;
 import aeterna.chaos.audit.About;
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
+import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
-import java.util.Set;
 import java.util.stream.Collectors;
 
-/** A Service that sends clients to the pods of a job. */
+/** A Service that also selects the pods of a Job. */
 record ServiceTakesJobs() implements Rule {
     private static final About ABOUT = new About(
             "service-takes-jobs",
             Severity.ERROR,
-            "While the job runs, as a migration during each release, a share of all requests is refused.",
-            "Give the job's pods labels of their own, or add a label to the Service's selector that they lack.",
+            "While the Job runs, for example a migration during a release, a share of all requests is refused.",
+            "Give the Job's pods their own labels, or add a label to the Service's selector that they do not have.",
             "https://kubernetes.io/docs/concepts/services-networking/service/#defining-a-service",
             "RollingUpdateScenario");
-
-    private static final Set<String> JOBS = Set.of("Job", "CronJob");
 
     @Override
     public About about() {
@@ -38,14 +36,20 @@ record ServiceTakesJobs() implements Rule {
             }
             var selected = manifests.selected(service);
             selected.stream()
-                    .filter(pods -> JOBS.contains(pods.kind())
+                    .filter(pods -> pods.isJob()
+                            && !pods.isHookOutsideService()
+                            && ContainerProbe.all(pods, "readinessProbe")
+                                    .findAny()
+                                    .isEmpty()
                             && Backends.ports(pods).stream().noneMatch(port -> Backends.isOneOf(port, numbers))
-                            && selected.stream().anyMatch(other -> PodRule.KINDS.contains(other.kind())))
+                            && selected.stream().anyMatch(PodController::isLongRunning))
                     .findFirst()
-                    .ifPresent(job -> findings.at(
-                            service.at("spec", "selector").orElse(service),
-                            Manifests.id(service),
-                            "its selector takes the pods of " + job.id() + " as well"));
+                    .ifPresent(job -> findings.atMost(
+                                    Severity.WARNING, Backends.isHeadless(service) || !Backends.servesClients(service))
+                            .at(
+                                    service.at("spec", "selector").orElse(service),
+                                    Manifests.id(service),
+                                    "the selector also matches the pods of " + job.id()));
         }
     }
 }

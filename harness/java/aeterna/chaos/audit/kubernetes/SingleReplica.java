@@ -6,13 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 
-/** One pod behind a Service. */
+/** A single pod behind a Service. */
 record SingleReplica() implements PodRule {
     private static final About ABOUT = new About(
             "single-replica",
             Severity.WARNING,
-            "The loss of this one pod is an outage, and of its node one of more than five minutes.",
-            "Run two or more replicas, apart from each other.",
+            "The loss of this pod is an outage. If its node fails, the outage lasts more than five minutes by default.",
+            SecondReplica.ADVICE,
             "https://kubernetes.io/docs/concepts/workloads/pods/disruptions/#dealing-with-disruptions",
             "AeternaPodLossScenario");
 
@@ -24,14 +24,23 @@ record SingleReplica() implements PodRule {
     @Override
     public void look(PodController pods, Manifests manifests, Findings findings) {
         // One with a volume cannot simply be doubled, and one with an autoscaler is not told here how many there are.
-        if (pods.replicas() == 1 && !PodClaims.has(pods) && pods.autoscalers().isEmpty()) {
+        if (pods.voters() == 1
+                && pods.replicasDoubt().isEmpty()
+                && pods.containers().stream().noneMatch(StoreImages::isArbiter)
+                && !PodClaims.has(pods)
+                && pods.autoscalers().isEmpty()) {
             Backends.services(manifests, pods).stream()
+                    .filter(service -> manifests.selected(service).stream()
+                            .noneMatch(other -> other.isLongRunning()
+                                    && other.replicas() > 0
+                                    && !other.object().equals(pods.object())))
                     .findFirst()
-                    .ifPresent(service -> findings.at(
-                            pods.object().at("spec", "replicas").orElse(pods.object()),
-                            pods.id(),
-                            "it is all that answers for " + Manifests.id(service),
-                            "spec: {replicas: 2}"));
+                    .ifPresent(service -> findings.advising(SecondReplica.FOR_STORES, StoreImages.areStateful(pods))
+                            .at(
+                                    pods.object().at("spec", "replicas").orElse(pods.object()),
+                                    pods.id(),
+                                    "only one pod serves " + Manifests.id(service),
+                                    SecondReplica.patch("spec: {replicas: 2}", pods, manifests)));
         }
     }
 }

@@ -6,13 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 
-/** Spread constraints that count other pods than those that they are written for. */
+/** A topology spread constraint whose selector does not match its own pods. */
 record SpreadMissesItself() implements PodRule {
     private static final About ABOUT = new About(
             "spread-misses-itself",
             Severity.WARNING,
-            "The pods are not spread at all, and may be lost together.",
-            "Write labels of the pods' own template into the constraint's labelSelector.",
+            "The constraint does not spread these pods, so they can fail together.",
+            "Use the labels of the pod template in the constraint's labelSelector.",
             "https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/#implicit-conventions",
             "ZoneOutageScenario");
 
@@ -28,8 +28,8 @@ record SpreadMissesItself() implements PodRule {
                 findings.at(
                         constraint.at("labelSelector").orElse(constraint),
                         pods.id(),
-                        "its spread over " + constraint.textAt("topologyKey").orElse("nodes")
-                                + " does not count its own pods");
+                        "the spread constraint on "
+                                + constraint.textAt("topologyKey").orElse("nodes") + " does not select these pods");
             }
         }
     }

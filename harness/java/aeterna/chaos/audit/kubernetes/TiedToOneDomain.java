@@ -4,16 +4,17 @@ import aeterna.chaos.audit.About;
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
+import aeterna.chaos.audit.Selector;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.yaml.Yaml;
 
-/** Pods that must be beside a pod of which there is one, or beside each other. */
+/** A required pod affinity that puts all replicas on one node or in one zone. */
 record TiedToOneDomain() implements PodRule {
     private static final About ABOUT = new About(
             "tied-to-one",
             Severity.WARNING,
-            "All replicas are on one node or in one zone, and are lost with it.",
-            "Prefer the neighbourhood instead of requiring it: preferredDuringSchedulingIgnoredDuringExecution.",
+            "The failure of that node or zone takes down all replicas.",
+            "Make the affinity a preference: preferredDuringSchedulingIgnoredDuringExecution.",
             "https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#inter-pod-affinity-and-anti-affinity",
             "ZoneOutageScenario");
 
@@ -36,14 +37,13 @@ record TiedToOneDomain() implements PodRule {
                 .ifPresent(term -> findings.at(
                         term,
                         pods.id(),
-                        "all its " + pods.replicas() + " pods must share one "
+                        "all " + pods.replicas() + " pods must have the same "
                                 + term.textAt("topologyKey").orElse("node")));
     }
 
     private static int neighbours(Manifests manifests, PodController pods, Yaml term) {
-        return manifests.podControllers().stream()
-                .filter(other ->
-                        Manifests.shareNamespace(other.object(), pods.object()) && Placement.selects(term, other))
+        return term.at("labelSelector").stream()
+                .flatMap(selector -> manifests.selected(pods.object(), Selector.of(selector)).stream())
                 .mapToInt(PodController::replicas)
                 .sum();
     }

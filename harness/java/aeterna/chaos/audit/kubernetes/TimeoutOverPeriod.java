@@ -7,12 +7,12 @@ import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 import java.util.stream.Stream;
 
-/** A probe that waits longer for an answer than until it would ask again. */
+/** A probe whose timeout is longer than its period. */
 record TimeoutOverPeriod() implements PodRule {
     private static final About ABOUT = new About(
             "timeout-over-period",
             Severity.INFO,
-            "A pod that hangs is noticed later than its probe's period promises.",
+            "A pod that hangs is detected later than the probe's period suggests.",
             "Set timeoutSeconds below periodSeconds.",
             "https://kubernetes.io/docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/"
                     + "#configure-probes",
@@ -31,7 +31,8 @@ record TimeoutOverPeriod() implements PodRule {
                 .forEach(probe -> findings.at(
                         probe.written().at("timeoutSeconds").orElseThrow(),
                         pods.id(),
-                        "it asks every " + probe.period() + " s and waits " + probe.timeout() + " s, so that "
-                                + probe.failures() + " failures take " + probe.timeout() * probe.failures() + " s"));
+                        "the probe has a period of " + probe.period() + " s and a timeout of " + probe.timeout()
+                                + " s, so " + probe.failures() + " failures can take "
+                                + probe.timeout() * probe.failures() + " s"));
     }
 }

@@ -6,12 +6,12 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** A budget that protects pods that do not work. */
+/** A PodDisruptionBudget for stateless pods that also protects pods which are not ready. */
 record UnhealthyBlocksDrain() implements Rule {
     private static final About ABOUT = new About(
             "unhealthy-blocks-drain",
             Severity.INFO,
-            "Pods that crash or are never ready cannot be evicted, so that draining their node never ends.",
+            "While too few pods are ready, even the broken pods cannot be evicted, so a node drain hangs.",
             "Set unhealthyPodEvictionPolicy: AlwaysAllow.",
             "https://kubernetes.io/docs/reference/kubernetes-api/policy-resources/pod-disruption-budget-v1",
             "NodeDrainScenario");
@@ -28,11 +28,12 @@ record UnhealthyBlocksDrain() implements Rule {
             if (budget.over().stream().allMatch(pods -> pods.kind().equals("Deployment"))
                     && manifests.isWritten(budget.object())
                     && !Written.says(budget.object(), "AlwaysAllow", "spec", "unhealthyPodEvictionPolicy")) {
-                findings.at(
-                        budget.object(),
-                        Manifests.id(budget.object()),
-                        "it protects pods of " + budget.names() + " that are not ready",
-                        "spec: {unhealthyPodEvictionPolicy: AlwaysAllow}");
+                findings.of(budget.over().get(0))
+                        .at(
+                                budget.object(),
+                                Manifests.id(budget.object()),
+                                "the PDB also protects pods of " + budget.names() + " that are not ready",
+                                "spec: {unhealthyPodEvictionPolicy: AlwaysAllow}");
             }
         }
     }

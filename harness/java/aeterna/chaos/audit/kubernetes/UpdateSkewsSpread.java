@@ -6,14 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 
-/** Spread constraints that count the pods of the old version during an update. */
+/** A hard topology spread constraint without matchLabelKeys in a Deployment. */
 record UpdateSkewsSpread() implements PodRule {
     private static final About ABOUT = new About(
             "update-skews-spread",
             Severity.INFO,
-            "After an update the pods can be unevenly spread, so that the next lost zone takes more of them than"
-                    + " planned.",
-            "Add matchLabelKeys: [pod-template-hash] to the constraint: then each version is spread by itself.",
+            "After a rollout the pods can be unevenly spread, so a zone failure takes down more of them than planned.",
+            "Add matchLabelKeys: [pod-template-hash] to the constraint, so that each revision is spread separately.",
             "https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/#topologyspreadconstraints-field",
             "RollingUpdateScenario");
 
@@ -30,7 +29,9 @@ record UpdateSkewsSpread() implements PodRule {
                             && constraint.at("matchLabelKeys").isEmpty())
                     .findFirst()
                     .ifPresent(constraint -> findings.at(
-                            constraint, pods.id(), "its spread counts old and new pods together while it is updated"));
+                            constraint,
+                            pods.id(),
+                            "during a rollout, the constraint counts old and new pods together"));
         }
     }
 }

@@ -1,21 +1,33 @@
 package aeterna.chaos.audit.kubernetes;
 
+import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 
 /** How a Deployment replaces its pods. */
 final class UpdateStrategy {
     private UpdateStrategy() {}
 
-    /** How many pods may be away during an update. */
+    /** How many pods can be unavailable during a rollout. If both limits round to zero, Kubernetes allows one. */
     static int mostAway(PodController pods) {
         return isRecreated(pods)
                 ? pods.replicas()
-                : PodCount.at(pods.object(), "spec", "strategy", "rollingUpdate", "maxUnavailable")
-                        .orElse(new PodCount("25%"))
-                        .roundedDown(pods.replicas());
+                : Math.max(
+                        PodCount.at(pods.object(), "spec", "strategy", "rollingUpdate", "maxSurge")
+                                        .filter(surge -> surge.roundedUp(pods.replicas()) == 0)
+                                        .isPresent()
+                                ? 1
+                                : 0,
+                        PodCount.at(pods.object(), "spec", "strategy", "rollingUpdate", "maxUnavailable")
+                                .orElse(new PodCount("25%"))
+                                .roundedDown(pods.replicas()));
     }
 
-    /** Whether all old pods end before the first new one starts. */
+    /** Whether one more pod can be scheduled next to the old ones. */
+    static boolean canSurge(PodController pods, Manifests manifests) {
+        return !Backends.takeHostPort(pods) && pods.places(manifests.topology()) > pods.replicas();
+    }
+
+    /** Whether all old pods stop before the first new pod starts. */
     static boolean isRecreated(PodController pods) {
         return Written.says(pods.object(), "Recreate", "spec", "strategy", "type");
     }

@@ -7,14 +7,15 @@ import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import java.util.List;
+import java.util.Optional;
 
-/** An update that may take all pods away at once. */
+/** A rolling update whose maxUnavailable covers all pods. */
 record UpdatedAllAtOnce() implements Rule {
     private static final About ABOUT = new About(
             "updated-all-at-once",
             Severity.WARNING,
-            "Every update is an outage, and a version that does not start leaves nothing running.",
-            "Set maxUnavailable: 1, or 0 with a maxSurge of 1.",
+            "A rollout can be an outage, and a version that does not start leaves no pod running.",
+            "Set maxUnavailable below the number of pods. In a Deployment, use maxUnavailable: 0 with maxSurge: 1.",
             "https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#rolling-update-deployment",
             "RollingUpdateScenario");
 
@@ -33,14 +34,22 @@ record UpdatedAllAtOnce() implements Rule {
                         .filter(most -> pods.replicas() > 0
                                 && mayBeAway(most, pods) >= pods.replicas()
                                 && !Backends.services(manifests, pods).isEmpty()
-                                // With its only volume on one node, the old pod has to go first.
+                                // The only pod of a store has to stop before its successor starts.
+                                && !(pods.replicas() == 1 && StoreImages.areStateful(pods))
                                 && PodClaims.sharedOfOneNode(manifests, pods).isEmpty())
-                        .ifPresent(most -> findings.at(
-                                pods.object()
-                                        .at("spec", strategy, "rollingUpdate", "maxUnavailable")
-                                        .orElseThrow(),
-                                pods.id(),
-                                most + " of its " + pods.replicas() + " pods may be away during an update"));
+                        .ifPresent(most -> findings.counting(pods)
+                                .at(
+                                        pods.object()
+                                                .at("spec", strategy, "rollingUpdate", "maxUnavailable")
+                                                .orElseThrow(),
+                                        pods.id(),
+                                        "maxUnavailable is " + most + ", so a rollout can stop "
+                                                + (pods.replicas() == 1 ? "the only pod" : "all pods at once"),
+                                        Optional.of(
+                                                        "spec: {strategy: {rollingUpdate: {maxUnavailable: 0, maxSurge: 1}}}")
+                                                .filter(patch -> pods.kind().equals("Deployment")
+                                                        && !StoreImages.areStateful(pods)
+                                                        && UpdateStrategy.canSurge(pods, manifests))));
             }
         }
     }

@@ -7,13 +7,13 @@ import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import java.util.Set;
 
-/** A class of volumes that are made before it is known where their pods will be. */
+/** A StorageClass for zonal or local volumes with immediate binding. */
 record VolumeBoundTooEarly() implements Rule {
     private static final About ABOUT = new About(
             "volume-bound-early",
             Severity.WARNING,
-            "A volume is made in a zone where its pod may not run, and the pod stays Pending.",
-            "Set volumeBindingMode: WaitForFirstConsumer; a class cannot be changed, so make a new one.",
+            "A volume can be created in a zone where its pod cannot run. The pod then stays Pending.",
+            "Set volumeBindingMode: WaitForFirstConsumer. The field is immutable, so recreate the StorageClass.",
             "https://kubernetes.io/docs/concepts/storage/storage-classes/#volume-binding-mode");
 
     /** Those that make volumes in one zone, or on one node. */
@@ -41,7 +41,7 @@ record VolumeBoundTooEarly() implements Rule {
                 findings.at(
                         storageClass.at("volumeBindingMode").orElse(storageClass),
                         Manifests.id(storageClass),
-                        "its volumes are made before their pods have a node",
+                        "volumes are bound before their pods are scheduled",
                         "volumeBindingMode: WaitForFirstConsumer");
             }
         }

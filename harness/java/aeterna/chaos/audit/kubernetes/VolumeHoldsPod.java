@@ -7,14 +7,13 @@ import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 import java.util.stream.Stream;
 
-/** A single pod whose volume keeps it in one place. */
+/** A single pod with a ReadWriteOnce volume. */
 record VolumeHoldsPod() implements PodRule {
     private static final About ABOUT = new About(
             "volume-holds-pod",
             Severity.WARNING,
-            "When the node or zone of its volume fails, the only pod cannot start elsewhere: the service is gone until"
-                    + " that is back.",
-            "Run several replicas that copy the data to each other, each with a volume of its own.",
+            "If the volume is local or zonal and its node or zone fails, the pod cannot start elsewhere.",
+            "Run several replicas that replicate the data, each with its own volume, or use storage that spans zones.",
             "https://kubernetes.io/docs/reference/labels-annotations-taints/#topologykubernetesiozone",
             "ZoneOutageScenario");
 
@@ -25,7 +24,7 @@ record VolumeHoldsPod() implements PodRule {
 
     @Override
     public void look(PodController pods, Manifests manifests, Findings findings) {
-        if (pods.replicas() != 1) {
+        if (pods.voters() != 1 || pods.replicasDoubt().isPresent()) {
             return;
         }
         Stream.concat(
@@ -36,7 +35,7 @@ record VolumeHoldsPod() implements PodRule {
                 .ifPresent(claim -> findings.at(
                         pods.object(),
                         pods.id(),
-                        "its only pod follows its volume " + Manifests.name(claim)
+                        "the only pod is tied to volume " + Manifests.name(claim)
                                 + ", which most storage keeps in one zone"));
     }
 }

@@ -6,13 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 
-/** Several pods that want one volume, which one node at a time may write to. */
+/** Several replicas that share a ReadWriteOnce volume. */
 record VolumeShared() implements PodRule {
     private static final About ABOUT = new About(
             "volume-shared",
             Severity.ERROR,
-            "All pods but those on one node never start, so that the loss of that node takes the whole service.",
-            "Use a StatefulSet with volumeClaimTemplates, or a volume with the access mode ReadWriteMany.",
+            "Only the pods on one node can start, so the failure of that node takes down the whole service.",
+            "Use a StatefulSet with volumeClaimTemplates, or a ReadWriteMany volume.",
             "https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes");
 
     @Override
@@ -25,11 +25,20 @@ record VolumeShared() implements PodRule {
         if (pods.replicas() > 1) {
             PodClaims.sharedOfOneNode(manifests, pods).stream()
                     .findFirst()
-                    .ifPresent(claim -> findings.at(
-                            claim.at("spec", "accessModes").orElse(claim),
-                            pods.id(),
-                            "its " + pods.replicas() + " pods share " + Manifests.name(claim)
-                                    + ", which one node at a time may write to"));
+                    .ifPresent(claim -> findings.counting(pods)
+                            // Pods that are kept on one node on purpose do start.
+                            .atMost(
+                                    Severity.WARNING,
+                                    pods.pod().at("affinity", "podAffinity").isPresent()
+                                            || pods.pod()
+                                                    .at("nodeSelector", Placement.NODE)
+                                                    .isPresent()
+                                            || pods.pod().at("nodeName").isPresent())
+                            .at(
+                                    claim.at("spec", "accessModes").orElse(claim),
+                                    pods.id(),
+                                    pods.replicas() + " pods share the claim " + Manifests.name(claim)
+                                            + ", which only one node can mount"));
         }
     }
 }

@@ -6,14 +6,14 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
 
-/** An update that starts the new pod while the old one still has the volume. */
+/** A rolling update of a single pod with a ReadWriteOnce volume. */
 record VolumeTaken() implements PodRule {
     private static final About ABOUT = new About(
             "volume-taken",
             Severity.WARNING,
-            "An update hangs: the new pod waits on another node for a volume that the old one keeps until the new one"
-                    + " is ready.",
-            "Set spec.strategy.type to Recreate, or use a volume that several nodes may write to.",
+            "A rollout hangs if the new pod is scheduled on another node. It waits for the volume, which the old pod keeps"
+                    + " until the new pod is ready.",
+            "Set spec.strategy.type to Recreate, or use a ReadWriteMany volume.",
             "https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes",
             "RollingUpdateScenario");
 
@@ -30,7 +30,7 @@ record VolumeTaken() implements PodRule {
                     .ifPresent(claim -> findings.at(
                             pods.object().at("spec", "strategy").orElse(pods.object()),
                             pods.id(),
-                            "a new pod starts before the old one lets go of " + Manifests.name(claim),
+                            "the new pod starts before the old pod releases the claim " + Manifests.name(claim),
                             "spec: {strategy: {type: Recreate, rollingUpdate: null}}"));
         }
     }

@@ -5,21 +5,20 @@ import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
-import aeterna.chaos.yaml.Yaml;
-import java.util.Set;
-import java.util.stream.Stream;
+import java.util.HashSet;
+import java.util.List;
 
-/** An admission webhook without which no pod can be created, its own among them. */
+/** A fail-closed admission webhook that its own recovery depends on. */
 record WebhookStopsPods() implements Rule {
     private static final About ABOUT = new About(
             "webhook-stops-pods",
             Severity.ERROR,
-            "When the webhook's pods are lost, no lost pod is replaced anywhere, nor are the webhook's own.",
-            "Leave its own namespace and kube-system out with a namespaceSelector, or set failurePolicy: Ignore.",
+            "When all pods of the webhook are lost, they cannot be replaced. No other pod that the webhook covers can be replaced either.",
+            "Exclude the namespaces of all such webhooks and kube-system with a namespaceSelector, or set failurePolicy: Ignore.",
             "https://kubernetes.io/docs/concepts/cluster-administration/admission-webhooks-good-practices/#avoid-self-mutation",
             "ZoneOutageScenario");
 
-    private static final Set<String> PODS = Set.of("*", "*/*", "pods", "pods/*");
+    private static final String SYSTEM = "kube-system";
 
     @Override
     public About about() {
@@ -28,34 +27,48 @@ record WebhookStopsPods() implements Rule {
 
     @Override
     public void look(Manifests manifests, Findings findings) {
-        Stream.of("MutatingWebhookConfiguration", "ValidatingWebhookConfiguration")
-                .flatMap(kind -> manifests.ofKind(kind).stream())
-                .forEach(configuration -> configuration.listAt("webhooks").stream()
-                        .filter(webhook -> webhook.at("clientConfig", "service").isPresent()
-                                && !Written.says(webhook, "Ignore", "failurePolicy")
-                                && webhook.listAt("rules").stream().anyMatch(WebhookStopsPods::isAskedForPods)
-                                && Stream.of("namespaceSelector", "objectSelector", "matchConditions")
-                                        .allMatch(limit -> webhook.at(limit)
-                                                .filter(one -> !isEmpty(one))
-                                                .isEmpty()))
-                        .forEach(webhook -> findings.at(
-                                webhook,
-                                Manifests.id(configuration),
-                                "no pod can be created while "
-                                        + webhook.textAt("name").orElse("it") + " does not answer")));
+        var blocking = AdmissionWebhook.all(manifests).stream()
+                .filter(webhook -> webhook.blocked().isPresent())
+                .toList();
+        // Those that do not block themselves can still block each other.
+        var others = blocking.stream()
+                .filter(webhook -> !blocks(webhook, webhook, manifests))
+                .toList();
+        var reported = new HashSet<List<String>>();
+        for (var webhook : blocking) {
+            var id = Manifests.id(webhook.configuration());
+            var what = "while " + webhook.name() + " is down, it blocks "
+                    + webhook.blocked().orElseThrow().activity();
+            if (blocks(webhook, webhook, manifests)) {
+                findings.unless(webhook.doubt(webhook.namespace(), webhook.backends(), manifests))
+                        .at(webhook.written(), id, what + " in its own namespace " + webhook.namespace());
+                continue;
+            }
+            var partner = others.stream()
+                    .filter(other -> blocks(webhook, other, manifests) && blocks(other, webhook, manifests))
+                    .findFirst();
+            if (partner.isPresent()) {
+                var other = partner.get();
+                reported.add(List.of(webhook.name(), other.name()));
+                if (!reported.contains(List.of(other.name(), webhook.name()))
+                        || other.name().equals(webhook.name())) {
+                    findings.unless(webhook.doubt(other.namespace(), other.backends(), manifests)
+                                    .or(() -> other.doubt(webhook.namespace(), webhook.backends(), manifests)))
+                            .at(
+                                    webhook.written(),
+                                    id,
+                                    what + " for the webhook " + other.name() + ", which blocks it in turn");
+                }
+            } else if (webhook.covers(SYSTEM, List.of(), manifests)
+                    && !webhook.namespace().equals(SYSTEM)) {
+                findings.atMost(Severity.WARNING, true)
+                        .unless(webhook.doubt(SYSTEM, List.of(), manifests))
+                        .at(webhook.written(), id, what + " in kube-system, whose network and DNS pods it may need");
+            }
+        }
     }
 
-    private static boolean isAskedForPods(Yaml rule) {
-        return has(rule, "apiGroups", Set.of("", "*"))
-                && has(rule, "resources", PODS)
-                && has(rule, "operations", Set.of("*", "CREATE"));
-    }
-
-    private static boolean has(Yaml rule, String key, Set<String> words) {
-        return Written.words(rule, key).stream().anyMatch(words::contains);
-    }
-
-    private static boolean isEmpty(Yaml limit) {
-        return limit.isMapping() && limit.map().isEmpty();
+    private static boolean blocks(AdmissionWebhook webhook, AdmissionWebhook other, Manifests manifests) {
+        return webhook.covers(other.namespace(), other.backends(), manifests);
     }
 }

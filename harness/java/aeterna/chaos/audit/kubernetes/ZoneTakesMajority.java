@@ -5,14 +5,16 @@ import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
+import aeterna.chaos.model.Zone;
 
-/** Where a majority must agree, no zone may hold so many that the rest is none. */
+/** A quorum that can have half or more of its voters in one zone. */
 record ZoneTakesMajority() implements Rule {
     private static final About ABOUT = new About(
             "zone-loss",
             Severity.ERROR,
-            "When one zone fails, those who are left are no majority: writes stop until the zone is back.",
-            "Spread the pods over three zones: topologySpreadConstraints with maxSkew: 1 and DoNotSchedule.",
+            "If that zone fails, the remaining voters have no majority, and writes stop until the zone returns.",
+            "Spread the pods over three zones: a topologySpreadConstraint on topology.kubernetes.io/zone with maxSkew: 1"
+                    + " and DoNotSchedule.",
             "https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/",
             "ZoneOutageScenario");
 
@@ -24,16 +26,25 @@ record ZoneTakesMajority() implements Rule {
     @Override
     public void look(Manifests manifests, Findings findings) {
         var topology = manifests.topology();
-        for (var podController : manifests.podControllers()) {
-            podController.needsMajority().ifPresent(who -> {
-                var there = Math.min(podController.replicas(), podController.places(topology));
-                var lost = podController.mostInOneZone(topology);
-                if (2 * (there - lost) <= there) {
-                    findings.at(
-                            podController.object(),
-                            podController.name(),
-                            "one of " + topology.zones().size() + " zones can hold " + lost + " of " + there + ", and "
-                                    + who + " needs a majority");
+        var zones = Math.max(1, topology.zones().size());
+        for (var pods : manifests.podControllers()) {
+            pods.quorum().ifPresent(quorum -> {
+                var voters = Math.min(pods.replicas(), pods.places(topology)) + quorum.otherVoters();
+                var lost = pods.mostInOneZone(topology);
+                if (voters > 0 && 2 * (voters - lost) <= voters) {
+                    // Otherwise it is only the worst case.
+                    var unavoidable = 2 * ((voters + zones - 1) / zones) >= voters;
+                    findings.counting(pods)
+                            .onTopology(unavoidable && voters > 2)
+                            .atMost(Severity.WARNING, !unavoidable || zones != 2)
+                            .atMost(Severity.INFO, !unavoidable && Placement.keepsApart(pods, Zone.LABEL))
+                            .at(
+                                    pods.object(),
+                                    pods.name(),
+                                    (unavoidable
+                                                    ? "one zone holds at least " + (voters + zones - 1) / zones
+                                                    : "one zone can hold " + lost)
+                                            + " of " + voters + " members, and " + quorum.name() + " needs a majority");
                 }
             });
         }

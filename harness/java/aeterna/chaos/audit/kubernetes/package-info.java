@@ -1,5 +1,5 @@
 /**
- * Rules about Kubernetes' own objects: places for pods, budgets, selectors, probes, scaling. A new one is a class here and a line in
- * {@link aeterna.chaos.audit.kubernetes.KubernetesRules}.
+ * Audit rules for Kubernetes' own objects: scheduling, PodDisruptionBudgets, quorums, probes, rollouts, autoscaling and networking. A new
+ * rule is a class in this package and a line in {@link aeterna.chaos.audit.kubernetes.KubernetesRules}.
  */
 package aeterna.chaos.audit.kubernetes;

@@ -5,15 +5,17 @@ import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
+import java.util.Optional;
 import java.util.Set;
 
-/** Commits that the primary acknowledges before any standby has them. */
+/** A CloudNativePG cluster that acknowledges commits before a standby has them. */
 record AcknowledgedAlone() implements Rule {
     private static final About ABOUT = new About(
             "acknowledged-alone",
             Severity.WARNING,
-            "A failover loses the latest writes, although clients were told that they are safe.",
-            "Let one standby confirm each commit: postgresql.synchronous with method any and number 1.",
+            "A failover can lose the latest writes, although clients saw them succeed.",
+            "Run three instances in three zones, and let one standby confirm each commit: postgresql.synchronous with"
+                    + " method: any and number: 1.",
             PostgresCluster.DOCS + "replication/#synchronous-replication",
             "PostgresPrimaryLossScenario");
 
@@ -34,13 +36,20 @@ record AcknowledgedAlone() implements Rule {
                     findings.at(
                             cluster.place("postgresql"),
                             cluster.id(),
-                            "no standby confirms a commit before the client hears of it",
-                            "spec: {postgresql: {synchronous: {method: any, number: 1, failoverQuorum: true}}}");
+                            "replication is asynchronous",
+                            Optional.of(
+                                            "spec: {postgresql: {synchronous: {method: any, number: 1, failoverQuorum: true}"
+                                                    + (cluster.parameter("wal_receiver_timeout")
+                                                                    .isEmpty()
+                                                            ? ", parameters: {wal_receiver_timeout: 60s}"
+                                                            : "")
+                                                    + "}}")
+                                    .filter(patch -> cluster.canAffordConfirmation(manifests)));
                 } else if (commit.isPresent()) {
                     findings.at(
                             cluster.place("postgresql", "parameters", "synchronous_commit"),
                             cluster.id(),
-                            "synchronous_commit is " + commit.get() + ", so that commits do not wait for the standbys",
+                            "synchronous_commit is " + commit.get() + ", so commits do not wait for a standby",
                             "spec: {postgresql: {parameters: {synchronous_commit: \"on\"}}}");
                 }
             }

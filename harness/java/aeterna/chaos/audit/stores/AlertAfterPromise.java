@@ -8,14 +8,13 @@ import aeterna.chaos.audit.Severity;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** An urgent alert that waits longer than the failure may last. */
+/** An urgent availability alert whose for duration is longer than 30 seconds. */
 record AlertAfterPromise() implements Rule {
     private static final About ABOUT = new About(
             "alert-after-promise",
             Severity.INFO,
-            "Users wait for minutes before the alert tells of an outage that was promised to end within 30 s.",
-            "Let for be as long as the service may be away, 30s, or mark the alert as less urgent with severity:"
-                    + " warning.",
+            "The alert fires only after the outage has exceeded a recovery time of 30 s.",
+            "Set for to 30s or less, or lower the alert's severity to warning.",
             "https://prometheus.io/docs/prometheus/latest/configuration/alerting_rules/",
             "AlertsFireScenario");
 
@@ -39,8 +38,8 @@ record AlertAfterPromise() implements Rule {
                 findings.at(
                         rule.written().get("for"),
                         rule.name(),
-                        "it fires " + waits + " after the failure began, and " + PostgresCluster.PROMISED
-                                + " s are promised");
+                        "the alert fires " + waits + " after the failure begins, and the recovery target is "
+                                + PostgresCluster.PROMISED + " s");
             }
         }
     }

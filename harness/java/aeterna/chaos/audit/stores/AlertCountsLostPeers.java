@@ -7,13 +7,13 @@ import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import java.util.regex.Pattern;
 
-/** An alert that waits for a number to fall which never does. */
+/** An alert that waits for Qdrant's cluster_peers_total to fall. */
 record AlertCountsLostPeers() implements Rule {
     private static final About ABOUT = new About(
             "alert-counts-lost-peers",
-            Severity.ERROR,
-            "Peers can be lost one after the other, and the alert stays silent.",
-            "Count who answers: sum(up{job=\"qdrant\"}) < 3; or ask for collection_dead_replicas > 0.",
+            Severity.WARNING,
+            "Peers can fail one after another without an alert.",
+            "Count the peers that respond, with sum(up{job=\"qdrant\"}) < 3, or alert on collection_dead_replicas > 0.",
             "https://qdrant.tech/documentation/guides/monitoring/",
             "QdrantPeerLossScenario");
 
@@ -31,7 +31,7 @@ record AlertCountsLostPeers() implements Rule {
                 findings.at(
                         rule.place(),
                         rule.name(),
-                        "cluster_peers_total counts the peers that were ever taken in, and stays when they are lost");
+                        "cluster_peers_total counts all members, including those that are down");
             }
         }
     }

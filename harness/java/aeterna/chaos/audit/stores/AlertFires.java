@@ -7,13 +7,13 @@ import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import java.util.regex.Pattern;
 
-/** Alerts that ask how fast a gauge grows, as if it were a counter. */
+/** An alert on a low rate() of a gauge. */
 record AlertFires() implements Rule {
     private static final About ABOUT = new About(
             "alert-fires",
-            Severity.ERROR,
-            "The alert fires although nothing is wrong, until all alerts are ignored.",
-            "Compare the gauge itself, or its trend with deriv() or predict_linear(); rate() is for counters.",
+            Severity.WARNING,
+            "The alert fires although nothing is wrong, which teaches people to ignore alerts.",
+            "Compare the gauge itself, or use deriv() or predict_linear(). Use rate() only for counters.",
             "https://prometheus.io/docs/prometheus/latest/querying/functions/#rate",
             "AlertsFireScenario");
 
@@ -34,7 +34,7 @@ record AlertFires() implements Rule {
                 findings.at(
                         rule.place(),
                         rule.name(),
-                        rate.group(1) + "() of " + rate.group(2) + ", which is no counter, is 0 while nothing happens");
+                        rate.group(2) + " is a gauge, so its " + rate.group(1) + "() is 0 while it does not change");
             }
         }
     }

@@ -6,15 +6,18 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.yaml.Yaml;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
-/** Alerts over metrics that no exporter has. */
+/** An alert on a metric that its exporter does not have. */
 record AlertNeverFires() implements Rule {
     private static final About ABOUT = new About(
             "alert-never-fires",
-            Severity.ERROR,
-            "The failure that the alert is for goes unnoticed.",
-            "Ask for a metric that there is; the exporter's documentation lists them.",
+            Severity.WARNING,
+            "The failure that the alert is meant for goes unnoticed.",
+            "Use a metric from the exporter's documentation.",
             "https://prometheus.io/docs/prometheus/latest/querying/basics/",
             "AlertsFireScenario");
 
@@ -26,27 +29,35 @@ record AlertNeverFires() implements Rule {
     @Override
     public void look(Manifests manifests, Findings findings) {
         var clusters = PostgresCluster.of(manifests);
-        var qdrant = QdrantPeers.of(manifests);
+        var prefixes = QdrantPeers.of(manifests).stream()
+                .map(peers -> peers.setting("service", "metrics_prefix")
+                        .flatMap(Yaml::textAt)
+                        .orElse(""))
+                .collect(Collectors.toSet());
+        var isMissing = new HashMap<String, Boolean>();
         for (var rule : AlertingRule.of(manifests)) {
             var missing = rule.metrics().stream()
-                    .filter(metric -> (ExportedMetrics.isMissing(metric)
-                                    && clusters.stream().noneMatch(cluster -> cluster.mayQuery(manifests, metric)))
-                            || isMissing(qdrant, metric))
+                    .filter(name -> isMissing.computeIfAbsent(
+                            name,
+                            metric -> (ExportedMetrics.isMissing(metric)
+                                            && clusters.stream()
+                                                    .noneMatch(cluster -> cluster.mayQuery(manifests, metric)))
+                                    || isMissingInQdrant(prefixes, metric)))
                     .toList();
             if (!missing.isEmpty()) {
-                findings.at(rule.place(), rule.name(), "no exporter has " + String.join(" or ", missing));
+                // An alert can name the same metric as several exporter versions spell it.
+                findings.unless(Optional.of("another alternative of the expression may fire")
+                                .filter(doubt -> rule.line().contains(" or ")
+                                        && missing.size() < rule.metrics().size()))
+                        .at(rule.place(), rule.name(), "no known exporter has " + String.join(" or ", missing));
             }
         }
     }
 
-    /** Qdrant's metrics begin with what it is told to begin them with, and that is nothing unless it is told. */
-    private static boolean isMissing(List<QdrantPeers> qdrant, String metric) {
+    /** Qdrant's metrics have no prefix unless one is configured. */
+    private static boolean isMissingInQdrant(Set<String> prefixes, String metric) {
         return metric.startsWith("qdrant_")
-                && !qdrant.isEmpty()
-                && qdrant.stream()
-                        .allMatch(peers -> peers.setting("service", "metrics_prefix")
-                                .flatMap(Yaml::textAt)
-                                .filter(prefix -> !prefix.isEmpty() && metric.startsWith(prefix))
-                                .isEmpty());
+                && !prefixes.isEmpty()
+                && prefixes.stream().noneMatch(prefix -> !prefix.isEmpty() && metric.startsWith(prefix));
     }
 }

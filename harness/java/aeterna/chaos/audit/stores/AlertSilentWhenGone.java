@@ -6,17 +6,19 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/** An alert that compares a number which is no longer there when all is lost. */
+/** An alert on a replica count that does not fire when the series is absent. */
 record AlertSilentWhenGone() implements Rule {
     private static final About ABOUT = new About(
             "alert-silent-when-gone",
             Severity.INFO,
-            "When the workload is deleted, renamed or never made, no alert says so.",
-            "Add what a missing series counts for: (… or on() vector(0)) < 3.",
+            "No alert fires when the workload is deleted, renamed or never created.",
+            "Give the missing series a value: (... or on() vector(0)) < 3.",
             "https://prometheus.io/docs/prometheus/latest/querying/operators/#vector-matching",
             "AlertsFireScenario");
 
+    private static final Pattern ABSENT = Pattern.compile("absent\\(\\s*(\\w+)");
     private static final Pattern FALLS =
             Pattern.compile("(kube_\\w+_replicas_(?:available|ready))\\s*(?:\\{[^}]*})?\\s*<=?\\s*(\\d+)");
 
@@ -28,15 +30,18 @@ record AlertSilentWhenGone() implements Rule {
     @Override
     public void look(Manifests manifests, Findings findings) {
         var rules = AlertingRule.of(manifests);
+        var guarded = rules.stream()
+                .flatMap(rule -> ABSENT.matcher(rule.line()).results())
+                .map(absent -> absent.group(1))
+                .collect(Collectors.toSet());
         for (var rule : rules) {
             var falls = FALLS.matcher(rule.line());
-            if (falls.matches()
-                    && rules.stream().noneMatch(other -> other.line().contains("absent(" + falls.group(1)))) {
+            if (falls.matches() && !guarded.contains(falls.group(1))) {
                 findings.at(
                         rule.place(),
                         rule.name(),
-                        "without a series of " + falls.group(1) + " there is nothing that could be below "
-                                + falls.group(2));
+                        "if the series " + falls.group(1) + " is absent, the comparison with " + falls.group(2)
+                                + " returns nothing");
             }
         }
     }

@@ -22,6 +22,14 @@ record AlertingRule(Yaml written, String name, String expression) {
 
     /** Those of PrometheusRule objects, of rule files in ConfigMaps, and of values for a chart. */
     static List<AlertingRule> of(Manifests manifests) {
+        return manifests
+                .once(AlertingRules.class, any -> new AlertingRules(read(manifests)))
+                .rules();
+    }
+
+    private record AlertingRules(List<AlertingRule> rules) {}
+
+    private static List<AlertingRule> read(Manifests manifests) {
         var objects = manifests.ofKind("monitoring.coreos.com", "PrometheusRule").stream()
                 .flatMap(object -> object.at("spec").stream());
         var files = ConfigTexts.of(manifests).stream().flatMap(text -> ConfigTexts.documents(text, "alert:").stream());

@@ -6,13 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** An Alertmanager that passes nothing on. */
+/** An Alertmanager configuration in which no receiver sends notifications. */
 record AlertmanagerSilent() implements Rule {
     private static final About ABOUT = new About(
             "alertmanager-silent",
             Severity.INFO,
-            "Alerts fire, and no person is told.",
-            "Give a receiver a way to tell: email_configs, webhook_configs, pagerduty_configs and others.",
+            "Alerts fire, but no person is notified.",
+            "Add an integration to a receiver, such as email_configs, webhook_configs or pagerduty_configs.",
             "https://prometheus.io/docs/alerting/latest/configuration/#receiver");
 
     @Override
@@ -29,7 +29,7 @@ record AlertmanagerSilent() implements Rule {
                             .noneMatch(receiver -> receiver.isMapping()
                                     && receiver.map().keySet().stream().anyMatch(key -> key.endsWith("_configs"))))
                     .forEach(receivers -> findings.at(
-                            text, "Alertmanager", "none of its " + receivers.size() + " receivers tells anyone"));
+                            text, "Alertmanager", "none of the " + receivers.size() + " receivers has an integration"));
         }
     }
 }

@@ -6,13 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** Alerting rules whose alerts are sent nowhere. */
+/** A Prometheus configuration with rule files but without an Alertmanager. */
 record AlertsNotSent() implements Rule {
     private static final About ABOUT = new About(
             "alerts-not-sent",
             Severity.WARNING,
-            "Alerts fire, and are seen only on Prometheus' own page.",
-            "Name the Alertmanager under alerting.alertmanagers.",
+            "Alerts are visible only in the Prometheus UI.",
+            "Add the Alertmanager under alerting.alertmanagers.",
             "https://prometheus.io/docs/prometheus/latest/configuration/configuration/#alertmanager_config",
             "AlertsFireScenario");
 
@@ -27,7 +27,8 @@ record AlertsNotSent() implements Rule {
             ConfigTexts.documents(text, "scrape_configs:").stream()
                     .filter(file -> !file.listAt("rule_files").isEmpty())
                     .filter(file -> file.listAt("alerting", "alertmanagers").isEmpty())
-                    .forEach(file -> findings.at(text, "Prometheus", "it has rules, and knows no Alertmanager"));
+                    .forEach(file ->
+                            findings.at(text, "Prometheus", "rule_files is set, and no Alertmanager is configured"));
         }
     }
 }

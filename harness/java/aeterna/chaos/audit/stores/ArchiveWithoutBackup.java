@@ -5,15 +5,16 @@ import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
+import aeterna.chaos.audit.YamlText;
 import aeterna.chaos.yaml.Yaml;
 import java.util.Optional;
 
-/** An archive of changes, and no backup to which they could be applied. */
+/** A CloudNativePG cluster with WAL archiving but without a ScheduledBackup. */
 record ArchiveWithoutBackup() implements Rule {
     private static final About ABOUT = new About(
             "archive-without-backup",
             Severity.WARNING,
-            "When the database is lost or spoilt, nothing can be restored.",
+            "WAL cannot be restored without a base backup, so a lost or corrupted database cannot be recovered.",
             "Add a ScheduledBackup for the cluster.",
             PostgresCluster.DOCS + "backup/#scheduled-backups",
             "BackupRestoreScenario");
@@ -26,25 +27,32 @@ record ArchiveWithoutBackup() implements Rule {
     @Override
     public void look(Manifests manifests, Findings findings) {
         for (var cluster : PostgresCluster.of(manifests)) {
-            var backups = manifests.ofKind(PostgresCluster.GROUP, "ScheduledBackup").stream()
-                    .filter(cluster::isNamedBy);
+            var backups = cluster.users(manifests, "ScheduledBackup");
             archive(cluster)
                     .filter(archive -> backups.findAny().isEmpty())
                     .ifPresent(archive -> findings.at(
                             archive,
                             cluster.id(),
-                            "its changes are archived, and no ScheduledBackup is for it",
-                            """
-                            apiVersion: postgresql.cnpg.io/v1
-                            kind: ScheduledBackup
-                            metadata: {name: %1$s}
-                            spec:
-                              schedule: "0 0 2 * * *"
-                              cluster: {name: %1$s}
-                              method: plugin
-                              pluginConfiguration: {name: barman-cloud.cloudnative-pg.io}
-                            """.formatted(cluster.name())));
+                            "WAL is archived, but no ScheduledBackup refers to this cluster",
+                            archive.textAt("name").map(plugin -> patch(cluster, plugin))));
         }
+    }
+
+    private static String patch(PostgresCluster cluster, String plugin) {
+        var namespace = Manifests.namespace(cluster.object());
+        return """
+apiVersion: postgresql.cnpg.io/v1
+kind: ScheduledBackup
+metadata: {name: %1$s%2$s}
+spec:
+  schedule: "0 0 2 * * *"
+  cluster: {name: %1$s}
+  method: plugin
+  pluginConfiguration: {name: %3$s}
+""".formatted(
+                        YamlText.of(cluster.name()),
+                        namespace.isEmpty() ? "" : ", namespace: " + YamlText.of(namespace),
+                        YamlText.of(plugin));
     }
 
     private static Optional<Yaml> archive(PostgresCluster cluster) {

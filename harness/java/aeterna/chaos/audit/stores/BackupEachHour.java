@@ -5,16 +5,16 @@ import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
+import aeterna.chaos.audit.YamlText;
 import aeterna.chaos.yaml.Yaml;
 
-/** A schedule of five fields where the operator reads six. */
+/** A ScheduledBackup with a five-field schedule, although CloudNativePG reads six fields. */
 record BackupEachHour() implements Rule {
     private static final About ABOUT = new About(
             "backup-each-hour",
-            Severity.ERROR,
-            "Backups are taken each hour, minute or second instead of at the hour that was meant; they cost disk and"
-                    + " storage.",
-            "Begin with a field for seconds: 0 0 2 * * * is 02:00 each day.",
+            Severity.WARNING,
+            "Backups run every hour, minute or second instead of at the intended time, which costs I/O and storage.",
+            "Start the schedule with a field for seconds: 0 0 2 * * * is 02:00 every day.",
             PostgresCluster.DOCS + "backup/#scheduled-backups");
 
     @Override
@@ -37,7 +37,7 @@ record BackupEachHour() implements Rule {
                     id,
                     "'" + String.join(" ", fields) + "' is read as second " + fields[0] + ", minute " + fields[1]
                             + ", hour " + fields[2],
-                    "spec: {schedule: \"0 " + String.join(" ", fields) + "\"}");
+                    "spec: {schedule: " + YamlText.of("0 " + String.join(" ", fields)) + "}");
         }
     }
 }

@@ -3,22 +3,20 @@ package aeterna.chaos.audit.stores;
 import aeterna.chaos.audit.About;
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
-import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A client that knows one pod of a store by name. */
+/** A client that is configured with the address of one pod of a StatefulSet. */
 record BoundToOnePod() implements Rule {
     private static final About ABOUT = new About(
             "bound-to-one-pod",
             Severity.WARNING,
-            "When that pod is away or no longer the primary, the client fails although the others could serve it.",
-            "Name the Service that leads to whichever pod can serve.",
+            "When that pod is down or no longer the primary, the client fails although other pods could serve it.",
+            "Use the Service that routes to a pod which can serve.",
             "https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#stable-network-id");
 
     /** The host name of a StatefulSet's pod, whose first group is the name of the set. */
@@ -31,21 +29,25 @@ record BoundToOnePod() implements Rule {
 
     @Override
     public void look(Manifests manifests, Findings findings) {
-        var sets = manifests.podControllers().stream()
-                .filter(pods -> pods.kind().equals("StatefulSet") && pods.replicas() > 1)
-                .collect(Collectors.groupingBy(PodController::name));
+
         for (var client : manifests.podControllers()) {
+            // A new member of a quorum needs one address only to join, and a Job may be meant for one pod.
+            if (client.quorum().isPresent() || client.isJob() || client.isHookOutsideService()) {
+                continue;
+            }
             client.containers().stream()
                     .flatMap(container -> container.listAt("env").stream())
                     .flatMap(variable -> variable.at("value").stream())
                     .forEach(value -> namedOnce(value.textAt().orElse(""))
-                            .flatMap(name -> sets.getOrDefault(name, List.of()).stream())
+                            .flatMap(name -> manifests.podControllersNamed(name, Manifests.namespace(client.object())))
                             .filter(set -> !set.name().equals(client.name())
-                                    && Manifests.shareNamespace(set.object(), client.object()))
+                                    && set.kind().equals("StatefulSet")
+                                    && set.replicas() > 1)
                             .forEach(set -> findings.at(
                                     value,
                                     client.id(),
-                                    "it knows one of the " + set.replicas() + " pods of " + set.name() + " alone")));
+                                    "the variable names only one of the " + set.replicas() + " pods of "
+                                            + set.name())));
         }
     }
 

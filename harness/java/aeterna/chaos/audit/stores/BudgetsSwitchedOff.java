@@ -5,14 +5,15 @@ import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
+import java.util.Optional;
 
-/** A database without the budgets that the operator would make. */
+/** A CloudNativePG cluster with enablePDB: false and no PodDisruptionBudget of its own. */
 record BudgetsSwitchedOff() implements Rule {
     private static final About ABOUT = new About(
             "budgets-switched-off",
             Severity.WARNING,
-            "Draining nodes may take away the primary and its standbys at once.",
-            "Leave enablePDB on: the operator's budgets let the primary go only after another one has taken over.",
+            "Node drains can evict the primary and its standbys at once.",
+            "Keep enablePDB on. The operator's PDBs allow the primary's eviction only after a switchover.",
             PostgresCluster.DOCS + "kubernetes_upgrade/#pod-disruption-budgets",
             "ZoneDrainScenario");
 
@@ -27,17 +28,18 @@ record BudgetsSwitchedOff() implements Rule {
             var off = cluster.spec()
                     .at("enablePDB")
                     .filter(on -> on.textAt().filter("false"::equals).isPresent());
-            var own = manifests.objects().stream()
-                    .filter(object -> Manifests.kind(object).equals("PodDisruptionBudget"))
-                    .anyMatch(budget -> cluster.name()
-                            .equals(budget.textsAt("spec", "selector", "matchLabels")
-                                    .get("cnpg.io/cluster")));
+            var own = cluster.pods(manifests)
+                    .filter(pods ->
+                            !manifests.selecting("PodDisruptionBudget", pods).isEmpty())
+                    .isPresent();
             if (off.isPresent() && cluster.instances() > 1 && !own) {
                 findings.at(
                         off.get(),
                         cluster.id(),
-                        "no budget keeps any of its " + cluster.instances() + " instances",
-                        "spec: {enablePDB: true}");
+                        "no PDB protects the " + cluster.instances() + " instances",
+                        Optional.of("spec: {enablePDB: true}")
+                                // With two zones, the operator's PDBs can block the drain of a zone.
+                                .filter(patch -> manifests.topology().zones().size() != 2));
             }
         }
     }

@@ -6,14 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** A cache that keeps nothing on disk. */
+/** A Dragonfly cache without snapshots. */
 record CacheForgets() implements Rule {
     private static final About ABOUT = new About(
             "cache-forgets",
             Severity.INFO,
-            "When all instances restart, such as after a power cut, the cache begins empty: sessions and locks are"
-                    + " gone.",
-            "Let it take snapshots: spec.snapshot with a cron and a persistentVolumeClaimSpec or an S3 dir.",
+            "If all instances restart, for example after a power failure, the cache starts empty. Sessions and locks are lost.",
+            "Configure spec.snapshot with a cron schedule and a persistentVolumeClaimSpec or an S3 directory.",
             "https://www.dragonflydb.io/docs/managing-dragonfly/operator/snapshot-pvc");
 
     private static final String PATCH = """
@@ -32,7 +31,7 @@ record CacheForgets() implements Rule {
     public void look(Manifests manifests, Findings findings) {
         for (var cache : manifests.ofKind("dragonflydb.io", "Dragonfly")) {
             if (cache.at("spec", "snapshot").isEmpty()) {
-                findings.at(cache, Manifests.id(cache), "it takes no snapshots", PATCH);
+                findings.at(cache, Manifests.id(cache), "no snapshots are configured", PATCH);
             }
         }
     }

@@ -7,15 +7,16 @@ import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
+import java.util.Optional;
 
-/** A cache whose pods are kept on a node that is gone. */
+/** A replicated Dragonfly cache whose pods stay on a failed node for more than 30 seconds. */
 record CacheStaysOnLostNode() implements Rule {
     private static final About ABOUT = new About(
             "cache-stays-on-lost-node",
             Severity.ERROR,
-            "When the node of the cache's primary is lost, the cache is away for minutes, or until the node is back.",
-            "Tolerate node.kubernetes.io/unreachable and not-ready for a few seconds only: the operator fails over"
-                    + " when the pod is deleted.",
+            "When the primary's node fails, the cache is down for minutes, or until the node returns.",
+            "Tolerate node.kubernetes.io/unreachable and not-ready for only a few seconds. The operator fails over when"
+                    + " the pod is deleted.",
             "https://github.com/dragonflydb/dragonfly-operator/issues/302",
             "CachePrimaryLossScenario");
 
@@ -27,7 +28,7 @@ record CacheStaysOnLostNode() implements Rule {
     private static final List<String> TAINTS =
             List.of("node.kubernetes.io/unreachable", "node.kubernetes.io/not-ready");
 
-    private static final String PATCH = """
+    static final String PATCH = """
         spec:
           tolerations:
             - {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 5}
@@ -50,10 +51,14 @@ record CacheStaysOnLostNode() implements Rule {
                 findings.at(
                         cache.at("spec", "tolerations").orElse(cache),
                         Manifests.id(cache),
-                        "its primary stays on a lost node "
-                                + (stays == FOR_EVER ? "until that is back" : "for " + stays + " s")
-                                + ", and no replica takes over before",
-                        PATCH);
+                        "the primary stays on a failed node "
+                                + (stays == FOR_EVER ? "until the node returns" : "for " + stays + " s")
+                                + ", and no replica takes over before that",
+                        Optional.of(PATCH)
+                                // The patch replaces the whole list.
+                                .filter(patch -> cache.listAt("spec", "tolerations").stream()
+                                        .allMatch(toleration -> TAINTS.contains(
+                                                toleration.textAt("key").orElse("")))));
             }
         }
     }

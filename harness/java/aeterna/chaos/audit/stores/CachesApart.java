@@ -7,23 +7,23 @@ import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.yaml.Yaml;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Caches behind one Service that do not know each other. */
+/** Several Redis, Valkey, KeyDB or Dragonfly pods behind one Service without replication. */
 record CachesApart() implements Rule {
     private static final About ABOUT = new About(
             "caches-apart",
             Severity.ERROR,
-            "What one connection writes the next may miss: sessions, locks and tokens come and go by chance.",
-            "Make one a replica of the other and let the Service lead to the primary alone, as Dragonfly's operator or"
-                    + " Sentinel do.",
+            "Each connection sees the data of one instance only, so sessions, locks and tokens appear and disappear at random.",
+            "Configure replication and route the Service to the primary only, as Sentinel and the Dragonfly operator do.",
             "https://www.dragonflydb.io/docs/managing-dragonfly/high-availability",
             "CachePrimaryLossScenario");
 
     private static final Pattern IMAGE = Pattern.compile("(^|/)(dragonfly|redis|valkey|keydb)([:@]|$)");
     private static final Pattern TOGETHER =
-            Pattern.compile("(?i)replicaof|slaveof|replication_mode|cluster-enabled yes|sentinel");
+            Pattern.compile("(?i)replicaof|slaveof|replication_mode|cluster[-_](enabled|mode)|sentinel|active-replica");
 
     @Override
     public About about() {
@@ -34,22 +34,28 @@ record CachesApart() implements Rule {
     public void look(Manifests manifests, Findings findings) {
         for (var pods : manifests.podControllers()) {
             if (pods.replicas() > 1
+                    && pods.isLongRunning()
                     && pods.containers().stream().anyMatch(CachesApart::isCache)
-                    && !replicates(manifests, pods)) {
+                    && !replicates(pods)) {
                 manifests.selecting("Service", pods).stream()
                         .filter(service -> service.textAt("spec", "clusterIP")
                                 .filter("None"::equals)
                                 .isEmpty())
-                        // Without a label by which an operator chooses one of them.
+                        .filter(service -> leadsToCache(service, pods))
+                        // An operator may choose the primary by a label.
+
                         .filter(service -> pods.labels()
                                 .entrySet()
                                 .containsAll(service.textsAt("spec", "selector").entrySet()))
                         .findFirst()
-                        .ifPresent(service -> findings.at(
-                                pods.object().at("spec", "replicas").orElse(pods.object()),
-                                pods.id(),
-                                "Service " + Manifests.name(service) + " leads to " + pods.replicas()
-                                        + " caches, and nothing makes them replicas of one"));
+                        .ifPresent(service -> findings.counting(pods)
+                                .unless(pods.config().doubt())
+                                .unless(script(pods))
+                                .at(
+                                        pods.object().at("spec", "replicas").orElse(pods.object()),
+                                        pods.id(),
+                                        "Service " + Manifests.name(service) + " balances over " + pods.replicas()
+                                                + " caches that are not configured to replicate"));
             }
         }
     }
@@ -61,10 +67,30 @@ record CachesApart() implements Rule {
                 .isPresent();
     }
 
-    private static boolean replicates(Manifests manifests, PodController pods) {
-        return Stream.concat(
-                        Stream.of(pods.pod().words()),
-                        ConfigTexts.of(manifests, pods).stream().flatMap(text -> text.textAt().stream()))
-                .anyMatch(text -> TOGETHER.matcher(text).find());
+    private static boolean replicates(PodController pods) {
+        return TOGETHER.matcher(pods.pod().words()).find() || pods.config().contains(TOGETHER);
+    }
+
+    /** False for a cache that is a sidecar of the application behind the Service. */
+    private static boolean leadsToCache(Yaml service, PodController pods) {
+        var ports = Stream.concat(
+                        Stream.of("6379"),
+                        pods.containers().stream()
+                                .filter(CachesApart::isCache)
+                                .flatMap(container -> container.at("ports").stream())
+                                .flatMap(declared -> declared.words().lines()))
+                .toList();
+        return service.listAt("spec", "ports").stream()
+                .flatMap(port -> port.textAt("targetPort").or(() -> port.textAt("port")).stream())
+                .anyMatch(ports::contains);
+    }
+
+    private static Optional<String> script(PodController pods) {
+        return pods.containers().stream()
+                .filter(CachesApart::isCache)
+                .flatMap(container -> container.at("command").stream())
+                .filter(command -> command.words().contains(".sh"))
+                .findFirst()
+                .map(command -> "a start script may set up replication");
     }
 }

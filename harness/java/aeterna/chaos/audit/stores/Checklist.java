@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The checklist with which the HA page ends, answered from manifests as far as they can tell. */
+/** Answers the checklist of Aeterna's HA requirements, as far as manifests can. */
 public final class Checklist {
     /** What may be drained and comes back elsewhere. */
     private static final Set<String> WORKLOADS = Set.of("Deployment", "StatefulSet");
@@ -30,7 +30,7 @@ public final class Checklist {
                 .toList();
     }
 
-    /** Its ten items, in the page's order. */
+    /** The ten items, in their original order. */
     public static List<ChecklistItem> of(Manifests manifests) {
         var checklist = new Checklist(manifests);
         return List.of(
@@ -45,7 +45,7 @@ public final class Checklist {
                 checklist.alerts(),
                 ChecklistItem.unknown(
                         "Load testing confirms HA under failure scenarios",
-                        "no manifest says how failures and load add up",
+                        "manifests do not show the behavior under load and failure",
                         "LoadUnderFailureScenario"));
     }
 
@@ -72,11 +72,11 @@ public final class Checklist {
                 .toList();
         return ChecklistItem.unknown(
                 "Storage class supports replication",
-                "volumes are of "
+                "the volumes use "
                         + (classes.isEmpty()
-                                ? "the cluster's default class"
-                                : "the class " + String.join(", ", classes))
-                        + "; whether they outlive a zone only its loss tells",
+                                ? "the default StorageClass"
+                                : "the StorageClass " + String.join(", ", classes))
+                        + "; only a zone outage shows whether they survive it",
                 "ZoneOutageScenario");
     }
 
@@ -92,7 +92,7 @@ public final class Checklist {
         return ChecklistItem.known(
                 "All component replicaCounts ≥ minimum (Aeterna: 3, PostgreSQL: 3, Qdrant: 3)",
                 few.isEmpty(),
-                few.isEmpty() ? "each can have 3 pods or more" : String.join(", ", few));
+                few.isEmpty() ? "each component can run at least 3 pods" : String.join(", ", few));
     }
 
     /** How many pods there is room for, when it is too few. */
@@ -102,24 +102,22 @@ public final class Checklist {
                 .mapToInt(pods -> Math.min(pods.replicas(), pods.places(manifests.topology())))
                 .max()
                 .orElse(0);
-        return there < LEAST ? Optional.of(component + " can have " + there) : Optional.empty();
+        return there < LEAST ? Optional.of(component + " can run only " + there) : Optional.empty();
     }
 
     private ChecklistItem budgets() {
         return forAll(
                 "PDB policies configured for all components",
                 pods -> manifests.selecting("PodDisruptionBudget", pods).size() == 1,
-                "without a budget, or under several: ");
+                "no PDB, or more than one: ");
     }
 
     private ChecklistItem antiAffinity() {
         return forAll(
                 "Anti-affinity rules deployed",
                 pods -> !pods.pod().listAt("topologySpreadConstraints").isEmpty()
-                        || pods.neighbours().stream().anyMatch(selector -> selector.selects(pods))
-                        // CloudNativePG prefers different nodes unless it is told not to.
-                        || "instance".equals(pods.labels().get("cnpg.io/podRole")),
-                "free to share a node or a zone: ");
+                        || pods.neighbours().stream().anyMatch(selector -> selector.selects(pods)),
+                "pods can share a node or a zone: ");
     }
 
     private ChecklistItem forAll(String text, Predicate<PodController> isSo, String otherwise) {
@@ -156,9 +154,9 @@ public final class Checklist {
                 .findFirst()
                 .map(autoscaler -> ChecklistItem.unknown(
                         text,
-                        Manifests.id(autoscaler) + " is there; whether it scales in time only load tells",
+                        Manifests.id(autoscaler) + " exists; only a load test shows whether it scales in time",
                         "HpaUnderLoadScenario"))
-                .orElseGet(() -> ChecklistItem.known(text, false, "there is none"));
+                .orElseGet(() -> ChecklistItem.known(text, false, "there is no HorizontalPodAutoscaler"));
     }
 
     private ChecklistItem backups() {
@@ -170,7 +168,7 @@ public final class Checklist {
                 .findFirst()
                 .map(backup -> ChecklistItem.unknown(
                         text,
-                        Manifests.id(backup) + " takes backups; what they are worth only a restore tells",
+                        Manifests.id(backup) + " takes backups; only a restore validates them",
                         "BackupRestoreScenario"))
                 .orElseGet(() -> ChecklistItem.known(text, false, "no backup is scheduled"));
     }
@@ -191,7 +189,6 @@ public final class Checklist {
         return ChecklistItem.known(
                 "Monitoring and alerting configured",
                 rules > 0 && useless.isEmpty(),
-                rules + " alerts"
-                        + (useless.isEmpty() ? "" : ", and these cannot do their work: " + String.join(", ", useless)));
+                rules + " alerts" + (useless.isEmpty() ? "" : "; these do not work: " + String.join(", ", useless)));
     }
 }

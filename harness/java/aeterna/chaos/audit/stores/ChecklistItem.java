@@ -4,11 +4,11 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * One line of the HA page's checklist, answered.
+ * One answered item of the checklist in Aeterna's HA requirements.
  *
- * @param text the page's own
- * @param because what the answer rests on
- * @param scenario the one that tells where manifests cannot; empty otherwise
+ * @param text the item as the requirements word it
+ * @param because the reason for the answer
+ * @param scenario the scenario that answers it, if manifests cannot
  */
 public record ChecklistItem(String text, Standing standing, String because, Optional<String> scenario) {
     /** Whether it is so. */
@@ -17,7 +17,7 @@ public record ChecklistItem(String text, Standing standing, String because, Opti
         MET,
         /** The manifests say that it is not. */
         NOT_MET,
-        /** Only a running stack that is broken on purpose tells. */
+        /** Only an experiment on a running stack can answer it. */
         UNKNOWN;
 
         @Override

@@ -7,13 +7,13 @@ import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import java.util.stream.Stream;
 
-/** A pooler or backup for a cluster that is not there. */
+/** A Pooler or backup that refers to a CloudNativePG cluster which does not exist. */
 record ClusterNotThere() implements Rule {
     private static final About ABOUT = new About(
             "cluster-not-there",
             Severity.ERROR,
-            "The pooler leads to no database, and the backup is never taken.",
-            "Write the name that the Cluster has.",
+            "The pooler has no database, or the backup is never taken.",
+            "Use the name of the Cluster.",
             PostgresCluster.DOCS + "connection_pooling/");
 
     @Override
@@ -23,18 +23,23 @@ record ClusterNotThere() implements Rule {
 
     @Override
     public void look(Manifests manifests, Findings findings) {
-        var clusters = PostgresCluster.of(manifests);
+
         Stream.of("Pooler", "ScheduledBackup", "Backup")
                 .flatMap(kind -> manifests.ofKind(PostgresCluster.GROUP, kind).stream())
                 .filter(object -> object.at("spec", "cluster", "name").isPresent())
                 // Without any Cluster in its namespace these manifests are a part, and the Cluster is in another one.
-                .filter(object ->
-                        clusters.stream().anyMatch(cluster -> Manifests.shareNamespace(cluster.object(), object)))
-                .filter(object -> clusters.stream().noneMatch(cluster -> cluster.isNamedBy(object)))
-                .forEach(object -> findings.at(
-                        object.get("spec").get("cluster").get("name"),
-                        Manifests.id(object),
-                        "there is no Cluster "
-                                + object.textAt("spec", "cluster", "name").orElse("")));
+                .filter(object -> manifests
+                        .inNamespace(PostgresCluster.GROUP + " Cluster", Manifests.namespace(object))
+                        .findAny()
+                        .isPresent())
+                .filter(object -> PostgresCluster.usedBy(object, manifests).isEmpty())
+                .forEach(object -> findings.atMost(
+                                Severity.WARNING, !Manifests.kind(object).equals("Pooler"))
+                        .at(
+                                object.get("spec").get("cluster").get("name"),
+                                Manifests.id(object),
+                                "there is no Cluster "
+                                        + object.textAt("spec", "cluster", "name")
+                                                .orElse("")));
     }
 }

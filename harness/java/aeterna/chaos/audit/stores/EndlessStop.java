@@ -6,14 +6,14 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** A stop that may take half an hour. */
+/** A CloudNativePG cluster whose stopDelay or switchoverDelay is longer than five minutes. */
 record EndlessStop() implements Rule {
     private static final About ABOUT = new About(
             "endless-stop",
             Severity.WARNING,
-            "A primary that cannot stop, because it hangs or its archive is away, keeps its successor waiting for"
-                    + " minutes to an hour.",
-            "Set stopDelay to 30 and switchoverDelay to 10 to 60 s; what is stopped hard recovers from its log.",
+            "A primary that cannot shut down, because it hangs or its WAL archive is unreachable, delays its successor by up to that time.",
+            "Set stopDelay to 30 and switchoverDelay to between 10 and 60. A shutdown that takes longer becomes a crash"
+                    + " recovery, and some WAL may not be archived.",
             PostgresCluster.DOCS + "instance_manager/#shutdown-control",
             "PostgresPrimaryHungScenario");
 
@@ -34,7 +34,7 @@ record EndlessStop() implements Rule {
                 findings.at(
                         stop > MOST ? cluster.place("stopDelay") : cluster.place("switchoverDelay"),
                         cluster.id(),
-                        "a stop may take " + stop + " s (stopDelay), a switchover " + switchover
+                        "a shutdown can take " + stop + " s (stopDelay), and a switchover " + switchover
                                 + " s (switchoverDelay)",
                         "spec: {stopDelay: 30, switchoverDelay: 30}");
             }

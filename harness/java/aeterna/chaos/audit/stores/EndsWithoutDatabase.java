@@ -6,14 +6,14 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** Pods of Aeterna that do not wait for their database when they start. */
+/** Aeterna pods that do not wait for their database at startup. */
 record EndsWithoutDatabase() implements Rule {
     private static final About ABOUT = new About(
             "ends-without-database",
             Severity.INFO,
-            "A pod that starts while the database fails over ends at once, and after a few tries Kubernetes waits up"
-                    + " to 5 minutes for the next: it can be away long after the database is back.",
-            "Add an initContainer that waits until the database answers.",
+            "A pod that starts during a database failover exits. Kubernetes then delays its restart by up to 5 minutes,"
+                    + " long after the database is back.",
+            "Add an init container that waits until the database responds.",
             "https://github.com/kikokikok/aeterna/blob/main/cli/src/server/bootstrap.rs",
             "PostgresPrimaryLossScenario");
 
@@ -30,8 +30,8 @@ record EndsWithoutDatabase() implements Rule {
                             && pods.pod().listAt("initContainers").isEmpty()
                             && container.textAt("image").orElse("").contains("/aeterna:"))
                     .findFirst()
-                    .ifPresent(container ->
-                            findings.at(container, pods.id(), "it ends when PostgreSQL does not answer at its start"));
+                    .ifPresent(container -> findings.at(
+                            container, pods.id(), "the container exits if PostgreSQL does not respond at startup"));
         }
     }
 }

@@ -6,13 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** A failover that waits before it begins. */
+/** A CloudNativePG cluster with a failoverDelay above one second. */
 record FailoverDelayed() implements Rule {
     private static final About ABOUT = new About(
             "failover-delayed",
             Severity.WARNING,
-            "Each loss of the primary takes that much longer, whatever else is tuned.",
-            "Leave failoverDelay at 0 or 1 unless short losses of the network are more frequent than real ones.",
+            "Every failover takes this much longer, regardless of other settings.",
+            "Set failoverDelay to 0 or 1, unless short network interruptions are more frequent than real failures.",
             PostgresCluster.DOCS + "failover/#delayed-failover",
             "PostgresPrimaryLossScenario");
 
@@ -32,7 +32,7 @@ record FailoverDelayed() implements Rule {
                 findings.at(
                         cluster.place("failoverDelay"),
                         cluster.id(),
-                        "each failover begins " + delay + " s late",
+                        "each failover starts " + delay + " s late",
                         "spec: {failoverDelay: 0}");
             }
         }

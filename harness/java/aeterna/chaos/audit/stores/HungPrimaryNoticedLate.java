@@ -6,13 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** Probes that notice a hung primary too late for the promised failover. */
+/** CloudNativePG readiness probe settings that detect a hung primary too late for a failover within 30 seconds. */
 record HungPrimaryNoticedLate() implements Rule {
     private static final About ABOUT = new About(
             "hung-primary-noticed-late",
             Severity.INFO,
-            "A primary that hangs is replaced later than the 30 s that the HA page promises.",
-            "Probe more often: probes.readiness with periodSeconds 2, timeoutSeconds 2 and failureThreshold 3.",
+            "Replacing a primary that hangs takes longer than 30 s.",
+            "Probe more often: set probes.readiness to periodSeconds: 2, timeoutSeconds: 2 and failureThreshold: 3.",
             PostgresCluster.DOCS + "instance_manager/#readiness-probe",
             "PostgresPrimaryHungScenario");
 
@@ -33,8 +33,8 @@ record HungPrimaryNoticedLate() implements Rule {
                 findings.at(
                         cluster.place("probes", "readiness"),
                         cluster.id(),
-                        "a primary that hangs is noticed after " + noticed + " s: a failover takes " + whole
-                                + " s at best",
+                        "a hung primary is detected after " + noticed + " s, so a failover takes at least " + whole
+                                + " s",
                         "spec: {probes: {readiness: {periodSeconds: 2, timeoutSeconds: 2, failureThreshold: 3}}}");
             }
         }

@@ -6,13 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** Instances that nothing keeps on different nodes. */
+/** A CloudNativePG cluster with pod anti-affinity turned off. */
 record InstancesShareNode() implements Rule {
     private static final About ABOUT = new About(
             "instances-share-node",
             Severity.WARNING,
-            "One lost node can take the primary and its standbys along.",
-            "Leave enablePodAntiAffinity on, or spread the instances with topologySpreadConstraints.",
+            "One node failure can take down the primary and its standbys.",
+            "Keep enablePodAntiAffinity on, or spread the instances with topologySpreadConstraints.",
             PostgresCluster.DOCS + "scheduling/#pod-affinity-and-anti-affinity",
             "PostgresPrimaryNodeLossScenario");
 
@@ -36,7 +36,7 @@ record InstancesShareNode() implements Rule {
                 findings.at(
                         off.get(),
                         cluster.id(),
-                        "all " + cluster.instances() + " instances may be on one node",
+                        "all " + cluster.instances() + " instances can be scheduled on one node",
                         "spec: {affinity: {enablePodAntiAffinity: true}}");
             }
         }

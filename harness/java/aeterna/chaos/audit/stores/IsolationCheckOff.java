@@ -6,15 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** A primary that goes on when it is cut off from all others. */
+/** A CloudNativePG cluster with the primary isolation check turned off. */
 record IsolationCheckOff() implements Rule {
     private static final About ABOUT = new About(
             "isolation-check-off",
             Severity.WARNING,
-            "While the network is parted, clients beside the old primary read stale data and write what is thrown"
-                    + " away.",
-            "Leave probes.liveness.isolationCheck on; it ends a primary that reaches neither the API server nor"
-                    + " another instance.",
+            "During a network partition, clients of the old primary can read stale data and make writes that are later discarded.",
+            "Keep probes.liveness.isolationCheck on. It stops a primary that reaches neither the API server nor another instance.",
             PostgresCluster.DOCS + "instance_manager/#primary-isolation",
             "PostgresPartitionedScenario");
 
@@ -32,7 +30,7 @@ record IsolationCheckOff() implements Rule {
                     .ifPresent(off -> findings.at(
                             off,
                             cluster.id(),
-                            "a primary that is cut off goes on serving",
+                            "an isolated primary keeps serving",
                             "spec: {probes: {liveness: {isolationCheck: {enabled: true}}}}"));
         }
     }

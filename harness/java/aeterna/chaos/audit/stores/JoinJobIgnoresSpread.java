@@ -7,14 +7,13 @@ import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import java.util.Set;
 
-/** A spread that the operator's jobs do not take part in, although they choose where the volume is. */
+/** A CloudNativePG spread constraint that selects by a label which the operator's join Jobs lack. */
 record JoinJobIgnoresSpread() implements Rule {
     private static final About ABOUT = new About(
             "join-job-ignores-spread",
-            Severity.ERROR,
-            "By chance an instance stays Pending for ever: its data was copied to a zone where it may not run.",
-            "Select by labels that instances and jobs both have: cnpg.io/cluster and app.kubernetes.io/component:"
-                    + " database.",
+            Severity.WARNING,
+            "An instance can stay Pending permanently, because its volume was created in a zone where the instance cannot run.",
+            "Select by labels that both instances and Jobs have: cnpg.io/cluster and app.kubernetes.io/component: database.",
             PostgresCluster.DOCS + "labels_annotations/");
 
     private static final Set<String> NOT_ON_JOBS = Set.of("cnpg.io/podRole", "cnpg.io/instanceRole", "role");
@@ -40,8 +39,8 @@ record JoinJobIgnoresSpread() implements Rule {
                                         .get("matchLabels")
                                         .get(label),
                                 cluster.id(),
-                                "the jobs that copy an instance's data have no label " + label
-                                        + ", and may put its volume into a zone that is taken"));
+                                "the Jobs that create the instances' volumes have no label " + label
+                                        + ", so they can choose a zone that is already used"));
             }
         }
     }

@@ -7,14 +7,13 @@ import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import java.util.List;
 
-/** Values that Aeterna's chart has no key for. */
+/** Helm values under a key that Aeterna's chart does not read. */
 record KeyNotRead() implements Rule {
     private static final About ABOUT = new About(
             "key-not-read",
             Severity.ERROR,
-            "Nothing is made of these values, and neither Helm nor the chart says so.",
-            "Write them under the key that the chart reads; databases and caches are deployed by charts or operators"
-                    + " of their own.",
+            "These values have no effect, and neither Helm nor the chart reports it.",
+            "Move the values to the key that the chart reads. Databases and caches have their own charts or operators.",
             "https://github.com/kikokikok/aeterna/blob/main/charts/aeterna/values.yaml");
 
     /** Keys that readers of the HA page write; the chart is for the application alone. */

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Releases that are known to fail over badly. */
+/** An image version with a known failover bug. */
 record KnownFailoverBugs() implements Rule {
     private static final About ABOUT = new About(
             "known-failover-bugs",
             Severity.WARNING,
-            "A failover may stall for ever, be undone, or be noticed by some of the servers only.",
-            "Update to the release that the finding names, or a later one.",
+            "A failover can stall, be reverted, or be noticed by only some of the servers.",
+            "Upgrade to the release that the finding names, or a later one.",
             "https://cloudnative-pg.io/docs/1.30/release_notes/v1.30/",
             "PostgresPrimaryHungScenario");
 
@@ -24,12 +24,12 @@ record KnownFailoverBugs() implements Rule {
                     "cloudnative-pg/cloudnative-pg",
                     "1.30.0",
                     "1.30.2",
-                    "a failover can stall for ever, and a frozen primary is never replaced"),
+                    "a failover can stall permanently, and a frozen primary is not replaced"),
             new Bug(
                     "permitio/opal-server",
                     "0.0.0",
                     "0.9.7",
-                    "a server that lost its backbone once stays deaf, and says that it is healthy"));
+                    "a server that loses its broadcast connection does not reconnect, but reports that it is healthy"));
 
     @Override
     public About about() {
@@ -45,13 +45,13 @@ record KnownFailoverBugs() implements Rule {
                         .ifPresent(image -> BUGS.stream()
                                 .filter(bug -> bug.isIn(image.textAt().orElse("")))
                                 .forEach(bug -> findings.at(
-                                        image, podController.id(), bug.what() + "; " + bug.mended() + " mends it")));
+                                        image, podController.id(), bug.what() + "; fixed in " + bug.fixed())));
             }
         }
     }
 
-    /** A release from {@code since} on, and before {@code mended}, has it. */
-    private record Bug(String image, String since, String mended, String what) {
+    /** A release from {@code since} on, and before {@code fixed}, has it. */
+    private record Bug(String image, String since, String fixed, String what) {
         private boolean isIn(String reference) {
             var match = Pattern.compile("(?:^|/)" + Pattern.quote(image) + ":v?(\\d{1,4})\\.(\\d{1,4})\\.(\\d{1,4})")
                     .matcher(reference);
@@ -59,7 +59,7 @@ record KnownFailoverBugs() implements Rule {
                 return false;
             }
             var release = number(match.group(1) + "." + match.group(2) + "." + match.group(3));
-            return release >= number(since) && release < number(mended);
+            return release >= number(since) && release < number(fixed);
         }
 
         private static long number(String release) {

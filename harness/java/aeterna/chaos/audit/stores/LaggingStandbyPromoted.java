@@ -6,15 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** A failover that does not ask who has the latest commits. */
+/** Synchronous replication in CloudNativePG without failoverQuorum. */
 record LaggingStandbyPromoted() implements Rule {
     private static final About ABOUT = new About(
             "lagging-standby-promoted",
             Severity.WARNING,
-            "When the primary and the standby that confirmed its last writes are lost together, another one takes over"
-                    + " without them.",
-            "Set postgresql.synchronous.failoverQuorum: true; then only a standby that surely has every confirmed"
-                    + " write is promoted.",
+            "If the primary and the standby that confirmed its last writes fail together, a standby without these writes can be promoted.",
+            "Set postgresql.synchronous.failoverQuorum: true. The operator then promotes only a standby that has every confirmed write.",
             PostgresCluster.DOCS + "failover/#failover-quorum-quorum-based-failover",
             "ZoneOutageScenario");
 
@@ -35,8 +33,8 @@ record LaggingStandbyPromoted() implements Rule {
                 findings.at(
                         cluster.place("postgresql", "synchronous"),
                         cluster.id(),
-                        confirming + " of " + (cluster.instances() - 1)
-                                + " standbys has the latest commits, and any of them may be promoted",
+                        "only " + confirming + " of " + (cluster.instances() - 1)
+                                + " standbys must have the latest commits, but any standby can be promoted",
                         "spec: {postgresql: {synchronous: {failoverQuorum: true}}}");
             }
         }

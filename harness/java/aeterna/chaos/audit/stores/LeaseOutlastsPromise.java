@@ -6,13 +6,14 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** A lease of the primary that is too long for the promised failover. */
+/** A CloudNativePG primary lease that is too long for a failover within 30 seconds. */
 record LeaseOutlastsPromise() implements Rule {
     private static final About ABOUT = new About(
             "lease-outlasts-promise",
             Severity.INFO,
-            "After the loss of the primary's node, writes are away for longer than the 30 s that the HA page promises.",
-            "Shorten primaryLease: 6 s, renewed within 4 s, looked at each second. It costs an API write a second.",
+            "After the primary's node fails, writes are unavailable for longer than 30 s.",
+            "Shorten primaryLease: a duration of 6 s, a renew deadline of 4 s and a retry period of 1 s. This costs one"
+                    + " API write per second.",
             PostgresCluster.DOCS + "failover/#tuning-the-primary-lease",
             "PostgresPrimaryNodeLossScenario");
 
@@ -30,7 +31,8 @@ record LeaseOutlastsPromise() implements Rule {
                 findings.at(
                         cluster.place("primaryLease"),
                         cluster.id(),
-                        "a standby waits " + lease + " s for the lost primary's lease: " + whole + " s in all, at best",
+                        "a standby waits " + lease
+                                + " s for the lease of a failed primary, so a failover takes at least " + whole + " s",
                         "spec: {primaryLease: {leaseDurationSeconds: 6, renewDeadlineSeconds: 4, retryPeriodSeconds:"
                                 + " 1}}");
             }

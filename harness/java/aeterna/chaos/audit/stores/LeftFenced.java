@@ -8,13 +8,13 @@ import aeterna.chaos.audit.Severity;
 import java.util.Map;
 import java.util.Set;
 
-/** Instances that were stopped by hand and stay so. */
+/** A CloudNativePG cluster with fenced or hibernated instances. */
 record LeftFenced() implements Rule {
     private static final About ABOUT = new About(
             "left-fenced",
             Severity.WARNING,
-            "Fenced or hibernating instances neither serve nor take over.",
-            "Remove the annotation when the work is done.",
+            "Fenced and hibernated instances neither serve nor take over.",
+            "Remove the annotation when the maintenance is finished.",
             PostgresCluster.DOCS + "fencing/");
 
     /** Annotations that stop instances, and their values that do not. */

@@ -7,15 +7,17 @@ import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import java.util.regex.Pattern;
 
-/** A listener whose connection a pooler shares with others. */
+/** OPAL servers that use LISTEN through a pooler in transaction mode. */
 record ListensThroughPooler() implements Rule {
     private static final About ABOUT = new About(
             "listens-through-pooler",
             Severity.ERROR,
-            "Notifications never arrive: OPAL's servers do not learn what the others were told.",
-            "Connect listeners to the -rw Service, past the pooler, or to a Pooler with poolMode: session.",
+            "Notifications are not delivered, so OPAL's servers miss each other's updates.",
+            "Connect listeners to the -rw Service directly, or to a Pooler with poolMode: session.",
             "https://www.pgbouncer.org/features.html",
             "OpalServerLossScenario");
+
+    private static final Pattern HOST = Pattern.compile("postgres\\w*://(?:[^/]*@)?([\\w-]+)");
 
     @Override
     public About about() {
@@ -24,24 +26,24 @@ record ListensThroughPooler() implements Rule {
 
     @Override
     public void look(Manifests manifests, Findings findings) {
-        var sharing = manifests.ofKind(PostgresCluster.GROUP, "Pooler").stream()
-                .filter(pooler -> pooler.textAt("spec", "pgbouncer", "poolMode")
-                        .filter("transaction"::equals)
-                        .isPresent())
-                .toList();
         for (var servers : OpalServers.of(manifests)) {
             servers.backbone()
-                    .ifPresent(backbone -> sharing.stream()
-                            .filter(pooler -> Manifests.shareNamespace(
-                                    pooler, servers.pods().object()))
-                            .filter(pooler -> backbone.textAt()
-                                    .orElse("")
-                                    .matches("postgres\\w*://.*[@/]" + Pattern.quote(Manifests.name(pooler))
-                                            + "([.:/?].*)?"))
+                    .ifPresent(backbone -> HOST.matcher(backbone.textAt().orElse(""))
+                            .results()
+                            .flatMap(host -> manifests
+                                    .named(
+                                            PostgresCluster.GROUP + " Pooler",
+                                            host.group(1),
+                                            Manifests.namespace(servers.pods().object()))
+                                    .stream())
+                            .filter(pooler -> pooler.textAt("spec", "pgbouncer", "poolMode")
+                                    .filter("transaction"::equals)
+                                    .isPresent())
                             .forEach(pooler -> findings.at(
                                     backbone,
                                     servers.id(),
-                                    "it listens through " + Manifests.id(pooler) + ", whose poolMode is transaction")));
+                                    "the servers listen through " + Manifests.id(pooler)
+                                            + ", whose poolMode is transaction")));
         }
     }
 }

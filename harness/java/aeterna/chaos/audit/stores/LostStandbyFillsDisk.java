@@ -5,21 +5,31 @@ import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
+import java.util.Optional;
 
-/** Changes that are kept without limit for a standby that may never return. */
+/** Replication slots without max_slot_wal_keep_size in a CloudNativePG cluster. */
 record LostStandbyFillsDisk() implements Rule {
     private static final About ABOUT = new About(
             "lost-standby-fills-disk",
             Severity.INFO,
-            "A standby that stays away for long fills the primary's disk, and then all writes stop.",
-            "Set max_slot_wal_keep_size to what the volume can spare; a standby that is away for longer is copied"
-                    + " anew.",
+            "A standby that is down for a long time fills the primary's disk with WAL, and then all writes stop.",
+            "Set max_slot_wal_keep_size to the space that the volume can spare. A standby that falls further behind must be cloned again.",
             PostgresCluster.DOCS + "replication/#capping-the-wal-size-retained-for-replication-slots",
             "DiskFullScenario");
 
     @Override
     public About about() {
         return ABOUT;
+    }
+
+    /** A quarter of the volume that holds the WAL. */
+    private static Optional<String> limit(PostgresCluster cluster) {
+        return cluster.spec()
+                .at("walStorage")
+                .or(() -> cluster.spec().at("storage"))
+                .flatMap(volume -> volume.textAt("size"))
+                .filter(size -> size.matches("[1-9]\\d{0,4}Gi"))
+                .map(size -> Integer.parseInt(size.replace("Gi", "")) * 256 + "MB");
     }
 
     @Override
@@ -34,8 +44,10 @@ record LostStandbyFillsDisk() implements Rule {
                 findings.at(
                         cluster.place("postgresql", "parameters", "max_slot_wal_keep_size"),
                         cluster.id(),
-                        "the primary keeps changes without limit for a standby that is away",
-                        "spec: {postgresql: {parameters: {max_slot_wal_keep_size: 10GB}}}");
+                        "the primary keeps unlimited WAL for a standby that is down",
+                        limit(cluster)
+                                .map(size ->
+                                        "spec: {postgresql: {parameters: {max_slot_wal_keep_size: " + size + "}}}"));
             }
         }
     }

@@ -6,13 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** A maintenance window that was left open. */
+/** A CloudNativePG cluster with a node maintenance window in progress. */
 record MaintenanceLeftOpen() implements Rule {
     private static final About ABOUT = new About(
             "maintenance-left-open",
             Severity.WARNING,
-            "While it is open, the operator removes its budgets: draining nodes may take away all instances at once.",
-            "Close the window when the nodes are back: nodeMaintenanceWindow.inProgress: false.",
+            "During the window the operator removes its PDBs, so node drains can evict all instances at once.",
+            "Set nodeMaintenanceWindow.inProgress: false when the maintenance is finished.",
             PostgresCluster.DOCS + "kubernetes_upgrade/",
             "ZoneDrainScenario");
 
@@ -30,7 +30,7 @@ record MaintenanceLeftOpen() implements Rule {
                     .ifPresent(open -> findings.at(
                             open,
                             cluster.id(),
-                            "its maintenance window is open, and no budget keeps its instances",
+                            "the maintenance window is open, so no PDB protects the instances",
                             "spec: {nodeMaintenanceWindow: {inProgress: false}}"));
         }
     }

@@ -5,15 +5,18 @@ import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
+import aeterna.chaos.yaml.Yaml;
 
-/** Backups by a part of the operator that is going to be removed. */
+/** CloudNativePG backups that use the deprecated barmanObjectStore. */
 record NativeBackup() implements Rule {
+    private static final String PLUGIN = "barman-cloud.cloudnative-pg.io";
+
     private static final About ABOUT = new About(
             "native-backup",
             Severity.WARNING,
-            "After an update of the operator to 1.32 neither changes nor backups are archived any more.",
-            "Move to the Barman Cloud plugin: an ObjectStore, plugins in the Cluster, and method: plugin in its"
-                    + " backups.",
+            "After an upgrade of the operator to 1.32, neither WAL nor backups are archived.",
+            "Migrate to the Barman Cloud plugin: create an ObjectStore, add the plugin to the Cluster, and set method:"
+                    + " plugin in its backups.",
             PostgresCluster.DOCS + "appendixes/backup_barmanobjectstore/",
             "BackupRestoreScenario");
 
@@ -31,14 +34,23 @@ record NativeBackup() implements Rule {
                             findings.at(store, cluster.id(), "barmanObjectStore is removed in CloudNativePG 1.32"));
         }
         for (var backup : manifests.ofKind(PostgresCluster.GROUP, "ScheduledBackup")) {
-            if (backup.textAt("spec", "method").orElse("barmanObjectStore").equals("barmanObjectStore")) {
+            if (backup.textAt("spec", "method").orElse("barmanObjectStore").equals("barmanObjectStore")
+                    // The finding for the Cluster covers its backups.
+                    && PostgresCluster.usedBy(backup, manifests)
+                            .flatMap(cluster -> cluster.at("spec", "backup", "barmanObjectStore"))
+                            .isEmpty()) {
                 findings.at(
                         backup.at("spec", "method").orElse(backup),
                         Manifests.id(backup),
-                        "its method is barmanObjectStore"
-                                + (backup.at("spec", "method").isEmpty() ? " where none is given" : "")
+                        "the method is barmanObjectStore"
+                                + (backup.at("spec", "method").isEmpty() ? " (the default)" : "")
                                 + ", which is removed in CloudNativePG 1.32",
-                        "spec: {method: plugin, pluginConfiguration: {name: barman-cloud.cloudnative-pg.io}}");
+                        PostgresCluster.usedBy(backup, manifests)
+                                .filter(cluster -> cluster.at("spec", "plugins")
+                                        .map(Yaml::words)
+                                        .orElse("")
+                                        .contains(PLUGIN))
+                                .map(cluster -> "spec: {method: plugin, pluginConfiguration: {name: " + PLUGIN + "}}"));
             }
         }
     }

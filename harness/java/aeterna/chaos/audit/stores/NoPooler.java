@@ -3,20 +3,23 @@ package aeterna.chaos.audit.stores;
 import aeterna.chaos.audit.About;
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
+import aeterna.chaos.audit.NamespaceIndex;
+import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
+import java.util.regex.Pattern;
 
-/** An application that connects to a database without a pooler. */
+/** A replicated application that connects to CloudNativePG without a Pooler. */
 record NoPooler() implements Rule {
     private static final About ABOUT = new About(
             "no-pooler",
             Severity.INFO,
-            "After a failover all clients connect anew at the same time, and a busy database may have no connection"
-                    + " left for some.",
-            "Add a Pooler with two instances, and let the application connect to it. CloudNativePG makes none by"
-                    + " itself.",
+            "After a failover, all clients reconnect at once, and a busy database can run out of connections.",
+            "Add a Pooler with two instances, and connect the application to it. CloudNativePG does not create one by default.",
             PostgresCluster.DOCS + "connection_pooling/",
             "PoolerLossScenario");
+
+    private static final Pattern PRIMARY = Pattern.compile("(?<![\\w-])([\\w-]{1,63})-rw\\b");
 
     @Override
     public About about() {
@@ -25,17 +28,24 @@ record NoPooler() implements Rule {
 
     @Override
     public void look(Manifests manifests, Findings findings) {
-        for (var cluster : PostgresCluster.of(manifests)) {
-            if (manifests.ofKind(PostgresCluster.GROUP, "Pooler").stream().noneMatch(cluster::isNamedBy)) {
-                manifests.podControllers().stream()
-                        .filter(pods ->
-                                pods.replicas() > 1 && Manifests.shareNamespace(pods.object(), cluster.object()))
-                        .filter(pods -> pods.pod().words().contains(cluster.name() + "-rw"))
+        var clusters = PostgresCluster.of(manifests);
+        if (clusters.isEmpty()) {
+            return;
+        }
+        var clients = new NamespaceIndex<PodController>();
+        manifests.podControllers().stream()
+                .filter(pods -> pods.replicas() > 1)
+                .forEach(pods -> PRIMARY.matcher(pods.pod().words())
+                        .results()
+                        .forEach(host -> clients.add(host.group(1), pods.object(), pods)));
+        for (var cluster : clusters) {
+            if (cluster.users(manifests, "Pooler").findAny().isEmpty()) {
+                clients.get(cluster.name(), cluster.object())
                         .findFirst()
                         .ifPresent(pods -> findings.at(
                                 cluster.object(),
                                 cluster.id(),
-                                "no Pooler stands between it and the " + pods.replicas() + " pods of " + pods.name()));
+                                "the " + pods.replicas() + " pods of " + pods.name() + " connect without a Pooler"));
             }
         }
     }

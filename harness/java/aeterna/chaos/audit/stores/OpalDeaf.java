@@ -8,14 +8,13 @@ import aeterna.chaos.audit.Severity;
 import aeterna.chaos.yaml.Yaml;
 import java.util.regex.Pattern;
 
-/** OPAL servers that do not hear each other. */
+/** Several OPAL servers without a working broadcast channel. */
 record OpalDeaf() implements Rule {
     private static final About ABOUT = new About(
             "opal-deaf",
             Severity.ERROR,
-            "A change of policies or data reaches only the clients of the server that was told; others go on by the"
-                    + " old rules.",
-            "Set OPAL_BROADCAST_URI to a PostgreSQL, Redis or Kafka that all servers reach.",
+            "A policy or data update reaches only the clients of the server that received it. The other clients keep the old rules.",
+            "Set OPAL_BROADCAST_URI to a PostgreSQL, Redis or Kafka server that all OPAL servers can reach.",
             "https://docs.opal.ac/getting-started/running-opal/run-opal-server/broadcast-interface",
             "OpalServerLossScenario");
 
@@ -35,15 +34,14 @@ record OpalDeaf() implements Rule {
                 findings.at(
                         servers.pods().object(),
                         servers.id(),
-                        servers.processes() + " servers, and OPAL_BROADCAST_URI does not connect them");
+                        servers.processes() + " servers run without OPAL_BROADCAST_URI");
             } else if (backbone.flatMap(Yaml::textAt)
                     .filter(uri -> !SUPPORTED.matcher(uri).find())
                     .isPresent()) {
                 findings.at(
                         backbone.get(),
                         servers.id(),
-                        "OPAL knows no backbone like " + backbone.get().text()
-                                + ": postgres://, redis:// and kafka:// it does");
+                        "OPAL_BROADCAST_URI must start with postgres://, redis:// or kafka://");
             }
         }
     }

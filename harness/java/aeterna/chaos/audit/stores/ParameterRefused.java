@@ -7,13 +7,13 @@ import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import java.util.Set;
 
-/** Parameters of PostgreSQL that are the operator's own. */
+/** A PostgreSQL parameter that CloudNativePG manages itself. */
 record ParameterRefused() implements Rule {
     private static final About ABOUT = new About(
             "parameter-refused",
             Severity.ERROR,
-            "The operator refuses the cluster: it is neither made nor changed.",
-            "Leave the parameter out; the operator sets it, most by a field of the resource.",
+            "The operator rejects the Cluster, so it is neither created nor updated.",
+            "Remove the parameter. Most of them have a field in the Cluster resource.",
             PostgresCluster.DOCS + "postgresql_conf/#fixed-parameters");
 
     /** As of 1.30; {@link StandbyNamesByHand} has the one that is missing here. */
@@ -49,7 +49,7 @@ record ParameterRefused() implements Rule {
                             findings.at(
                                     value,
                                     cluster.id(),
-                                    "CloudNativePG sets " + name + " itself and refuses it here",
+                                    "CloudNativePG sets " + name + " itself and rejects it here",
                                     "spec: {postgresql: {parameters: {" + name + ": null}}}");
                         }
                     }));

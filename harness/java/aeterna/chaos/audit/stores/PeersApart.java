@@ -8,14 +8,13 @@ import aeterna.chaos.audit.Severity;
 import aeterna.chaos.yaml.Yaml;
 import java.util.stream.Stream;
 
-/** Peers that never become one cluster. */
+/** Qdrant replicas that are not configured to form a cluster. */
 record PeersApart() implements Rule {
     private static final About ABOUT = new About(
             "peers-apart",
             Severity.ERROR,
-            "Each peer is a database of its own: clients find or miss their vectors by chance.",
-            "Set cluster.enabled: true, and start all peers but the first with --bootstrap and the address of one that"
-                    + " is there.",
+            "Each pod is a separate database, so clients find or miss their vectors at random.",
+            "Set cluster.enabled: true, and start every peer except the first with --bootstrap and the address of a running peer.",
             QdrantPeers.DEPLOYMENT,
             "QdrantPeerLossScenario");
 
@@ -33,16 +32,25 @@ record PeersApart() implements Rule {
                         .filter("true"::equals)
                         .isPresent();
                 if (!together) {
-                    findings.at(
-                            qdrant.setting("cluster", "enabled")
-                                    .orElse(qdrant.pods().object()),
-                            qdrant.id(),
-                            qdrant.pods().replicas() + " peers, and cluster.enabled is not set");
+                    findings.counting(qdrant.pods())
+                            .unless(qdrant.pods()
+                                    .config()
+                                    .doubt()
+                                    .filter(doubt ->
+                                            qdrant.setting("cluster", "enabled").isEmpty()))
+                            .at(
+                                    qdrant.setting("cluster", "enabled")
+                                            .orElse(qdrant.pods().object()),
+                                    qdrant.id(),
+                                    qdrant.pods().replicas() + " peers run without cluster.enabled: true");
                 } else if (!joins(qdrant)) {
-                    findings.at(
-                            qdrant.pods().object(),
-                            qdrant.id(),
-                            qdrant.pods().replicas() + " peers, and none is told to join another one (--bootstrap)");
+                    findings.counting(qdrant.pods())
+                            .unless(qdrant.pods().config().doubt())
+                            .at(
+                                    qdrant.pods().object(),
+                                    qdrant.id(),
+                                    "none of the " + qdrant.pods().replicas()
+                                            + " peers joins another one with --bootstrap");
                 }
             }
         }

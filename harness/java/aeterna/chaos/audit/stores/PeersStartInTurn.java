@@ -6,14 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** Peers that wait for each other to start. */
+/** A Qdrant StatefulSet that starts its pods one after another. */
 record PeersStartInTurn() implements Rule {
     private static final About ABOUT = new About(
             "peers-start-in-turn",
             Severity.WARNING,
-            "After all peers were stopped, the first one waits for the others to be ready, and they are not started"
-                    + " before it is.",
-            "Set podManagementPolicy: Parallel; it cannot be changed later, so the StatefulSet is made anew.",
+            "After all peers were stopped, the first peer waits for a majority, and the other peers are not started until it is ready.",
+            "Set podManagementPolicy: Parallel. The field is immutable, so recreate the StatefulSet.",
             "https://github.com/qdrant/qdrant-helm/blob/main/charts/qdrant/values.yaml");
 
     @Override
@@ -34,7 +33,7 @@ record PeersStartInTurn() implements Rule {
                 findings.at(
                         pods.object().at("spec", "podManagementPolicy").orElse(pods.object()),
                         qdrant.id(),
-                        "a peer is started only when the one before it is ready, and that needs most of them",
+                        "each peer starts only after the previous one is ready, and readiness needs a majority",
                         "spec: {podManagementPolicy: Parallel}");
             }
         }

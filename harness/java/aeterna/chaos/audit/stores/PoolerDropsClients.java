@@ -6,13 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** A pooler that stops listening while clients are still sent to it. */
+/** A CloudNativePG Pooler without a preStop delay. */
 record PoolerDropsClients() implements Rule {
     private static final About ABOUT = new About(
             "pooler-drops-clients",
             Severity.INFO,
-            "Each update or drain of a pooler refuses new clients for a second or two.",
-            "Give the template's container pgbouncer a preStop hook that sleeps 5 s.",
+            "Each rollout or drain of a pooler can refuse new connections for a second or two.",
+            "Give the pgbouncer container in the template a preStop hook that sleeps 5 s.",
             "https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination",
             "PoolerLossScenario");
 
@@ -30,7 +30,7 @@ record PoolerDropsClients() implements Rule {
                 findings.at(
                         pooler.at("spec", "template").orElse(pooler),
                         Manifests.id(pooler),
-                        "PgBouncer stops listening at once, while the Service still leads to it",
+                        "PgBouncer stops listening while the Service still routes to it",
                         "spec: {template: {spec: {containers: [{name: pgbouncer, lifecycle: {preStop: {sleep:"
                                 + " {seconds: 5}}}}]}}}");
             }

@@ -6,12 +6,12 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** A pooler that pauses after a login that failed. */
+/** A Pooler whose server_login_retry is longer than 5 seconds. */
 record PoolerRetriesLate() implements Rule {
     private static final About ABOUT = new About(
             "pooler-retries-late",
             Severity.INFO,
-            "After each failover, clients wait up to a quarter of a minute longer than the database needs.",
+            "After a failover, clients can wait that much longer than the database needs.",
             "Set server_login_retry to 1 and server_connect_timeout to 3 or 4 seconds.",
             "https://www.pgbouncer.org/config.html#server_login_retry",
             "PostgresPrimaryLossScenario");
@@ -35,7 +35,8 @@ record PoolerRetriesLate() implements Rule {
                         pooler.at("spec", "pgbouncer", "parameters", "server_login_retry")
                                 .orElse(pooler),
                         Manifests.id(pooler),
-                        "it tries the new primary up to " + pause + " s after a failed login (server_login_retry)",
+                        "PgBouncer waits " + pause
+                                + " s after a failed login before it tries the new primary (server_login_retry)",
                         "spec: {pgbouncer: {parameters: {server_login_retry: \"1\", server_connect_timeout: \"4\"}}}");
             }
         }

@@ -1,6 +1,8 @@
 package aeterna.chaos.audit.stores;
 
 import aeterna.chaos.audit.Manifests;
+import aeterna.chaos.audit.NamespaceIndex;
+import aeterna.chaos.audit.PodController;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Optional;
@@ -83,7 +85,8 @@ record PostgresCluster(Yaml object, String id, Yaml spec) {
         return metric.startsWith("cnpg_")
                 && Stream.of("ConfigMap", "Secret")
                         .flatMap(kind -> spec.listAt("monitoring", "customQueries" + kind).stream()
-                                .map(reference -> ConfigTexts.referenced(manifests, kind, reference)))
+                                .map(reference -> ConfigTexts.referenced(
+                                        manifests, kind, reference, Manifests.namespace(object))))
                         .anyMatch(text -> text.map(queries -> ConfigTexts.documents(queries, "query:").stream()
                                         .filter(Yaml::isMapping)
                                         .flatMap(all -> all.map().keySet().stream())
@@ -91,9 +94,48 @@ record PostgresCluster(Yaml object, String id, Yaml spec) {
                                 .orElse(true));
     }
 
-    /** Whether another resource names this one as its cluster. */
-    boolean isNamedBy(Yaml other) {
-        return other.textAt("spec", "cluster", "name").filter(name()::equals).isPresent()
-                && Manifests.shareNamespace(other, object);
+    /** The Poolers or ScheduledBackups that refer to this cluster. */
+    Stream<Yaml> users(Manifests manifests, String kind) {
+        return manifests.once(Users.class, Users::of).index().get(kind + "/" + name(), object);
+    }
+
+    private record Users(NamespaceIndex<Yaml> index) {
+        static Users of(Manifests manifests) {
+            var index = new NamespaceIndex<Yaml>();
+            Stream.of("Pooler", "ScheduledBackup")
+                    .forEach(kind -> manifests
+                            .ofKind(GROUP, kind)
+                            .forEach(user -> index.add(
+                                    kind + "/"
+                                            + user.textAt("spec", "cluster", "name")
+                                                    .orElse(""),
+                                    user,
+                                    user)));
+            return new Users(index);
+        }
+    }
+
+    /** The workload that the operator creates for it. */
+    Optional<PodController> pods(Manifests manifests) {
+        return manifests
+                .podControllersNamed(name(), Manifests.namespace(object))
+                .filter(pods -> name().equals(pods.labels().get("cnpg.io/cluster"))
+                        && pods.kind().equals("StatefulSet"))
+                .findFirst();
+    }
+
+    /** Whether one standby's confirmation can be required without stopping writes when a standby or a zone is lost. */
+    boolean canAffordConfirmation(Manifests manifests) {
+        return instances() > 2
+                && pods(manifests)
+                        .filter(pods ->
+                                pods.mostInOneZone(manifests.topology()) == 1 && pods.places(manifests.topology()) > 2)
+                        .isPresent();
+    }
+
+    /** The cluster that a Pooler or a backup refers to. */
+    static Optional<Yaml> usedBy(Yaml user, Manifests manifests) {
+        return manifests.named(
+                GROUP + " Cluster", user.textAt("spec", "cluster", "name").orElse(""), Manifests.namespace(user));
     }
 }

@@ -8,15 +8,15 @@ import aeterna.chaos.audit.Severity;
 import aeterna.chaos.floor.Configuration;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.NodeTimers;
+import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
-/** A database or cache whose timers alone take longer than the 30 s that the HA page promises, whatever becomes of one of its pods. */
+/** A CloudNativePG or Dragonfly resource whose timers alone make a recovery take more than 30 seconds. */
 record PromiseBelowFloor() implements Rule {
     private static final Duration PROMISED = Duration.ofSeconds(30);
-    private static final Set<String> KINDS = Set.of("Cluster", "Dragonfly");
 
     /** Those in which no node is lost: how soon that is noticed stands in no manifest. */
     private static final List<FailureMode> OF_PODS =
@@ -25,8 +25,8 @@ record PromiseBelowFloor() implements Rule {
     private static final About ABOUT = new About(
             "promise-below-floor",
             Severity.INFO,
-            "Clients wait longer than 30 s for the next primary, even when everything goes well.",
-            "Shorten the timer that is named.",
+            "Clients wait longer than 30 s for a new primary, even in the best case.",
+            "Shorten the timer that the finding names.",
             PostgresCluster.DOCS + "failover/",
             "PostgresPrimaryHungScenario");
 
@@ -37,22 +37,25 @@ record PromiseBelowFloor() implements Rule {
 
     @Override
     public void look(Manifests manifests, Findings findings) {
-        var configuration =
-                new Configuration(manifests.objects(), new NodeTimers("Kubernetes' own", Map.of(), Map.of(), Map.of()));
-        for (var object : manifests.objects()) {
-            if (KINDS.contains(Manifests.kind(object))) {
-                configuration
-                        .formula(object)
-                        .ifPresent(formula -> OF_PODS.forEach(failureMode -> {
-                            var floor = formula.after(failureMode).least();
-                            if (floor.total().compareTo(PROMISED) > 0) {
-                                findings.at(
-                                        object,
-                                        Manifests.id(object),
-                                        failureMode.words() + ": not served again within " + floor.explained());
-                            }
-                        }));
-            }
-        }
+        PostgresCluster.of(manifests)
+                .forEach(cluster -> look(
+                        cluster.object(), cluster.users(manifests, "Pooler").toList(), findings));
+        manifests.ofKind("dragonflydb.io", "Dragonfly").forEach(cache -> look(cache, List.of(), findings));
+    }
+
+    /** Reports the failure with the longest recovery. */
+    private static void look(Yaml object, List<Yaml> poolers, Findings findings) {
+        new Configuration(poolers, new NodeTimers("Kubernetes defaults", Map.of(), Map.of(), Map.of()))
+                .formula(object)
+                .ifPresent(formula -> OF_PODS.stream()
+                        .max(Comparator.comparing(
+                                failure -> formula.after(failure).least().total()))
+                        .filter(failure ->
+                                formula.after(failure).least().total().compareTo(PROMISED) > 0)
+                        .ifPresent(failure -> findings.at(
+                                object,
+                                Manifests.id(object),
+                                failure.words() + ": the minimum recovery time is "
+                                        + formula.after(failure).least().explained())));
     }
 }

@@ -25,8 +25,9 @@ record QdrantPeers(PodController pods, List<Yaml> texts, List<Yaml> values) {
                 .flatMap(document -> document.at("qdrant", "config").stream())
                 .toList();
         return manifests.podControllers().stream()
-                .filter(pods -> pods.containers().stream().anyMatch(QdrantPeers::isQdrant))
-                .map(pods -> new QdrantPeers(pods, ConfigTexts.of(manifests, pods), values))
+                .filter(pods ->
+                        pods.isLongRunning() && pods.containers().stream().anyMatch(QdrantPeers::isQdrant))
+                .map(pods -> new QdrantPeers(pods, pods.config().texts(), values))
                 .toList();
     }
 

@@ -8,13 +8,13 @@ import aeterna.chaos.audit.Severity;
 import aeterna.chaos.yaml.Yaml;
 import java.util.stream.Stream;
 
-/** Routes to a receiver that is not there. */
+/** An Alertmanager route to a receiver that does not exist. */
 record ReceiverMissing() implements Rule {
     private static final About ABOUT = new About(
             "receiver-missing",
             Severity.ERROR,
-            "Alertmanager refuses its configuration: no alert reaches anyone.",
-            "Add the receiver, or write the name that it has.",
+            "Alertmanager rejects its configuration, so no alert is delivered.",
+            "Add the receiver, or correct its name.",
             "https://prometheus.io/docs/alerting/latest/configuration/",
             "AlertsFireScenario");
 
@@ -34,10 +34,8 @@ record ReceiverMissing() implements Rule {
                         .flatMap(ReceiverMissing::receivers)
                         .filter(name -> !there.contains(name))
                         .distinct()
-                        .forEach(name -> findings.at(
-                                text,
-                                "Alertmanager",
-                                "a route leads to the receiver " + name + ", which is not there"));
+                        .forEach(name ->
+                                findings.at(text, "Alertmanager", "a route uses the undefined receiver " + name));
             }
         }
     }

@@ -7,13 +7,13 @@ import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import java.util.Set;
 
-/** A database that replicates, on volumes that do so as well. */
+/** A replicated CloudNativePG cluster on a StorageClass that also replicates. */
 record ReplicatedTwice() implements Rule {
     private static final About ABOUT = new About(
             "replicated-twice",
             Severity.INFO,
-            "Each write is made and sent several times over: commits take longer, and no more failures are survived.",
-            "Use a class with one copy, local if possible; the database keeps the others.",
+            "Each write is replicated twice. Commits take longer, with little gain in durability.",
+            "Use a StorageClass with one replica, local if possible. The database keeps the other copies.",
             PostgresCluster.DOCS + "storage/");
 
     @Override
@@ -31,15 +31,13 @@ record ReplicatedTwice() implements Rule {
                     .ifPresent(name -> findings.at(
                             name,
                             cluster.id(),
-                            "each of " + cluster.instances() + " instances has a volume of the class " + name.text()
-                                    + ", which keeps copies itself"));
+                            "each of the " + cluster.instances() + " instances uses the replicated StorageClass "
+                                    + name.text()));
         }
     }
 
     private static boolean replicates(Manifests manifests, String name) {
-        var classes = manifests.ofKind("StorageClass").stream()
-                .filter(storageClass -> Manifests.name(storageClass).equals(name))
-                .toList();
+        var classes = manifests.named("StorageClass", name, "").stream().toList();
         // Of a class that is not here its name tells.
         return classes.isEmpty()
                 ? name.contains("replicated")

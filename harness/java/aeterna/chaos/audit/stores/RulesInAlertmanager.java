@@ -6,13 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** Alerting rules in the configuration of the program that only passes alerts on. */
+/** Alerting rules in the configuration of Alertmanager. */
 record RulesInAlertmanager() implements Rule {
     private static final About ABOUT = new About(
             "rules-in-alertmanager",
-            Severity.ERROR,
-            "None of these alerts ever fires: Alertmanager evaluates no rules.",
-            "Put them into a PrometheusRule, or into a file that rule_files of Prometheus names.",
+            Severity.WARNING,
+            "These alerts never fire, because Alertmanager does not evaluate rules.",
+            "Move the rules to a PrometheusRule, or to a file that Prometheus' rule_files lists.",
             "https://prometheus.io/docs/prometheus/latest/configuration/alerting_rules/",
             "AlertsFireScenario");
 
@@ -27,10 +27,10 @@ record RulesInAlertmanager() implements Rule {
             ConfigTexts.ofAlertmanager(text).stream()
                     .filter(file ->
                             file.at("groups").isPresent() || file.at("rules").isPresent())
-                    .forEach(file ->
-                            findings.at(text, "Alertmanager", "it reads no rules, and has some in its configuration"));
+                    .forEach(file -> findings.at(
+                            text, "Alertmanager", "the Alertmanager configuration contains alerting rules"));
         }
         AlertingRule.inAlertmanager(manifests)
-                .forEach(rules -> findings.at(rules, "alertmanager.rules", "Alertmanager reads no rules"));
+                .forEach(rules -> findings.at(rules, "alertmanager.rules", "Alertmanager does not evaluate rules"));
     }
 }

@@ -6,12 +6,12 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** Metrics that are asked for more rarely than a failure may last. */
+/** A Prometheus scrape interval above 30 seconds. */
 record ScrapedTooRarely() implements Rule {
     private static final About ABOUT = new About(
             "scraped-too-rarely",
             Severity.INFO,
-            "A failover can begin and end between two looks: neither alerts nor graphs show it.",
+            "A failover can start and end between two scrapes, so neither alerts nor graphs show it.",
             "Set global.scrape_interval to 15s or less.",
             "https://prometheus.io/docs/prometheus/latest/configuration/configuration/",
             "AlertsFireScenario");
@@ -30,8 +30,8 @@ record ScrapedTooRarely() implements Rule {
                     findings.at(
                             text,
                             "Prometheus",
-                            "it looks every " + interval + ", and a failure may last " + PostgresCluster.PROMISED
-                                    + " s");
+                            "the scrape interval is " + interval + ", and a failover can be over in "
+                                    + PostgresCluster.PROMISED + " s");
                 }
             }
         }

@@ -6,13 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** A primary that waits for its clients to leave, behind a pooler that never does. */
+/** A CloudNativePG cluster with a long smart shutdown behind a Pooler. */
 record ShutdownWaitsForPooler() implements Rule {
     private static final About ABOUT = new About(
             "shutdown-waits-for-pooler",
             Severity.WARNING,
-            "Each time the primary's pod is stopped, writes are away for as long as it waits in vain.",
-            "Set smartShutdownTimeout: 0; a pooler keeps its connections, and its clients only see a short pause.",
+            "Each time the primary's pod stops, writes are unavailable until the smart shutdown times out.",
+            "Set smartShutdownTimeout: 0. The pooler keeps its client connections, so clients only see a short pause.",
             PostgresCluster.DOCS + "instance_manager/#shutdown-control",
             "NodeDrainScenario");
 
@@ -28,13 +28,13 @@ record ShutdownWaitsForPooler() implements Rule {
     public void look(Manifests manifests, Findings findings) {
         for (var cluster : PostgresCluster.of(manifests)) {
             var waits = cluster.seconds(180, "smartShutdownTimeout");
-            var poolers =
-                    manifests.ofKind(PostgresCluster.GROUP, "Pooler").stream().filter(cluster::isNamedBy);
+            var poolers = cluster.users(manifests, "Pooler");
             if (waits > MOST && poolers.findAny().isPresent()) {
                 findings.at(
                         cluster.place("smartShutdownTimeout"),
                         cluster.id(),
-                        "it waits " + waits + " s for clients to leave, and its pooler keeps connections open",
+                        "the primary waits " + waits
+                                + " s for clients to disconnect, and the pooler keeps its connections open",
                         "spec: {smartShutdownTimeout: 0}");
             }
         }

@@ -5,14 +5,15 @@ import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
+import java.util.Optional;
 
-/** A cache that exists once. */
+/** A Dragonfly cache with one instance. */
 record SingleCache() implements Rule {
     private static final About ABOUT = new About(
             "single-cache",
             Severity.INFO,
-            "With its pod, the cache is away and empty, and all load falls on the database.",
-            "Run two instances: the operator makes one a replica of the other.",
+            "When its pod is lost, the cache is down and then empty, and the database gets the full load.",
+            "Run two instances, and let them leave a failed node within seconds. The operator makes one a replica of the other.",
             "https://www.dragonflydb.io/docs/managing-dragonfly/high-availability",
             "CachePrimaryLossScenario");
 
@@ -28,8 +29,10 @@ record SingleCache() implements Rule {
                 findings.at(
                         cache.at("spec", "replicas").orElse(cache),
                         Manifests.id(cache),
-                        "it has one instance, and no replica can take over",
-                        "spec: {replicas: 2}");
+                        "there is one instance and no replica",
+                        Optional.of(CacheStaysOnLostNode.PATCH + "  replicas: 2\n")
+                                .filter(patch ->
+                                        cache.listAt("spec", "tolerations").isEmpty()));
             }
         }
     }

@@ -3,16 +3,17 @@ package aeterna.chaos.audit.stores;
 import aeterna.chaos.audit.About;
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
+import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** A database that runs once. */
+/** A CloudNativePG cluster with one instance. */
 record SingleInstance() implements Rule {
     private static final About ABOUT = new About(
             "single-instance",
             Severity.WARNING,
-            "Each restart, update or lost node takes the database away until its only instance is back.",
-            "Run three instances: two are left after any loss, and they still confirm each other's writes.",
+            "Each restart, upgrade or node failure takes the database down until its only instance is back.",
+            "Run three instances in three zones, with synchronous replication to one standby.",
             PostgresCluster.DOCS + "architecture/",
             "PostgresPrimaryLossScenario");
 
@@ -24,12 +25,11 @@ record SingleInstance() implements Rule {
     @Override
     public void look(Manifests manifests, Findings findings) {
         for (var cluster : PostgresCluster.of(manifests)) {
-            if (cluster.instances() < 2) {
-                findings.at(
-                        cluster.place("instances"),
-                        cluster.id(),
-                        "it has one instance, and no other can take over",
-                        "spec: {instances: 3}");
+            if (cluster.instances() < 2
+                    && cluster.pods(manifests)
+                            .flatMap(PodController::replicasDoubt)
+                            .isEmpty()) {
+                findings.at(cluster.place("instances"), cluster.id(), "there is one instance and no standby");
             }
         }
     }

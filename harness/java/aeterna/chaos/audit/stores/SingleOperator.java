@@ -7,13 +7,13 @@ import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import java.util.regex.Pattern;
 
-/** An operator that runs once. */
+/** A CloudNativePG or Dragonfly operator with one replica. */
 record SingleOperator() implements Rule {
     private static final About ABOUT = new About(
             "single-operator",
             Severity.WARNING,
-            "When the node of the primary is lost and the operator stood on it, the failover begins minutes later.",
-            "Run the operator twice, on different nodes; one of them leads.",
+            "If the operator runs on the node that fails with the primary, the failover starts minutes later.",
+            "Run two replicas of the operator on different nodes, with a PodDisruptionBudget. They elect a leader.",
             PostgresCluster.DOCS + "installation_upgrade/#details-about-the-deployment",
             "PostgresPrimaryNodeLossScenario");
 
@@ -34,11 +34,14 @@ record SingleOperator() implements Rule {
                             && OPERATOR.matcher(image).find())
                     .filter(image -> podController.replicas() < 2)
                     .findFirst()
-                    .ifPresent(image -> findings.at(
-                            podController.object().at("spec", "replicas").orElse(podController.object()),
-                            podController.id(),
-                            "one pod alone decides on failovers",
-                            "spec: {replicas: 2}"));
+                    .ifPresent(image -> findings.counting(podController)
+                            .at(
+                                    podController
+                                            .object()
+                                            .at("spec", "replicas")
+                                            .orElse(podController.object()),
+                                    podController.id(),
+                                    "one pod performs all failovers"));
         }
     }
 }

@@ -6,13 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** A way to the database that exists once. */
+/** A CloudNativePG Pooler with one instance. */
 record SinglePooler() implements Rule {
     private static final About ABOUT = new About(
             "single-pooler",
             Severity.WARNING,
-            "Each restart, update or lost node cuts all clients off from a database that is well.",
-            "Run two poolers or more, on different nodes.",
+            "Each restart, rollout or node failure disconnects all clients from a healthy database.",
+            "Run at least two instances on different nodes, and add a PodDisruptionBudget for them.",
             PostgresCluster.DOCS + "connection_pooling/",
             "PoolerLossScenario");
 
@@ -28,8 +28,7 @@ record SinglePooler() implements Rule {
                 findings.at(
                         pooler.at("spec", "instances").orElse(pooler),
                         Manifests.id(pooler),
-                        "all clients go through one pod",
-                        "spec: {instances: 2}");
+                        "all clients connect through one pod");
             }
         }
     }

@@ -6,14 +6,15 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** Standbys that give up a silent primary while the Service still leads to it. */
+/** A wal_receiver_timeout that expires while the Service still routes to a frozen primary. */
 record StandbyHangsWithPrimary() implements Rule {
     private static final About ABOUT = new About(
             "standby-hangs-with-primary",
             Severity.WARNING,
-            "After a primary froze, its standbys may wait for it for ever, and with them every write to the new one.",
-            "Let wal_receiver_timeout outlast the time until Kubernetes notices a silent node by 4 s: 60s with its own"
-                    + " timers, 16s with the shortest.",
+            "After the primary freezes, its standbys can reconnect to it and wait indefinitely. Synchronous commits on the"
+                    + " new primary then wait too.",
+            "Set wal_receiver_timeout 4 s above the time that Kubernetes needs to detect a failed node: 60s with the"
+                    + " default timers, 16s with the shortest.",
             "https://www.postgresql.org/docs/current/runtime-config-replication.html#GUC-WAL-RECEIVER-TIMEOUT",
             "PostgresPrimaryHungScenario");
 
@@ -35,9 +36,9 @@ record StandbyHangsWithPrimary() implements Rule {
                 findings.at(
                         cluster.place("postgresql", "parameters", "wal_receiver_timeout"),
                         cluster.id(),
-                        "standbys turn to the -rw Service after wal_receiver_timeout, " + timeout
-                                + ", and it leads to a frozen primary for " + PostgresCluster.SILENT_NODE_NOTICED
-                                + " s or more",
+                        "standbys reconnect to the -rw Service after " + timeout
+                                + " (wal_receiver_timeout), and it routes to a frozen primary for at least "
+                                + PostgresCluster.SILENT_NODE_NOTICED + " s",
                         "spec: {postgresql: {parameters: {wal_receiver_timeout: 60s}}}");
             }
         }

@@ -9,14 +9,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A list of standbys that the operator would have to write itself. */
+/** A hand-written synchronous_standby_names in a CloudNativePG cluster. */
 record StandbyNamesByHand() implements Rule {
     private static final About ABOUT = new About(
             "standby-names-by-hand",
             Severity.ERROR,
-            "The operator refuses the cluster; where PostgreSQL gets the list all the same, commits wait for ever for"
-                    + " a name that no standby has.",
-            "Say under postgresql.synchronous how many standbys must confirm; the operator knows their names.",
+            "The operator rejects the Cluster. If the list does reach PostgreSQL, commits wait indefinitely for standbys"
+                    + " that do not exist.",
+            "Set the number of confirming standbys under postgresql.synchronous. The operator maintains the names.",
             PostgresCluster.DOCS + "replication/#synchronous-replication",
             "PostgresStandbyLossScenario");
 
@@ -40,9 +40,12 @@ record StandbyNamesByHand() implements Rule {
                     .forEach(names -> findings.at(
                             names,
                             cluster.id(),
-                            "CloudNativePG refuses synchronous_standby_names"
+                            "CloudNativePG rejects synchronous_standby_names"
                                     + meaning(cluster, names.textAt().orElse("")),
-                            PATCH));
+                            Optional.of(PATCH)
+                                    .filter(patch -> cluster.instances() > 2
+                                            && cluster.parameter("synchronous_standby_names")
+                                                    .isPresent())));
         }
     }
 
@@ -59,7 +62,7 @@ record StandbyNamesByHand() implements Rule {
         var strangers = names.stream()
                 .filter(name -> !name.equals("*") && !name.matches(Pattern.quote(cluster.name()) + "-\\d+"))
                 .toList();
-        return (strangers.isEmpty() ? "" : ", no instance is called " + String.join(" or ", strangers))
+        return (strangers.isEmpty() ? "" : ", no instance is named " + String.join(" or ", strangers))
                 + (Integer.parseInt(list.group(1)) < names.size()
                         ? ""
                         : ", and each commit would wait for " + list.group(1) + " of " + names.size());

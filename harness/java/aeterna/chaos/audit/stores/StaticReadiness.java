@@ -9,14 +9,13 @@ import aeterna.chaos.yaml.Yaml;
 import java.util.Map;
 import java.util.Set;
 
-/** A readiness probe for a page of a known program that answers well whatever state its stores and peers are in. */
+/** A readiness probe of Aeterna, Qdrant or OPAL on an endpoint that always succeeds. */
 record StaticReadiness() implements Rule {
     private static final About ABOUT = new About(
             "static-readiness",
             Severity.INFO,
-            "A pod that has lost its database or its peers still gets its share of requests, and answers with errors.",
-            "Ask for the page that looks at them, where others could serve instead; with a short timeout, as it may"
-                    + " hang.",
+            "A pod that has lost its database or its peers still gets requests, and returns errors.",
+            "If other pods could serve instead, probe the endpoint that checks dependencies. Use a short timeout, because it can hang.",
             "https://github.com/kikokikok/aeterna/blob/main/cli/src/server/health.rs",
             "PostgresPrimaryLossScenario");
 
@@ -39,7 +38,7 @@ record StaticReadiness() implements Rule {
                         .at("readinessProbe", "httpGet", "path")
                         .filter(path -> isStatic(container, path.textAt().orElse("")))
                         .ifPresent(path -> findings.at(
-                                path, pods.id(), path.text() + " says the same whatever the pod can reach"));
+                                path, pods.id(), path.text() + " succeeds regardless of the pod's dependencies"));
             }
         }
     }

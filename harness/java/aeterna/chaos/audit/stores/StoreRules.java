@@ -3,11 +3,11 @@ package aeterna.chaos.audit.stores;
 import aeterna.chaos.audit.Rule;
 import java.util.List;
 
-/** The rules of this package. */
+/** The rules for data stores and monitoring. */
 public final class StoreRules {
     private StoreRules() {}
 
-    /** Every one, a line each. */
+    /** All rules of this package. */
     public static List<Rule> all() {
         return List.of(
                 new SingleInstance(),

@@ -8,18 +8,23 @@ import aeterna.chaos.audit.Severity;
 import aeterna.chaos.yaml.Yaml;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Stores of which no alert speaks, where others have one. */
+/** A database, cache or OPAL server that no alerting rule mentions, in manifests that have alerting rules. */
 record StoreWithoutAlert() implements Rule {
     private static final About ABOUT = new About(
             "store-without-alert",
             Severity.INFO,
-            "It can be away until users complain.",
-            "Add an alert on what clients need of it: a primary, enough peers, an endpoint that is ready.",
+            "An outage can go unnoticed until users report it.",
+            "Add an alert on what clients need: a primary, enough peers or a ready endpoint.",
             "https://prometheus.io/docs/practices/alerting/",
             "AlertsFireScenario");
 
+    private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]*");
     private static final Pattern DATABASE = Pattern.compile("\\b(cnpg|pg)_");
     private static final Pattern CACHE = Pattern.compile("\\b(dragonfly|redis)_");
     private static final Pattern OPAL = Pattern.compile("(?i)opal");
@@ -33,11 +38,19 @@ record StoreWithoutAlert() implements Rule {
     public void look(Manifests manifests, Findings findings) {
         var rules = AlertingRule.of(manifests);
         if (!rules.isEmpty()) {
+            var watched = Stream.of(DATABASE, CACHE, OPAL)
+                    .filter(metrics -> rules.stream()
+                            .anyMatch(rule -> metrics.matcher(rule.line()).find()))
+                    .toList();
+            var names = rules.stream()
+                    .flatMap(rule -> NAME.matcher(rule.line()).results())
+                    .map(MatchResult::group)
+                    .collect(Collectors.toCollection(TreeSet::new));
             stores(manifests).forEach((store, metrics) -> {
-                if (rules.stream()
-                        .noneMatch(rule -> metrics.matcher(rule.line()).find()
-                                || rule.line().contains(Manifests.name(store)))) {
-                    findings.at(store, Manifests.id(store), "none of " + rules.size() + " alerts is about it");
+                // The names of pods and Services start with the name of their store.
+                var next = names.ceiling(Manifests.name(store));
+                if (!watched.contains(metrics) && (next == null || !next.startsWith(Manifests.name(store)))) {
+                    findings.at(store, Manifests.id(store), "none of the " + rules.size() + " alerts refers to it");
                 }
             });
         }
@@ -49,7 +62,8 @@ record StoreWithoutAlert() implements Rule {
         PostgresCluster.of(manifests).forEach(cluster -> stores.put(cluster.object(), DATABASE));
         manifests.ofKind("dragonflydb.io", "Dragonfly").forEach(cache -> stores.put(cache, CACHE));
         manifests.podControllers().stream()
-                .filter(pods -> pods.containers().stream().anyMatch(CachesApart::isCache))
+                .filter(pods ->
+                        pods.isLongRunning() && pods.containers().stream().anyMatch(CachesApart::isCache))
                 .forEach(pods -> stores.put(pods.object(), CACHE));
         OpalServers.of(manifests).forEach(servers -> stores.put(servers.pods().object(), OPAL));
         return stores;

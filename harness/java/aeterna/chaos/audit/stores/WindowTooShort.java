@@ -7,13 +7,13 @@ import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import java.util.regex.Pattern;
 
-/** Alerts over a time in which there is only one value. */
+/** An alert with a rate() range shorter than two scrape intervals. */
 record WindowTooShort() implements Rule {
     private static final About ABOUT = new About(
             "window-too-short",
-            Severity.ERROR,
-            "The alert never fires, because a rate needs two values.",
-            "Let the range be four times the scrape interval or more.",
+            Severity.WARNING,
+            "The alert may never fire, because a rate needs two samples.",
+            "Use a range of at least four scrape intervals.",
             "https://prometheus.io/docs/prometheus/latest/querying/functions/#rate",
             "AlertsFireScenario");
 
@@ -45,7 +45,7 @@ record WindowTooShort() implements Rule {
                         .ifPresent(range -> findings.at(
                                 rule.place(),
                                 rule.name(),
-                                "[" + range + "] holds less than two values, one every "
+                                "the range [" + range + "] can contain fewer than two samples at a scrape interval of "
                                         + Math.round(intervals.getAsDouble()) + " s"));
             }
         }

@@ -6,13 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** Writes that are acknowledged when one copy of several has them. */
+/** Replicated Qdrant collections with write_consistency_factor 1. */
 record WriteOnOnePeer() implements Rule {
     private static final About ABOUT = new About(
             "write-on-one-peer",
             Severity.WARNING,
-            "Vectors that were acknowledged can be lost with one peer.",
-            "Set storage.collection.write_consistency_factor to a majority of the copies: 2 of 3.",
+            "Acknowledged writes can be lost with one peer.",
+            "Set storage.collection.write_consistency_factor to a majority of the replicas, such as 2 of 3.",
             "https://qdrant.tech/documentation/scaling/consistency-guarantees/",
             "QdrantPeerLossScenario");
 
@@ -30,7 +30,7 @@ record WriteOnOnePeer() implements Rule {
                         qdrant.setting("storage", "collection", "write_consistency_factor")
                                 .orElse(qdrant.pods().object()),
                         qdrant.id(),
-                        "a write is acknowledged when 1 of " + copies + " copies has it");
+                        "a write is acknowledged when 1 of " + copies + " replicas has it");
             }
         }
     }

@@ -3,16 +3,18 @@ package aeterna.chaos.audit.stores;
 import aeterna.chaos.audit.About;
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
+import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
+import java.util.Optional;
 
-/** Commits that wait for every standby there is. */
+/** Synchronous replication that needs every standby. */
 record WritesStop() implements Rule {
     private static final About ABOUT = new About(
             "writes-stop",
             Severity.ERROR,
-            "The restart, update or loss of one standby stops every write until it is back.",
-            "Let commits wait for fewer standbys than there are: one of two.",
+            "The restart, upgrade or failure of one standby stops all writes until it is back.",
+            "Require fewer confirmations than there are standbys, such as one of two.",
             PostgresCluster.DOCS + "replication/#required-data-durability",
             "PostgresStandbyLossScenario");
 
@@ -31,13 +33,22 @@ record WritesStop() implements Rule {
                     .filter("preferred"::equals)
                     .isEmpty();
             if (confirming > 0 && confirming >= standbys && required) {
-                findings.at(
-                        cluster.place("postgresql", "synchronous", "number"),
-                        cluster.id(),
-                        "each commit waits for " + confirming + " of " + standbys + " standbys",
-                        confirming == 1
-                                ? "spec: {instances: 3}"
-                                : "spec: {postgresql: {synchronous: {number: " + Math.max(1, standbys - 1) + "}}}");
+                findings.unless(cluster.pods(manifests).flatMap(PodController::replicasDoubt))
+                        .at(
+                                cluster.place("postgresql", "synchronous", "number"),
+                                cluster.id(),
+                                "each commit waits for " + confirming + " of " + standbys + " standbys",
+                                Optional.of(
+                                                confirming == 1
+                                                        ? "spec: {instances: 3}"
+                                                        : "spec: {postgresql: {synchronous: {number: "
+                                                                + Math.max(1, standbys - 1) + "}}}")
+                                        .filter(patch -> confirming == 1
+                                                ? cluster.instances() < 3
+                                                        && cluster.pods(manifests)
+                                                                .filter(pods -> pods.places(manifests.topology()) >= 3)
+                                                                .isPresent()
+                                                : standbys > 1));
             }
         }
     }

@@ -6,14 +6,13 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 
-/** A zone that can hold the primary together with all standbys that confirmed its last commits. */
+/** A zone that can hold the primary and all standbys that confirmed its last commits. */
 record ZoneTakesConfirmer() implements Rule {
     private static final About ABOUT = new About(
             "zone-takes-confirmer",
             Severity.WARNING,
-            "When that zone fails, either no instance takes over until it is back, or one does that lacks acknowledged"
-                    + " writes.",
-            "Spread the instances over more zones, or let as many standbys confirm as one zone can hold.",
+            "If that zone fails, either no instance is promoted until it returns, or the promoted instance lacks acknowledged writes.",
+            "Spread the instances over more zones, or require as many confirmations as one zone can hold instances.",
             PostgresCluster.DOCS + "failover/#failover-quorum-quorum-based-failover",
             "ZoneOutageScenario");
 
@@ -26,10 +25,7 @@ record ZoneTakesConfirmer() implements Rule {
     public void look(Manifests manifests, Findings findings) {
         for (var cluster : PostgresCluster.of(manifests)) {
             var confirming = cluster.confirming();
-            manifests.podControllers().stream()
-                    .filter(made -> made.kind().equals("StatefulSet")
-                            && made.name().equals(cluster.name())
-                            && Manifests.shareNamespace(made.object(), cluster.object()))
+            cluster.pods(manifests).stream()
                     .mapToInt(made -> made.mostInOneZone(manifests.topology()))
                     // Where a zone takes half of them, no majority is left either, which is another rule's to tell.
                     .filter(lost -> confirming > 0 && lost > confirming && 2 * lost < cluster.instances())
@@ -37,8 +33,9 @@ record ZoneTakesConfirmer() implements Rule {
                     .ifPresent(lost -> findings.at(
                             cluster.place("postgresql", "synchronous", "number"),
                             cluster.id(),
-                            "one zone can hold " + lost + " of " + cluster.instances() + " instances, and " + confirming
-                                    + " beside the primary has the latest commits",
+                            "one zone can hold " + lost + " of " + cluster.instances()
+                                    + " instances, and only the primary and " + confirming
+                                    + " more must have the latest commits",
                             "spec: {postgresql: {synchronous: {number: " + lost + "}}}"));
         }
     }

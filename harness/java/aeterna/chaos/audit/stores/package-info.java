@@ -1,5 +1,5 @@
 /**
- * Rules about what keeps data and what watches it: PostgreSQL, Qdrant, caches, OPAL, monitoring. A new one is a class here and a line in
- * {@link aeterna.chaos.audit.stores.StoreRules}.
+ * Audit rules for data stores and monitoring: CloudNativePG, Qdrant, Kafka, caches, OPAL and Prometheus. A new rule is a class in this
+ * package and a line in {@link aeterna.chaos.audit.stores.StoreRules}.
  */
 package aeterna.chaos.audit.stores;

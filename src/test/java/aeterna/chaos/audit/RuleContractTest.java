@@ -157,8 +157,8 @@ class RuleContractTest {
         assertThat(rules()).doesNotHaveDuplicates().hasSizeGreaterThanOrEqualTo(10);
         try (var folders = Files.list(FILES)) {
             assertThat(folders.map(folder -> folder.getFileName().toString())
-                            // Stacks on which all rules are tried together.
-                            .filter(folder -> !folder.equals("public")))
+                            // Manifests on which all rules are tried together.
+                            .filter(folder -> !folder.equals("public") && !folder.equals("cases")))
                     .containsExactlyInAnyOrderElementsOf(rules().toList());
         }
     }

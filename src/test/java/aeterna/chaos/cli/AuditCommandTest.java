@@ -59,7 +59,7 @@ class AuditCommandTest {
         assertThat(audit(BAD)).isEqualTo(1);
 
         assertThat(out())
-                .contains("ERROR budget-blocks", BAD + ":18  app blocks every eviction: 3 pods", "Fix: ")
+                .contains("ERROR budget-blocks", BAD + ":18  app blocks every eviction: the PDB requires", "Fix: ")
                 .contains("in 2 objects from 1 file, topology three-zones");
         assertThat(err()).isEmpty();
     }

@@ -161,6 +161,6 @@ class ManifestAuditTest {
                 .contains(new Flaw(
                         Kind.DROPPED,
                         "Deployment/app spec.template.spec.affinity.podTopologySpread",
-                        "Kubernetes has no such field, and without strict validation says nothing"));
+                        "the API has no such field"));
     }
 }

@@ -87,12 +87,12 @@ class ChecklistTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "2 | instances: 3 | instances: 2 | PostgreSQL can have 2",
+                "2 | instances: 3 | instances: 2 | PostgreSQL can run only 2",
                 "3 | maxUnavailable: 1, selector: {matchLabels: {app.kubernetes.io/name: qdrant}} | selector:"
                         + " {matchLabels: {app: x}} | qdrant",
                 "4 | topologySpreadConstraints: | spread: | share a node or a zone: aeterna, qdrant",
                 "5 | topology.kubernetes.io/zone | kubernetes.io/hostname | no pod is spread over zones",
-                "6 | HorizontalPodAutoscaler | ConfigMap | there is none",
+                "6 | HorizontalPodAutoscaler | ConfigMap | no HorizontalPodAutoscaler",
                 "7 | ScheduledBackup | Publication | no backup is scheduled",
                 "8 | up == 0 | kube_pod_gone > 0 | Down",
                 "8 | alert: Down | record: down | 0 alerts",
@@ -117,6 +117,6 @@ class ChecklistTest {
 
         assertThat(answers(apart, "three-zones").get(2).standing()).isEqualTo(MET);
         assertThat(answers(apart, "two-zones").get(2))
-                .hasToString("not met  " + answers(apart, "two-zones").get(2).text() + ": Qdrant can have 2");
+                .hasToString("not met  " + answers(apart, "two-zones").get(2).text() + ": Qdrant can run only 2");
     }
 }

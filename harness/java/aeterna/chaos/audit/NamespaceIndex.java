@@ -1,0 +1,48 @@
+package aeterna.chaos.audit;
+
+import aeterna.chaos.yaml.Yaml;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Values by key and namespace. An object without a namespace can be applied to any namespace, so it matches all of them.
+ *
+ * @param <T> the type of the values
+ */
+public final class NamespaceIndex<T> {
+    private final Map<String, List<T>> byKey = new HashMap<>();
+    private final Map<List<String>, List<T>> byNamespace = new HashMap<>();
+
+    /** Adds a value in the namespace of an object. */
+    public void add(String key, Yaml object, T value) {
+        byKey.computeIfAbsent(key, any -> new ArrayList<>(1)).add(value);
+        byNamespace
+                .computeIfAbsent(List.of(key, Manifests.namespace(object)), any -> new ArrayList<>(1))
+                .add(value);
+    }
+
+    /** The values of a key in the namespace of an object. */
+    public Stream<T> get(String key, Yaml near) {
+        return get(key, Manifests.namespace(near));
+    }
+
+    /** The values of a key in a namespace; in all namespaces if its name is empty. */
+    public Stream<T> get(String key, String namespace) {
+        return namespace.isEmpty()
+                ? byKey.getOrDefault(key, List.of()).stream()
+                : Stream.concat(exactly(key, namespace).stream(), exactly(key, "").stream());
+    }
+
+    int size(String key, String namespace) {
+        return namespace.isEmpty()
+                ? byKey.getOrDefault(key, List.of()).size()
+                : exactly(key, namespace).size() + exactly(key, "").size();
+    }
+
+    private List<T> exactly(String key, String namespace) {
+        return byNamespace.getOrDefault(List.of(key, namespace), List.of());
+    }
+}

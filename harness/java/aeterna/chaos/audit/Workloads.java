@@ -1,0 +1,149 @@
+package aeterna.chaos.audit;
+
+import aeterna.chaos.model.Topology;
+import aeterna.chaos.yaml.Yaml;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Reads the workloads among objects, with their autoscalers, configuration and quorums. */
+final class Workloads {
+    /** Kubernetes' own kinds that run pods. */
+    static final List<String> KINDS = List.of(
+            "Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "ReplicationController", "Job", "CronJob", "Pod");
+
+    /** Custom kinds that, like a Deployment, run one replica by default. */
+    private static final Set<String> ONE_BY_DEFAULT =
+            Set.of("Rollout", "DeploymentConfig", "CloneSet", "StatefulSet", "DaemonSet");
+
+    /** How deep in a custom resource a pod template is searched for. */
+    private static final int DEPTH = 5;
+
+    private final NamespaceIndex<Yaml> byId;
+    private final UnknownControllers controllers;
+    private final Topology topology;
+    private final NamespaceIndex<Yaml> autoscalers = new NamespaceIndex<>();
+
+    Workloads(NamespaceIndex<Yaml> byId, List<Yaml> autoscalers, UnknownControllers controllers, Topology topology) {
+        this.byId = byId;
+        this.controllers = controllers;
+        this.topology = topology;
+        autoscalers.forEach(autoscaler -> this.autoscalers.add(
+                autoscaler.textAt("spec", "scaleTargetRef", "kind").orElse("") + "/"
+                        + autoscaler.textAt("spec", "scaleTargetRef", "name").orElse(""),
+                autoscaler,
+                autoscaler));
+    }
+
+    /** One for each object of Kubernetes' own workload kinds, and for each custom resource that contains a pod template. */
+    List<PodController> of(List<Yaml> own, List<Yaml> custom) {
+        return withQuorums(Stream.concat(
+                        own.stream().map(object -> read(object, template(object))),
+                        custom.stream()
+                                .flatMap(object -> object
+                                        .at("spec")
+                                        .flatMap(spec -> search(spec, DEPTH))
+                                        .map(template -> read(object, Optional.of(template)))
+                                        .stream()))
+                .toList());
+    }
+
+    private static Optional<Yaml> template(Yaml object) {
+        return switch (Manifests.kind(object)) {
+            case "Pod" -> Optional.of(object);
+            case "CronJob" -> object.at("spec", "jobTemplate", "spec", "template");
+            default -> object.at("spec", "template");
+        };
+    }
+
+    /** Containers without an image only override parts of an operator's own pods. */
+    private static Optional<Yaml> search(Yaml value, int depth) {
+        if (value.listAt("spec", "containers").stream()
+                .anyMatch(container -> container.at("image").isPresent())) {
+            return Optional.of(value);
+        }
+        return depth == 0 || !value.isMapping()
+                ? Optional.empty()
+                : value.map().values().stream()
+                        .flatMap(child -> search(child, depth - 1).stream())
+                        .findFirst();
+    }
+
+    private PodController read(Yaml object, Optional<Yaml> template) {
+        var kind = Manifests.kind(object);
+        var labels = new TreeMap<>(
+                template.map(there -> there.textsAt("metadata", "labels")).orElse(Map.of()));
+        var setLater =
+                switch (kind) {
+                    case "StatefulSet" -> List.of(PodController.POD_NAME, "apps.kubernetes.io/pod-index");
+                    case "Job", "CronJob" -> List.of("job-name", "batch.kubernetes.io/job-name");
+                    case "Rollout" -> List.of("rollouts-pod-template-hash");
+                    default -> List.<String>of();
+                };
+        setLater.forEach(
+                key -> labels.putIfAbsent(key, kind.equals("Job") ? Manifests.name(object) : PodController.ANY));
+        PodController.labelsSetLater(object).forEach(key -> labels.put(key, PodController.ANY));
+        var pod = template.flatMap(there -> there.at("spec"))
+                .orElseGet(() -> object.makes("{}").get(0));
+        var scaling = autoscalers.get(Manifests.id(object), object).toList();
+        var count = scaling.isEmpty()
+                ? object.at("spec", "replicas")
+                : scaling.get(0).at("spec", "minReplicas");
+        var config = PodConfig.of(object, pod, byId);
+        return new PodController(
+                object,
+                kind,
+                Manifests.name(object),
+                labels,
+                kind.equals("DaemonSet")
+                        ? topology.workers().size()
+                        : count.flatMap(Yaml::numberAt).orElse(1),
+                doubt(object, count, scaling),
+                pod,
+                config,
+                Quorum.of(object, pod, config),
+                scaling);
+    }
+
+    private Optional<String> doubt(Yaml object, Optional<Yaml> count, List<Yaml> scaling) {
+        if (count.isPresent() && count.get().numberAt().isEmpty()) {
+            return Optional.of("the replica count of " + Manifests.id(object) + " is not a number");
+        }
+        if (count.isEmpty()
+                && scaling.isEmpty()
+                && !Manifests.isKubernetes(object)
+                && !ONE_BY_DEFAULT.contains(Manifests.kind(object))) {
+            return Optional.of("the controller of " + Manifests.id(object) + " sets the replica count");
+        }
+        return controllers.scaling(object);
+    }
+
+    /** Adds up the voters of each group. Recognised software with a single pod runs standalone, and clients and tools do not vote. */
+    private static List<PodController> withQuorums(List<PodController> workloads) {
+        var voters = new HashMap<List<String>, Integer>();
+        workloads.forEach(pods -> group(pods).ifPresent(group -> voters.merge(group, pods.replicas(), Integer::sum)));
+        return workloads.stream()
+                .map(pods -> pods.withQuorum(pods.quorum()
+                        .map(quorum -> new Quorum(
+                                quorum.name(),
+                                quorum.group(),
+                                group(pods)
+                                        .map(group -> voters.get(group) - pods.replicas())
+                                        .orElse(0)))
+                        .filter(quorum -> pods.object()
+                                        .at("metadata", "annotations", Quorum.ANNOTATION)
+                                        .isPresent()
+                                || (pods.isLongRunning() && pods.replicas() + quorum.otherVoters() > 1))))
+                .toList();
+    }
+
+    private static Optional<List<String>> group(PodController pods) {
+        return pods.quorum()
+                .filter(quorum -> !quorum.group().isEmpty() && pods.isLongRunning())
+                .map(quorum -> List.of(Manifests.namespace(pods.object()), quorum.name(), quorum.group()));
+    }
+}

@@ -1,0 +1,54 @@
+package aeterna.chaos.floor;
+
+import aeterna.chaos.model.FailureMode;
+import aeterna.chaos.yaml.Yaml;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Pods that elect a leader with timers that no formula models. Kubernetes' timers are still a lower bound, but the recovery time is
+ * unknown.
+ *
+ * @param pods the recovery without the election
+ * @param system what holds the election, such as {@code etcd}
+ */
+record ElectingPods(Formula pods, String system) implements Formula {
+    /** The formula of a workload: these pods if it is annotated or recognised as a quorum, otherwise the given formula. */
+    static Formula of(Yaml workload, Formula pods, Configuration configuration) {
+        var pod = workload.at("spec", "template", "spec").orElse(workload);
+        var declared = workload.textAt("metadata", "annotations", QuorumSystem.ANNOTATION);
+        return declared.map(name -> name.equals("true") ? "the application" : name)
+                .or(() -> QuorumSystem.in(pod, pattern -> isConfigured(pod, pattern, configuration))
+                        .filter(system -> configuration.replicas(workload) > 1)
+                        .map(QuorumSystem::label))
+                .filter(name -> !name.equals("false"))
+                .<Formula>map(name -> new ElectingPods(pods, name))
+                .orElse(pods);
+    }
+
+    private static boolean isConfigured(Yaml pod, Pattern pattern, Configuration configuration) {
+        var names = pod.words().lines().toList();
+        return configuration.objects().stream()
+                .filter(object -> Configuration.kind(object).equals("ConfigMap")
+                        && object.textAt("metadata", "name")
+                                .filter(names::contains)
+                                .isPresent())
+                .flatMap(object -> object.textsAt("data").values().stream())
+                .anyMatch(text -> pattern.matcher(text).find());
+    }
+
+    @Override
+    public String object() {
+        return pods.object();
+    }
+
+    @Override
+    public RecoveryTime after(FailureMode failureMode) {
+        return pods.after(failureMode);
+    }
+
+    @Override
+    public Optional<String> unknownTimer() {
+        return Optional.of("the leader election of " + system + ", which is not modelled");
+    }
+}

@@ -1,0 +1,35 @@
+package aeterna.chaos.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import aeterna.chaos.floor.QuorumSystem;
+import aeterna.chaos.wiring.AuditRules;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** docs/audit-rules.md agrees with the code. */
+class RulesPageTest {
+    private static final Path PAGE = Path.of("docs/audit-rules.md");
+    private static final Pattern ROW =
+            Pattern.compile("(?m)^\\| `([a-z0-9-]+)` \\| (error|warning|info) \\| \\S.* \\|$");
+
+    @Test
+    void listsEveryRuleWithItsSeverity() throws IOException {
+        assertThat(ROW.matcher(Files.readString(PAGE)).results().map(row -> row.group(1) + " " + row.group(2)))
+                .containsExactlyInAnyOrderElementsOf(AuditRules.all().stream()
+                        .map(rule -> rule.about().id() + " " + rule.about().severity())
+                        .toList());
+    }
+
+    @Test
+    void listsEveryQuorumSystemAndTheAnnotations() throws IOException {
+        var page = Files.readString(PAGE);
+        assertThat(QuorumSystem.values())
+                .allSatisfy(system -> assertThat(page)
+                        .containsIgnoringCase("| " + system.label().replaceFirst("^the ", "")));
+        assertThat(page).contains(Quorum.ANNOTATION, Quorum.GROUP, PodController.SET_LATER);
+    }
+}
