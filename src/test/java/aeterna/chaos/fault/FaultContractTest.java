@@ -337,7 +337,7 @@ class FaultContractTest {
                         .prepare(world.testbed(), new Random(7)))
                 .isInstanceOf(Problem.class)
                 .hasMessageContaining("not applicable")
-                .hasMessageContaining("share the clock");
+                .hasMessageContaining("share the host's clock");
     }
 
     @ParameterizedTest
