@@ -40,7 +40,7 @@ public enum QuorumSystem {
     QDRANT(
             "Qdrant",
             "qdrant",
-            "cluster__enabled=true|--bootstrap\\b|cluster:\\s*\\{?\\s*(?:[^\\n]*\\n[ \\t]+){0,8}?enabled: true");
+            "cluster__enabled=true|--bootstrap\\b|cluster:\\s*\\{?\\s*(?:[^\\n]{0,200}\\n[ \\t]+){0,8}?enabled: true");
 
     /** The annotation of a workload that names what needs a majority of its pods; {@code false} turns recognition off. */
     public static final String ANNOTATION = "aeterna.chaos/needs-majority";

@@ -106,7 +106,7 @@ class TestbedPlanTest {
                 .last()
                 .asString()
                 .startsWith("up would fail: the stack does not fit on the topology " + racks
-                        + ": aeterna-postgres stays Pending: 3 pods must be apart, and there is room for 2; ");
+                        + ": aeterna-postgres stays Pending: the required anti-affinity allows 2 of 3 pods; ");
         assertThat(plan(racks, false)).noneMatch(line -> line.contains("does not fit"));
     }
 
