@@ -5,8 +5,10 @@ import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
+import aeterna.chaos.floor.QuorumSystem;
+import java.util.regex.Pattern;
 
-/** A single pod behind a Service. */
+/** A single pod behind a Service, or a controller with leader election and no standby. */
 record SingleReplica() implements PodRule {
     private static final About ABOUT = new About(
             "single-replica",
@@ -16,6 +18,8 @@ record SingleReplica() implements PodRule {
             "https://kubernetes.io/docs/concepts/workloads/pods/disruptions/#dealing-with-disruptions",
             "AeternaPodLossScenario");
 
+    private static final Pattern ELECTS = Pattern.compile("(?i)leader[-_]?elect(?![\\w-]*=false)");
+
     @Override
     public About about() {
         return ABOUT;
@@ -23,6 +27,21 @@ record SingleReplica() implements PodRule {
 
     @Override
     public void look(PodController pods, Manifests manifests, Findings findings) {
+        if (pods.replicas() == 1
+                && pods.replicasDoubt().isEmpty()
+                && Backends.services(manifests, pods).isEmpty()
+                && pods.containers().stream()
+                        .anyMatch(container ->
+                                ELECTS.matcher(QuorumSystem.settings(container)).find())) {
+            findings.atMost(Severity.INFO, true)
+                    .advising(
+                            "Run a second replica on another node. It takes over when the leader's lease expires.",
+                            true)
+                    .at(
+                            pods.object().at("spec", "replicas").orElse(pods.object()),
+                            pods.id(),
+                            "the controller elects a leader but has no standby");
+        }
         // One with a volume cannot simply be doubled, and one with an autoscaler is not told here how many there are.
         if (pods.voters() == 1
                 && pods.replicasDoubt().isEmpty()

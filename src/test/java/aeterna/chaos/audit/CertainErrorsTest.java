@@ -180,4 +180,13 @@ class CertainErrorsTest {
                         service("cache", "{port: 6379}")))
                 .isEqualTo("info");
     }
+
+    @ParameterizedTest
+    @CsvSource({"1, --leader-elect, info", "2, --leader-elect, none", "1, --leader-elect=false, none"})
+    void aControllerWithoutAStandbyIsANote(int replicas, String argument, String severity) {
+        assertThat(severity(
+                        "single-replica",
+                        workload("Deployment", "c", replicas, "image: 'c:1', args: [" + argument + "]")))
+                .isEqualTo(severity);
+    }
 }
