@@ -1,5 +1,6 @@
 package aeterna.chaos.plan;
 
+import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.model.Flaw;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
@@ -10,10 +11,12 @@ import aeterna.chaos.stack.Profile;
 import aeterna.chaos.stack.StackManifests;
 import aeterna.chaos.stack.Workaround;
 import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -34,27 +37,54 @@ public record FlawList(ExpectedFlaws known, List<Flaw> found, List<Workaround> w
         var profile = manifests.profile();
         var kinds = ManifestAudit.kinds(profile.expected());
         return new FlawList(
-                profile.expected().on(topology).ofKinds(kinds),
-                ManifestAudit.distinct(audit.of(manifests.objects(), topology, kinds)),
-                profile.workarounds());
+                        profile.expected().on(topology).ofKinds(kinds),
+                        ManifestAudit.distinct(audit.of(manifests.objects(), topology, kinds)),
+                        profile.workarounds())
+                .withoutRetired(manifests.objects(), topology, profile.name());
+    }
+
+    /** Replaces the known issues that only earlier releases found with a note. */
+    FlawList withoutRetired(List<Yaml> objects, Topology topology, String profile) {
+        var missing = known.missingFrom(found);
+        if (missing.isEmpty()) {
+            return this;
+        }
+        var retired = new RetiredFindings(Manifests.of(objects, topology));
+        var entries = new ArrayList<>(known.entries());
+        var notes = new ArrayList<>(workarounds);
+        for (var issue : missing) {
+            retired.reason(issue.kind(), issue.object()).ifPresent(reason -> {
+                entries.removeIf(entry ->
+                        entry.kind().equals(issue.kind()) && entry.object().equals(issue.object()));
+                notes.add(new Workaround(
+                        "profile " + profile,
+                        "expected " + issue.kind() + " " + issue.object(),
+                        reason,
+                        "the entry is ignored and can be removed"));
+            });
+        }
+        return new FlawList(new ExpectedFlaws(entries), found, notes);
     }
 
     /** The findings in the running stack and its manifests. Polls for up to two minutes until they match the known issues. */
     public static FlawList of(ManifestAudit audit, ComponentStack stack, Progress progress, Timekeeper time) {
         var topology = stack.settings().testbed().topology();
         var profile = stack.profile();
-        var written = audit.of(stack.manifests().objects(), topology, ManifestAudit.kinds(profile.expected()));
+        var objects = stack.manifests().objects();
+        var written = audit.of(objects, topology, ManifestAudit.kinds(profile.expected()));
+        Supplier<FlawList> current =
+                () -> seen(stack, written, profile).withoutRetired(objects, topology, profile.name());
         try (var step = progress.begin("stack: checking for known issues", Duration.ofSeconds(5))) {
             return time.eventually(
                             TIMEOUT,
                             POLL_INTERVAL,
                             () -> {
-                                var list = seen(stack, written, profile);
+                                var list = current.get();
                                 step.at(0, 1, String.join("; ", list.deviations()));
                                 return list;
                             },
                             list -> list.deviations().isEmpty())
-                    .orElseGet(() -> seen(stack, written, profile));
+                    .orElseGet(current);
         }
     }
 
