@@ -69,14 +69,15 @@ final class FloorOptions {
             tables.add(new AuditTable("floors", "Minimum recovery times", lines, floors(configuration, name)));
         }
         limit.ifPresent(within -> {
-            var lines = new ArrayList<>(FloorTable.suggestions(configuration, within));
+            var suggestions = Suggestion.of(configuration, within);
+            var lines = new ArrayList<>(FloorTable.suggestions(suggestions));
             lines.addAll(FloorTable.unknown(configuration));
             if (lines.isEmpty()) {
                 lines.add("no known timer prevents recovery within " + promise);
             }
             lines.addAll(footer);
             var rows = Stream.concat(
-                            Suggestion.of(configuration, within).stream().map(suggestion -> row(suggestion, name)),
+                            suggestions.stream().map(suggestion -> row(suggestion, name)),
                             floors(configuration, name).stream()
                                     .filter(row -> FloorTable.UNKNOWN.equals(row.get("floor"))))
                     .toList();

@@ -153,13 +153,11 @@ final class Adjustments {
                             "nodes: kube-controller-manager --node-monitor-grace-period=" + grace
                                     + "s --node-monitor-period=" + look + "s, kubelets nodeLeaseDurationSeconds: "
                                     + lease,
-                            new Configuration(
-                                    now.objects(),
-                                    new NodeTimers(
-                                            now.nodeTimers().name(),
-                                            controllerManager,
-                                            now.nodeTimers().apiServer(),
-                                            kubelet)));
+                            now.with(new NodeTimers(
+                                    now.nodeTimers().name(),
+                                    controllerManager,
+                                    now.nodeTimers().apiServer(),
+                                    kubelet)));
                 })
                 .toList();
     }

@@ -44,17 +44,12 @@ record CloudNativePgRecovery(ClusterTimers timers, NodeSilence node, RecoveryTim
         return new CloudNativePgRecovery(
                 ClusterTimers.of(cluster),
                 NodeSilence.of(configuration.nodeTimers()),
-                configuration.objects().stream()
-                        .filter(object -> Configuration.kind(object).equals("Pooler"))
-                        .filter(pooler ->
-                                pooler.textAt("spec", "cluster", "name").equals(cluster.textAt("metadata", "name")))
-                        .map(CloudNativePgRecovery::reconnected)
-                        .reduce(RecoveryTime.AT_ONCE, RecoveryTime::beside),
+                configuration.related().poolersReconnected(cluster),
                 configuration.archiveQuestion());
     }
 
     /** PgBouncer pauses after a login that failed, and one that is under way goes to the old primary. */
-    private static RecoveryTime reconnected(Yaml pooler) {
+    static RecoveryTime reconnected(Yaml pooler) {
         var most = seconds(pooler, "server_login_retry").plus(seconds(pooler, "server_connect_timeout"));
         return takes("poolers reconnect", ZERO, most, Stage.RECONNECT, "server_login_retry, server_connect_timeout");
     }

@@ -6,19 +6,32 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The settings that recovery waits for, as manifests have them or as a cluster has them now.
- *
- * @param objects Kubernetes objects of any kind
- * @param nodeTimers of the cluster that they are or shall be on
- * @param archiveQuestion how long a database's archive takes to answer that it does not have a file
- */
-public record Configuration(List<Yaml> objects, NodeTimers nodeTimers, Duration archiveQuestion) {
+/** The settings that recovery waits for, from manifests or from a running cluster. */
+public final class Configuration {
     /** As long as Barman's program takes to start on a fast machine. */
     public static final Duration USUAL_QUESTION = Duration.ofMillis(300);
 
-    public Configuration {
-        objects = List.copyOf(objects);
+    private final List<Yaml> objects;
+    private final NodeTimers nodeTimers;
+    private final Duration archiveQuestion;
+    private final RelatedObjects related;
+
+    /**
+     * Indexes the objects.
+     *
+     * @param objects Kubernetes objects of any kind
+     * @param nodeTimers the timers of the cluster that they run on
+     * @param archiveQuestion how long a database's archive takes to answer that it does not have a file
+     */
+    public Configuration(List<Yaml> objects, NodeTimers nodeTimers, Duration archiveQuestion) {
+        this(objects, nodeTimers, archiveQuestion, new RelatedObjects(objects));
+    }
+
+    private Configuration(List<Yaml> objects, NodeTimers nodeTimers, Duration archiveQuestion, RelatedObjects related) {
+        this.objects = List.copyOf(objects);
+        this.nodeTimers = nodeTimers;
+        this.archiveQuestion = archiveQuestion;
+        this.related = related;
     }
 
     /** One whose archive was not asked. */
@@ -26,9 +39,34 @@ public record Configuration(List<Yaml> objects, NodeTimers nodeTimers, Duration 
         this(objects, nodeTimers, USUAL_QUESTION);
     }
 
+    NodeTimers nodeTimers() {
+        return nodeTimers;
+    }
+
+    Duration archiveQuestion() {
+        return archiveQuestion;
+    }
+
+    RelatedObjects related() {
+        return related;
+    }
+
+    /** A view of one object with the same related objects, so that trying a change does not copy the whole input. */
+    Configuration only(Yaml object) {
+        return new Configuration(List.of(object), nodeTimers, archiveQuestion, related);
+    }
+
+    /** The same with other node timers. */
+    Configuration with(NodeTimers timers) {
+        return new Configuration(objects, timers, archiveQuestion, related);
+    }
+
     /** How each object recovers that anything depends on, in the order in which they are written. */
     public List<Formula> formulas() {
-        return served().stream().flatMap(object -> formula(object).stream()).toList();
+        return objects.stream()
+                .filter(this::isServed)
+                .flatMap(object -> formula(object).stream())
+                .toList();
     }
 
     /** The objects that anything depends on, and whose recovery is known. */
@@ -47,14 +85,15 @@ public record Configuration(List<Yaml> objects, NodeTimers nodeTimers, Duration 
                 .orElseThrow();
     }
 
-    /** The same with a strategic merge patch of one object. */
+    /** The same with a strategic merge patch of one object. Only its own formula sees the change. */
     Configuration patched(String id, Yaml patch) {
         return new Configuration(
                 objects.stream()
                         .map(object -> id(object).equals(id) ? object.patched(patch) : object)
                         .toList(),
                 nodeTimers,
-                archiveQuestion);
+                archiveQuestion,
+                related);
     }
 
     /** How an object recovers; empty for one that makes no pods, or of which nothing is known. */
@@ -77,22 +116,12 @@ public record Configuration(List<Yaml> objects, NodeTimers nodeTimers, Duration 
     /** True if a Service selects the workload. Operator resources always count, because the operator creates their Services. */
     private boolean isServed(Yaml object) {
         var labels = object.textsAt("spec", "template", "metadata", "labels");
-        return !group(object).equals("apps")
-                || CacheRecovery.isOperated(object)
-                || objects.stream()
-                        .filter(service -> kind(service).equals("Service"))
-                        .map(service -> service.textsAt("spec", "selector"))
-                        .anyMatch(selector ->
-                                !selector.isEmpty() && labels.entrySet().containsAll(selector.entrySet()));
+        return !group(object).equals("apps") || CacheRecovery.isOperated(object) || related.selects(labels);
     }
 
     /** How many pods a workload has at least: an autoscaler has its own say. */
     int replicas(Yaml workload) {
-        return objects.stream()
-                .filter(object -> kind(object).equals("HorizontalPodAutoscaler"))
-                .filter(object ->
-                        object.textAt("spec", "scaleTargetRef", "name").equals(workload.textAt("metadata", "name")))
-                .findFirst()
+        return related.autoscaler(workload)
                 .map(object -> object.numberAt("spec", "minReplicas"))
                 .orElseGet(() -> workload.numberAt("spec", "replicas"))
                 .orElse(1);

@@ -27,13 +27,10 @@ record ElectingPods(Formula pods, String system) implements Formula {
     }
 
     private static boolean isConfigured(Yaml pod, Pattern pattern, Configuration configuration) {
-        var names = pod.words().lines().toList();
-        return configuration.objects().stream()
-                .filter(object -> Configuration.kind(object).equals("ConfigMap")
-                        && object.textAt("metadata", "name")
-                                .filter(names::contains)
-                                .isPresent())
-                .flatMap(object -> object.textsAt("data").values().stream())
+        return pod.words()
+                .lines()
+                .distinct()
+                .flatMap(configuration.related()::configTexts)
                 .anyMatch(text -> pattern.matcher(text).find());
     }
 

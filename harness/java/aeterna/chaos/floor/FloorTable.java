@@ -2,7 +2,6 @@ package aeterna.chaos.floor;
 
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.Floor;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,8 +74,8 @@ public final class FloorTable {
     }
 
     /** What to set otherwise, once for all faults that it helps with. */
-    public static List<String> suggestions(Configuration configuration, Duration promise) {
-        return Suggestion.of(configuration, promise).stream()
+    public static List<String> suggestions(List<Suggestion> suggestions) {
+        return suggestions.stream()
                 .collect(Collectors.groupingBy(
                         suggestion -> List.of(suggestion.object(), suggestion.changes()),
                         LinkedHashMap::new,

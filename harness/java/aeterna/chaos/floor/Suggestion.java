@@ -32,7 +32,8 @@ public record Suggestion(String object, FailureMode failureMode, Floor now, List
                         .flatMap(Formula::unknownTimer)
                         .isEmpty())
                 .flatMap(object -> Stream.of(FailureMode.values())
-                        .flatMap(failureMode -> new Search(object, failureMode, promise).in(configuration).stream()))
+                        .flatMap(failureMode ->
+                                new Search(object, failureMode, promise).in(configuration.only(object)).stream()))
                 .toList();
     }
 

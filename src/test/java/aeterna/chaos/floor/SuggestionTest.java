@@ -78,7 +78,7 @@ class SuggestionTest {
     @Test
     void whatNoTimerDecidesIsSaidPlainly() {
         assertThat(suggestion(API, Manifest.TUNED, FailureMode.HUNG).changes()).isEmpty();
-        assertThat(FloorTable.suggestions(configuration(API, Manifest.TUNED), PROMISE))
+        assertThat(FloorTable.suggestions(Suggestion.of(configuration(API, Manifest.TUNED), PROMISE)))
                 .contains("Deployment/api: no timer change can meet the limit: pod hangs, never (there is no"
                         + " livenessProbe); process hangs, supervisor running, never (there is no livenessProbe)");
     }
