@@ -33,7 +33,7 @@ public record PodController(
         Optional<Quorum> quorum,
         List<Yaml> autoscalers) {
     /** The value of a label that is only known at run time. */
-    static final String ANY = "*";
+    public static final String ANY = "*";
 
     /** The label with the name of a StatefulSet's pod. */
     static final String POD_NAME = "statefulset.kubernetes.io/pod-name";

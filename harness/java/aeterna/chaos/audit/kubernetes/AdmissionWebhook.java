@@ -107,13 +107,26 @@ record AdmissionWebhook(
                 .findFirst();
     }
 
-    /** Whether the selectors match a request for one of these workloads; for pods without labels if there are none. */
-    boolean covers(String other, List<PodController> workloads, Manifests manifests) {
+    static Map<String, String> namespaceLabels(String namespace, Manifests manifests) {
         var labels = new HashMap<>(manifests
-                .named("Namespace", other, "")
+                .named("Namespace", namespace, "")
                 .map(there -> there.textsAt("metadata", "labels"))
                 .orElse(Map.of()));
-        labels.put(NAME_LABEL, other);
+        labels.put(NAME_LABEL, namespace);
+        return labels;
+    }
+
+    /** Equal for webhooks that give the same results in {@link #covers} and {@link #doubt}. */
+    List<Object> scope() {
+        return List.of(
+                selector("namespaceSelector").map(Selector::toString),
+                selector("objectSelector").map(Selector::toString),
+                written.listAt("matchConditions").isEmpty());
+    }
+
+    /** Whether the selectors match a request for one of these workloads; for pods without labels if there are none. */
+    boolean covers(String other, List<PodController> workloads, Manifests manifests) {
+        var labels = namespaceLabels(other, manifests);
         return selector("namespaceSelector")
                         .map(selector -> selector.matches(labels))
                         .orElse(true)
@@ -140,7 +153,7 @@ record AdmissionWebhook(
                 .map(selector -> "the labels of the pods are not in the manifests");
     }
 
-    private Optional<Selector> selector(String key) {
+    Optional<Selector> selector(String key) {
         return written.at(key).map(Selector::of);
     }
 }

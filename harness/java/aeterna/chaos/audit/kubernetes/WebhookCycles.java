@@ -1,0 +1,212 @@
+package aeterna.chaos.audit.kubernetes;
+
+import aeterna.chaos.audit.Manifests;
+import aeterna.chaos.audit.PodController;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Finds the groups of webhooks that block each other's recovery, in cycles of any length.
+ *
+ * <p>The groups are the strongly connected components (Kosaraju) of a graph in which a webhook points at its scope, and a scope points at
+ * the webhooks whose pods it covers. Webhooks with equal selectors share a scope. The edges are never listed, because there can be
+ * quadratically many: a search tests only the unvisited nodes that share a label with the current one.
+ */
+final class WebhookCycles {
+    private static final String ANY_LABEL = "";
+    private static final String NAMESPACE = "namespace ";
+    private static final String POD = "pod ";
+
+    /** A webhook, or the scope that this webhook shares with others. */
+    private static final class Node {
+        private final int number;
+        private final AdmissionWebhook webhook;
+        private final boolean scope;
+        /** The labels of a webhook's pods and namespace, or the labels of which a scope requires one. */
+        private final List<String> labels;
+        /** The scope of a webhook, or the webhooks of a scope. */
+        private final List<Node> linked = new ArrayList<>();
+
+        Node(int number, AdmissionWebhook webhook, boolean scope, List<String> labels) {
+            this.number = number;
+            this.webhook = webhook;
+            this.scope = scope;
+            this.labels = labels;
+        }
+    }
+
+    private static final Comparator<Node> IN_ORDER = Comparator.comparingInt(node -> node.number);
+
+    private final List<Node> nodes = new ArrayList<>();
+    private final BiPredicate<AdmissionWebhook, AdmissionWebhook> blocks;
+
+    private WebhookCycles(
+            List<AdmissionWebhook> webhooks,
+            Manifests manifests,
+            BiPredicate<AdmissionWebhook, AdmissionWebhook> blocks) {
+        this.blocks = blocks;
+        var uses = new HashMap<String, Integer>();
+        for (var webhook : webhooks) {
+            var node = new Node(nodes.size(), webhook, false, labels(webhook, manifests));
+            node.labels.forEach(label -> uses.merge(label, 1, Integer::sum));
+            nodes.add(node);
+        }
+        var scopes = new LinkedHashMap<List<Object>, Node>();
+        for (var node : nodes) {
+            var number = nodes.size() + scopes.size();
+            var scope = scopes.computeIfAbsent(
+                    node.webhook.scope(), any -> new Node(number, node.webhook, true, required(node.webhook, uses)));
+            scope.linked.add(node);
+            node.linked.add(scope);
+        }
+        nodes.addAll(scopes.values());
+    }
+
+    /**
+     * The groups of two or more webhooks, each in the order of the input.
+     *
+     * @param blocks whether the first blocks the second; it must imply {@link AdmissionWebhook#covers}, and depend only on the first's
+     *     {@link AdmissionWebhook#scope}
+     */
+    static List<List<AdmissionWebhook>> among(
+            List<AdmissionWebhook> webhooks,
+            Manifests manifests,
+            BiPredicate<AdmissionWebhook, AdmissionWebhook> blocks) {
+        return new WebhookCycles(webhooks, manifests, blocks).groups();
+    }
+
+    private static List<String> labels(AdmissionWebhook webhook, Manifests manifests) {
+        var pods = webhook.backends().stream().limit(1).map(PodController::labels);
+        return Stream.of(
+                        Stream.of(ANY_LABEL),
+                        named(NAMESPACE, AdmissionWebhook.namespaceLabels(webhook.namespace(), manifests)),
+                        pods.flatMap(labels -> named(POD, labels)))
+                .flatMap(labels -> labels)
+                .toList();
+    }
+
+    private static Stream<String> named(String prefix, Map<String, String> labels) {
+        return labels.entrySet().stream().map(label -> prefix + label.getKey() + "=" + label.getValue());
+    }
+
+    /** The accepted values of the rarest label that the selectors require. */
+    private static List<String> required(AdmissionWebhook webhook, Map<String, Integer> uses) {
+        return Stream.concat(
+                        required(webhook, "namespaceSelector", NAMESPACE), required(webhook, "objectSelector", POD))
+                .min(Comparator.comparingInt(labels -> labels.stream()
+                        .mapToInt(label -> uses.getOrDefault(label, 0))
+                        .sum()))
+                .orElse(List.of(ANY_LABEL));
+    }
+
+    private static Stream<List<String>> required(AdmissionWebhook webhook, String selector, String prefix) {
+        return webhook.selector(selector).stream()
+                .flatMap(there -> there.values().entrySet().stream())
+                .map(label -> Stream.concat(label.getValue().stream(), Stream.of(PodController.ANY))
+                        .map(value -> prefix + label.getKey() + "=" + value)
+                        .toList());
+    }
+
+    private List<List<AdmissionWebhook>> groups() {
+        var finished = new ArrayDeque<Node>();
+        var forward = new Walk(true);
+        nodes.forEach(node -> forward.from(node, finished::push));
+        var backward = new Walk(false);
+        var groups = new ArrayList<List<AdmissionWebhook>>();
+        for (var start : finished) {
+            var component = new ArrayList<Node>();
+            backward.from(start, component::add);
+            var group = component.stream()
+                    .filter(node -> !node.scope)
+                    .sorted(IN_ORDER)
+                    .map(node -> node.webhook)
+                    .toList();
+            if (group.size() > 1) {
+                groups.add(group);
+            }
+        }
+        return groups;
+    }
+
+    /** A depth-first search that visits each node once. It keeps its own stack, because a cycle can be longer than the call stack. */
+    private final class Walk {
+        private final boolean forward;
+        private final BitSet visited = new BitSet();
+        /** By label: the unvisited webhooks when going forward, otherwise the unvisited scopes. */
+        private final Map<String, NavigableSet<Node>> unvisited = new HashMap<>();
+
+        Walk(boolean forward) {
+            this.forward = forward;
+            nodes.stream()
+                    .filter(node -> node.scope != forward)
+                    .forEach(node ->
+                            node.labels.forEach(label -> candidates(label).add(node)));
+        }
+
+        private NavigableSet<Node> candidates(String label) {
+            return unvisited.computeIfAbsent(label, any -> new TreeSet<>(IN_ORDER));
+        }
+
+        void from(Node start, Consumer<Node> finished) {
+            var path = new ArrayDeque<Visit>();
+            enter(start, path);
+            while (!path.isEmpty()) {
+                var next = path.peek().next();
+                if (next == null) {
+                    finished.accept(path.pop().node);
+                } else {
+                    enter(next, path);
+                }
+            }
+        }
+
+        private void enter(Node node, ArrayDeque<Visit> path) {
+            if (!visited.get(node.number)) {
+                visited.set(node.number);
+                node.labels.forEach(label -> candidates(label).remove(node));
+                path.push(new Visit(node));
+            }
+        }
+
+        /** A node on the path, and how far its neighbours have been tested. */
+        private final class Visit {
+            private final Node node;
+            private int position;
+            private Node tested;
+
+            Visit(Node node) {
+                this.node = node;
+            }
+
+            /** The next neighbour; null after the last. */
+            Node next() {
+                if (node.scope != forward) {
+                    return position < node.linked.size() ? node.linked.get(position++) : null;
+                }
+                while (position < node.labels.size()) {
+                    var candidates = candidates(node.labels.get(position));
+                    tested = tested == null ? candidates.ceiling(nodes.get(0)) : candidates.higher(tested);
+                    if (tested == null) {
+                        position++;
+                    } else if (forward
+                            ? blocks.test(node.webhook, tested.webhook)
+                            : blocks.test(tested.webhook, node.webhook)) {
+                        return tested;
+                    }
+                }
+                return null;
+            }
+        }
+    }
+}
