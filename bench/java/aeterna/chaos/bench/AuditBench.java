@@ -14,12 +14,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Measures the audit as a user waits for it, including JVM startup. Every target is a ratio of two times from the same round, so that a
- * slow or busy machine affects both. The reference loop takes one second on the machine of {@code docs/measured.md}.
+ * Measures the audit as a user runs it: through the launcher, with the launcher's JVM options, including startup. Every time target is a
+ * ratio of two times from the same round, so that a slow or busy machine affects both. The reference loop takes one second on the machine
+ * of {@code docs/measured.md}.
  */
 public final class AuditBench {
     private static final String LOOP_NAME = "reference loop";
@@ -35,9 +37,7 @@ public final class AuditBench {
             new RatioTarget(LARGE, MEDIUM, 12),
             new RatioTarget(LONG_LINE, LOOP_NAME, 5));
 
-    /** Leaves the rest of 512 MB to the JVM itself. */
-    private static final String HEAP = "-Xmx400m";
-
+    private static final long MOST_RESIDENT_MB = 512;
     private static final String TOO_LITTLE_HEAP = "-Xmx32m";
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final long LOOP = 320_000_000L;
@@ -118,8 +118,11 @@ public final class AuditBench {
         var inputs = write(results.resolve("audit-manifests"));
         var raw = RawResults.create(results, "audit", clock.wallTime());
         var measured = new ArrayList<Map<String, Double>>();
+        var memory = new PeakMemory(clock);
+        // The first start after an installation also creates the class archive.
+        programs.capture(audit(inputs.get(SMALL)));
         for (var round = 1; round <= rounds; round++) {
-            var seconds = round(inputs);
+            var seconds = round(inputs, memory);
             measured.add(seconds);
             raw.add(seconds);
             out.println("round " + round + " of " + rounds + ": "
@@ -137,8 +140,17 @@ public final class AuditBench {
                     "%s / %s: median ratio %.2f (target: at most %.0f)"
                             .formatted(target.measured(), target.reference(), ratio, target.atMost()));
         }
-        out.println("met     every audit above completed with " + HEAP);
-        var starved = audit(inputs.get(LARGE), TOO_LITTLE_HEAP);
+        var peak = memory.megabytes();
+        if (peak.isPresent()) {
+            raw.add(Map.of("peak resident MB", peak.getAsLong()));
+            met &= print(
+                    peak.getAsLong() <= MOST_RESIDENT_MB,
+                    "%s: peak resident memory %d MB (target: at most %d)"
+                            .formatted(LARGE, peak.getAsLong(), MOST_RESIDENT_MB));
+        } else {
+            out.println("skipped peak resident memory: this host has no /proc");
+        }
+        var starved = programs.capture(audit(inputs.get(LARGE)).with("JDK_JAVA_OPTIONS", TOO_LITTLE_HEAP));
         met &= print(
                 starved.exitCode() == INCOMPLETE && starved.err().contains("ran out of memory"),
                 "%s with %s: exit code %d (target: 2, with an out-of-memory message)"
@@ -152,20 +164,21 @@ public final class AuditBench {
         return met;
     }
 
-    private Map<String, Double> round(Map<String, Path> inputs) {
+    private Map<String, Double> round(Map<String, Path> inputs, PeakMemory memory) {
         var seconds = new LinkedHashMap<String, Double>();
         var began = clock.nanos();
         // The result is used, or the compiler would remove the loop.
         seconds.put(LOOP_NAME, loop() == 0 ? Double.NaN : secondsSince(began));
         inputs.forEach((name, input) -> {
             var started = clock.nanos();
-            var output = audit(input, HEAP);
+            Supplier<Output> audit = () -> programs.capture(audit(input));
+            var output = name.equals(LARGE) ? memory.during(audit) : audit.get();
             seconds.put(name, secondsSince(started));
             // The JVM also exits with 1 when it crashes.
             if (output.exitCode() != FOUND || !output.out().contains("budget-blocks")) {
                 throw new Problem(
-                        "the audit of " + name + " with " + HEAP + " did not report the planted errors (exit code "
-                                + output.exitCode() + "): " + output.err(),
+                        "the audit of " + name + " did not report the planted errors (exit code " + output.exitCode()
+                                + "): " + output.err(),
                         "Run `./chaos audit " + input + "` to investigate.");
             }
         });
@@ -176,10 +189,8 @@ public final class AuditBench {
         return clock.since(began).toNanos() / 1e9;
     }
 
-    private Output audit(Path input, String heap) {
-        return programs.capture(Invocation.of(launcher.toString(), "audit", input.toString())
-                .with("JDK_JAVA_OPTIONS", heap)
-                .atMost(TIMEOUT));
+    private Invocation audit(Path input) {
+        return Invocation.of(launcher.toString(), "audit", input.toString()).atMost(TIMEOUT);
     }
 
     /** Xorshift, which no compiler can shorten. */

@@ -29,6 +29,7 @@ class LauncherTest {
                 System.out.println("proxies " + System.getenv("https_proxy") + " " + System.getenv("NO_PROXY"));
                 System.out.println("terminal " + Boolean.getBoolean("chaos.terminal"));
                 System.out.println("plain " + Boolean.getBoolean("chaos.plain"));
+                System.out.println("options " + java.lang.management.ManagementFactory.getRuntimeMXBean().getInputArguments());
                 System.out.println("log " + System.getProperty("org.slf4j.simpleLogger.logFile"));
             }
         }
@@ -108,6 +109,20 @@ class LauncherTest {
     void whatLibrariesSayIsKeptApart() throws Exception {
         assertThat(run(Map.of("NO_COLOR", "1", "TERM", ""), "run"))
                 .contains("terminal false", "plain true", "log " + checkout.toRealPath() + "/target/launch/run.log");
+    }
+
+    @Test
+    void theAuditHasItsOwnHeapSizesUnlessTheUserSetsAny() throws Exception {
+        assertThat(run(Map.of(), "audit"))
+                .contains("-Xms", "-Xmn", "UseSerialGC")
+                .doesNotContain("-Xmx");
+        assertThat(run(Map.of(), "list")).contains("arguments list").doesNotContain("-Xmn");
+        assertThat(run(Map.of("JDK_JAVA_OPTIONS", "-Xmx32m"), "audit"))
+                .contains("arguments audit")
+                .doesNotContain("-Xmn");
+        assertThat(run(Map.of("JAVA_TOOL_OPTIONS", "-XX:+UseG1GC -XX:MaxHeapSize=64m"), "audit"))
+                .contains("arguments audit")
+                .doesNotContain("-Xmn", "UseSerialGC");
     }
 
     @Test
