@@ -45,7 +45,7 @@ record ClosedPort() implements Rule {
             }
             var cut = selected.stream()
                     .filter(pods -> Backends.services(manifests, pods).stream()
-                            .anyMatch(service -> PolicyCutsService.isUnreachable(service, pods, manifests)))
+                            .anyMatch(service -> PolicyBlocksServicePort.isUnreachable(service, pods, manifests)))
                     .findFirst();
             // The audit knows only the main ports of an operator's pods.
             if (cut.isEmpty() && !selected.stream().allMatch(pods -> manifests.isWritten(pods.object()))) {

@@ -35,7 +35,7 @@ record NoMemoryRequest() implements PodRule {
                         .allMatch(kind ->
                                 container.at("resources", kind, "memory").isEmpty()))
                 .toList();
-        if (!without.isEmpty() && !NothingRequested.isSo(pods) && !NothingRequested.hasDefaults(pods, manifests)) {
+        if (!without.isEmpty() && !NoResourceRequests.isSo(pods) && !NoResourceRequests.hasDefaults(pods, manifests)) {
             findings.at(
                     without.get(0),
                     pods.id(),

@@ -27,6 +27,6 @@ final class SecondReplica {
                         && pods.containers().stream()
                                 .allMatch(container ->
                                         container.at("lifecycle", "preStop").isPresent()
-                                                && !RestartedAtOnce.isSo(container)));
+                                                && !LivenessEqualsReadiness.isSo(container)));
     }
 }

@@ -177,9 +177,9 @@ public final class Checklist {
         var rules = AlertingRule.of(manifests).size();
         var useless = new Audit(List.of(
                         new AlertNeverFires(),
-                        new AlertCountsLostPeers(),
-                        new AlertFires(),
-                        new WindowTooShort(),
+                        new AlertOnQdrantPeerCount(),
+                        new AlertOnGaugeRate(),
+                        new ShortRateWindow(),
                         new RulesInAlertmanager(),
                         new ReceiverMissing()))
                 .of(manifests).stream()

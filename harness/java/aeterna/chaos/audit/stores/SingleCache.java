@@ -30,7 +30,7 @@ record SingleCache() implements Rule {
                         cache.at("spec", "replicas").orElse(cache),
                         Manifests.id(cache),
                         "there is one instance and no replica",
-                        Optional.of(CacheStaysOnLostNode.PATCH + "  replicas: 2\n")
+                        Optional.of(LongCacheToleration.PATCH + "  replicas: 2\n")
                                 .filter(patch ->
                                         cache.listAt("spec", "tolerations").isEmpty()));
             }

@@ -63,7 +63,7 @@ record StoreWithoutAlert() implements Rule {
         manifests.ofKind("dragonflydb.io", "Dragonfly").forEach(cache -> stores.put(cache, CACHE));
         manifests.podControllers().stream()
                 .filter(pods ->
-                        pods.isLongRunning() && pods.containers().stream().anyMatch(CachesApart::isCache))
+                        pods.isLongRunning() && pods.containers().stream().anyMatch(UnreplicatedCaches::isCache))
                 .forEach(pods -> stores.put(pods.object(), CACHE));
         OpalServers.of(manifests).forEach(servers -> stores.put(servers.pods().object(), OPAL));
         return stores;

@@ -1,0 +1,44 @@
+package aeterna.chaos.audit.kubernetes;
+
+import aeterna.chaos.audit.About;
+import aeterna.chaos.audit.Findings;
+import aeterna.chaos.audit.Manifests;
+import aeterna.chaos.audit.PodController;
+import aeterna.chaos.audit.Severity;
+
+/** Several replicas that share a ReadWriteOnce volume. */
+record SharedRwoVolume() implements PodRule {
+    private static final About ABOUT = new About(
+            "volume-shared",
+            Severity.ERROR,
+            "Only the pods on one node can start, so the failure of that node takes down the whole service.",
+            "Use a StatefulSet with volumeClaimTemplates, or a ReadWriteMany volume.",
+            "https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes");
+
+    @Override
+    public About about() {
+        return ABOUT;
+    }
+
+    @Override
+    public void look(PodController pods, Manifests manifests, Findings findings) {
+        if (pods.replicas() > 1) {
+            PodClaims.sharedOfOneNode(manifests, pods).stream()
+                    .findFirst()
+                    .ifPresent(claim -> findings.counting(pods)
+                            // Pods that are kept on one node on purpose do start.
+                            .atMost(
+                                    Severity.WARNING,
+                                    pods.pod().at("affinity", "podAffinity").isPresent()
+                                            || pods.pod()
+                                                    .at("nodeSelector", Placement.NODE)
+                                                    .isPresent()
+                                            || pods.pod().at("nodeName").isPresent())
+                            .at(
+                                    claim.at("spec", "accessModes").orElse(claim),
+                                    pods.id(),
+                                    pods.replicas() + " pods share the claim " + Manifests.name(claim)
+                                            + ", which only one node can mount"));
+        }
+    }
+}

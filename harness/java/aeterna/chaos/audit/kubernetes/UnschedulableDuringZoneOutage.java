@@ -1,0 +1,46 @@
+package aeterna.chaos.audit.kubernetes;
+
+import aeterna.chaos.audit.About;
+import aeterna.chaos.audit.Findings;
+import aeterna.chaos.audit.Manifests;
+import aeterna.chaos.audit.PodController;
+import aeterna.chaos.audit.Severity;
+
+/** Scheduling constraints that cannot be met while one zone is down. */
+record UnschedulableDuringZoneOutage() implements PodRule {
+    private static final About ABOUT = new About(
+            "no-room-without-zone",
+            Severity.WARNING,
+            "During a zone outage, replacement pods stay Pending although other nodes have capacity.",
+            "Set nodeTaintsPolicy: Honor on the spread constraint, so that failed nodes are not counted, or make the"
+                    + " constraint a preference.",
+            "https://kubernetes.io/docs/concepts/scheduling-eviction/topology-spread-constraints/#topologyspreadconstraints-field",
+            "ZoneOutageScenario");
+
+    @Override
+    public About about() {
+        return ABOUT;
+    }
+
+    @Override
+    public void look(PodController pods, Manifests manifests, Findings findings) {
+        var topology = manifests.topology();
+        var left = Placement.placesWithoutAZone(pods, topology);
+        // A volume keeps its pod where it is anyway, and what has no place today is another rule's.
+        if (topology.zones().size() > 1
+                && !PodClaims.has(pods)
+                && !pods.kind().equals("StatefulSet")
+                && pods.replicas() <= pods.places(topology)
+                && left < pods.replicas()) {
+            findings.counting(pods)
+                    .onTopology(true)
+                    .at(
+                            pods.pod()
+                                    .at("topologySpreadConstraints")
+                                    .or(() -> pods.pod().at("affinity"))
+                                    .orElse(pods.object()),
+                            pods.id(),
+                            "with one zone down, only " + left + " of " + pods.replicas() + " pods can be scheduled");
+        }
+    }
+}

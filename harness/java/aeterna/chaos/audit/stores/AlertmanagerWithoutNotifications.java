@@ -1,0 +1,35 @@
+package aeterna.chaos.audit.stores;
+
+import aeterna.chaos.audit.About;
+import aeterna.chaos.audit.Findings;
+import aeterna.chaos.audit.Manifests;
+import aeterna.chaos.audit.Rule;
+import aeterna.chaos.audit.Severity;
+
+/** An Alertmanager configuration in which no receiver sends notifications. */
+record AlertmanagerWithoutNotifications() implements Rule {
+    private static final About ABOUT = new About(
+            "alertmanager-silent",
+            Severity.INFO,
+            "Alerts fire, but no person is notified.",
+            "Add an integration to a receiver, such as email_configs, webhook_configs or pagerduty_configs.",
+            "https://prometheus.io/docs/alerting/latest/configuration/#receiver");
+
+    @Override
+    public About about() {
+        return ABOUT;
+    }
+
+    @Override
+    public void look(Manifests manifests, Findings findings) {
+        for (var text : ConfigTexts.of(manifests)) {
+            ConfigTexts.ofAlertmanager(text).stream()
+                    .map(file -> file.listAt("receivers"))
+                    .filter(receivers -> receivers.stream()
+                            .noneMatch(receiver -> receiver.isMapping()
+                                    && receiver.map().keySet().stream().anyMatch(key -> key.endsWith("_configs"))))
+                    .forEach(receivers -> findings.at(
+                            text, "Alertmanager", "none of the " + receivers.size() + " receivers has an integration"));
+        }
+    }
+}

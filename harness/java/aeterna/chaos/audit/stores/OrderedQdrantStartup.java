@@ -1,0 +1,41 @@
+package aeterna.chaos.audit.stores;
+
+import aeterna.chaos.audit.About;
+import aeterna.chaos.audit.Findings;
+import aeterna.chaos.audit.Manifests;
+import aeterna.chaos.audit.Rule;
+import aeterna.chaos.audit.Severity;
+
+/** A Qdrant StatefulSet that starts its pods one after another. */
+record OrderedQdrantStartup() implements Rule {
+    private static final About ABOUT = new About(
+            "peers-start-in-turn",
+            Severity.WARNING,
+            "After all peers were stopped, the first peer waits for a majority, and the other peers are not started until it is ready.",
+            "Set podManagementPolicy: Parallel. The field is immutable, so recreate the StatefulSet.",
+            "https://github.com/qdrant/qdrant-helm/blob/main/charts/qdrant/values.yaml");
+
+    @Override
+    public About about() {
+        return ABOUT;
+    }
+
+    @Override
+    public void look(Manifests manifests, Findings findings) {
+        for (var qdrant : QdrantPeers.of(manifests)) {
+            var pods = qdrant.pods();
+            if (pods.kind().equals("StatefulSet")
+                    && pods.replicas() > 2
+                    && pods.object()
+                            .textAt("spec", "podManagementPolicy")
+                            .filter("Parallel"::equals)
+                            .isEmpty()) {
+                findings.at(
+                        pods.object().at("spec", "podManagementPolicy").orElse(pods.object()),
+                        qdrant.id(),
+                        "each peer starts only after the previous one is ready, and readiness needs a majority",
+                        "spec: {podManagementPolicy: Parallel}");
+            }
+        }
+    }
+}

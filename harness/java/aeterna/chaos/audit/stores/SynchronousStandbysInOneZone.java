@@ -1,0 +1,42 @@
+package aeterna.chaos.audit.stores;
+
+import aeterna.chaos.audit.About;
+import aeterna.chaos.audit.Findings;
+import aeterna.chaos.audit.Manifests;
+import aeterna.chaos.audit.Rule;
+import aeterna.chaos.audit.Severity;
+
+/** A zone that can hold the primary and all standbys that confirmed its last commits. */
+record SynchronousStandbysInOneZone() implements Rule {
+    private static final About ABOUT = new About(
+            "zone-takes-confirmer",
+            Severity.WARNING,
+            "If that zone fails, either no instance is promoted until it returns, or the promoted instance lacks acknowledged writes.",
+            "Spread the instances over more zones, or require as many confirmations as one zone can hold instances.",
+            PostgresCluster.DOCS + "failover/#failover-quorum-quorum-based-failover",
+            "ZoneOutageScenario");
+
+    @Override
+    public About about() {
+        return ABOUT;
+    }
+
+    @Override
+    public void look(Manifests manifests, Findings findings) {
+        for (var cluster : PostgresCluster.of(manifests)) {
+            var confirming = cluster.confirming();
+            cluster.pods(manifests).stream()
+                    .mapToInt(made -> made.mostInOneZone(manifests.topology()))
+                    // Where a zone takes half of them, no majority is left either, which is another rule's to tell.
+                    .filter(lost -> confirming > 0 && lost > confirming && 2 * lost < cluster.instances())
+                    .findFirst()
+                    .ifPresent(lost -> findings.at(
+                            cluster.place("postgresql", "synchronous", "number"),
+                            cluster.id(),
+                            "one zone can hold " + lost + " of " + cluster.instances()
+                                    + " instances, and only the primary and " + confirming
+                                    + " more must have the latest commits",
+                            "spec: {postgresql: {synchronous: {number: " + lost + "}}}"));
+        }
+    }
+}

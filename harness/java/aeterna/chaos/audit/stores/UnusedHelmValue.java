@@ -1,0 +1,46 @@
+package aeterna.chaos.audit.stores;
+
+import aeterna.chaos.audit.About;
+import aeterna.chaos.audit.Findings;
+import aeterna.chaos.audit.Manifests;
+import aeterna.chaos.audit.Rule;
+import aeterna.chaos.audit.Severity;
+import java.util.List;
+
+/** Helm values under a key that Aeterna's chart does not read. */
+record UnusedHelmValue() implements Rule {
+    private static final About ABOUT = new About(
+            "key-not-read",
+            Severity.ERROR,
+            "These values have no effect, and neither Helm nor the chart reports it.",
+            "Move the values to the key that the chart reads. Databases and caches have their own charts or operators.",
+            "https://github.com/kikokikok/aeterna/blob/main/charts/aeterna/values.yaml");
+
+    /** Keys that readers of the HA page write; the chart is for the application alone. */
+    private static final List<List<String>> UNREAD = List.of(
+            List.of("alertmanager"),
+            List.of("autoscaling"),
+            List.of("dragonfly"),
+            List.of("opal", "opalServer"),
+            List.of("opal", "pdb"),
+            List.of("postgresql", "cloudnativepg"),
+            List.of("qdrant"),
+            List.of("resources"));
+
+    @Override
+    public About about() {
+        return ABOUT;
+    }
+
+    @Override
+    public void look(Manifests manifests, Findings findings) {
+        var values = manifests.settings();
+        if (values.stream().anyMatch(document -> document.at("aeterna").isPresent())) {
+            for (var document : values) {
+                UNREAD.forEach(path -> document.at(path.toArray(String[]::new))
+                        .ifPresent(section ->
+                                findings.at(section, String.join(".", path), "Aeterna's chart has no such key")));
+            }
+        }
+    }
+}
