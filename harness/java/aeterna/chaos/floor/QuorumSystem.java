@@ -13,6 +13,8 @@ public enum QuorumSystem {
     ETCD("etcd", "etcd", "initial[-_]cluster|discovery"),
     /** Always. */
     ZOOKEEPER("ZooKeeper", "zookeeper", ""),
+    /** Pulsar's image contains all its components. */
+    PULSAR_ZOOKEEPER("ZooKeeper", "pulsar(-all)?", "bin/pulsar zookeeper(?![\\w-])"),
     /** Server agents only. */
     CONSUL("Consul", "consul(-enterprise)?", "bootstrap[-_]expect|\\s-server\\b|\\bserver\"?\\s*[:=]\\s*true"),
     /** Vault and OpenBao with integrated storage. */

@@ -11,8 +11,9 @@ import java.util.stream.Stream;
 
 /** The path from Services to the containers that serve their requests. */
 final class Backends {
-    /** Ports for monitoring, which retries by itself. */
-    private static final Pattern METRICS_PORT = Pattern.compile("(?i)metrics|prometheus|exporter|telemetry");
+    /** Ports for monitoring, which retries by itself, and for profiling. */
+    private static final Pattern METRICS_PORT =
+            Pattern.compile("(?i)metrics|prometheus|exporter|telemetry|profiling|pprof");
 
     private static final Pattern METRICS_SERVICE = Pattern.compile("(-metrics|-exporter)$");
 

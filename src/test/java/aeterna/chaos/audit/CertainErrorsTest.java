@@ -146,6 +146,16 @@ class CertainErrorsTest {
         assertThat(severity("no-such-port", WEB, service("web", ports))).isEqualTo(severity);
     }
 
+    @ParameterizedTest
+    @CsvSource({"http, warning", "http-metrics, none", "http-profiling, none"})
+    void onlyAPortForClientsNeedsASecondReplica(String port, String severity) {
+        assertThat(severity(
+                        "single-replica",
+                        workload("Deployment", "web", 1, "image: 'web:1'"),
+                        service("web", "{name: " + port + ", port: 80}")))
+                .isEqualTo(severity);
+    }
+
     @Test
     void anUnknownFieldIsAnErrorOnlyIfItConcernsAvailability() {
         assertThat(severity("dropped", workload("Deployment", "web", 1, "image: 'web:1', readynessProbe: {}")))

@@ -32,6 +32,7 @@ class QuorumsTest {
             value = {
                 "etcd:v3.5.21 | args: [--initial-cluster=a] |",
                 "zookeeper:3.9 | args: [] |",
+                "apachepulsar/pulsar-all:4.0.0 | args: ['exec bin/pulsar zookeeper;'] |",
                 "hashicorp/consul:1.20 | args: [agent, -server] |",
                 "hashicorp/vault:1.18 | args: [server] | storage 'raft' {}",
                 "nats:2.10 | args: [] | jetstream {}",
@@ -63,6 +64,7 @@ class QuorumsTest {
                 "image: 'apache/kafka:4.0.0', env: [{name: KAFKA_PROCESS_ROLES, value: broker}]",
                 "image: 'etcd:v3.5.21', args: [grpc-proxy, start, --discovery-srv=x]",
                 "image: 'zookeeper-exporter:1'",
+                "image: 'apachepulsar/pulsar:4.0.0', args: ['bin/pulsar zookeeper-shell ls; bin/pulsar broker']",
                 "image: 'redis:7', args: [--replicaof, primary, '6379']"
             })
     void needsNoMajority(String container) {
