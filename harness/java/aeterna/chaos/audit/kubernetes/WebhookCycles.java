@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  *
  * <p>The groups are the strongly connected components (Kosaraju) of a graph in which a webhook points at its scope, and a scope points at
  * the webhooks whose pods it covers. Webhooks with equal selectors share a scope. The edges are never listed, because there can be
- * quadratically many: a search tests only the unvisited nodes that share a label with the current one.
+ * quadratically many: a search tests only the unvisited vertices that share a label with the current one.
  */
 final class WebhookCycles {
     private static final String ANY_LABEL = "";
@@ -29,16 +29,16 @@ final class WebhookCycles {
     private static final String POD = "pod ";
 
     /** A webhook, or the scope that this webhook shares with others. */
-    private static final class Node {
+    private static final class Vertex {
         private final int number;
         private final AdmissionWebhook webhook;
         private final boolean scope;
         /** The labels of a webhook's pods and namespace, or the labels of which a scope requires one. */
         private final List<String> labels;
         /** The scope of a webhook, or the webhooks of a scope. */
-        private final List<Node> linked = new ArrayList<>();
+        private final List<Vertex> linked = new ArrayList<>();
 
-        Node(int number, AdmissionWebhook webhook, boolean scope, List<String> labels) {
+        Vertex(int number, AdmissionWebhook webhook, boolean scope, List<String> labels) {
             this.number = number;
             this.webhook = webhook;
             this.scope = scope;
@@ -46,9 +46,9 @@ final class WebhookCycles {
         }
     }
 
-    private static final Comparator<Node> IN_ORDER = Comparator.comparingInt(node -> node.number);
+    private static final Comparator<Vertex> IN_ORDER = Comparator.comparingInt(vertex -> vertex.number);
 
-    private final List<Node> nodes = new ArrayList<>();
+    private final List<Vertex> vertices = new ArrayList<>();
     private final BiPredicate<AdmissionWebhook, AdmissionWebhook> blocks;
 
     private WebhookCycles(
@@ -58,19 +58,20 @@ final class WebhookCycles {
         this.blocks = blocks;
         var uses = new HashMap<String, Integer>();
         for (var webhook : webhooks) {
-            var node = new Node(nodes.size(), webhook, false, labels(webhook, manifests));
-            node.labels.forEach(label -> uses.merge(label, 1, Integer::sum));
-            nodes.add(node);
+            var vertex = new Vertex(vertices.size(), webhook, false, labels(webhook, manifests));
+            vertex.labels.forEach(label -> uses.merge(label, 1, Integer::sum));
+            vertices.add(vertex);
         }
-        var scopes = new LinkedHashMap<List<Object>, Node>();
-        for (var node : nodes) {
-            var number = nodes.size() + scopes.size();
+        var scopes = new LinkedHashMap<List<Object>, Vertex>();
+        for (var vertex : vertices) {
+            var number = vertices.size() + scopes.size();
             var scope = scopes.computeIfAbsent(
-                    node.webhook.scope(), any -> new Node(number, node.webhook, true, required(node.webhook, uses)));
-            scope.linked.add(node);
-            node.linked.add(scope);
+                    vertex.webhook.scope(),
+                    any -> new Vertex(number, vertex.webhook, true, required(vertex.webhook, uses)));
+            scope.linked.add(vertex);
+            vertex.linked.add(scope);
         }
-        nodes.addAll(scopes.values());
+        vertices.addAll(scopes.values());
     }
 
     /**
@@ -119,18 +120,18 @@ final class WebhookCycles {
     }
 
     private List<List<AdmissionWebhook>> groups() {
-        var finished = new ArrayDeque<Node>();
+        var finished = new ArrayDeque<Vertex>();
         var forward = new Walk(true);
-        nodes.forEach(node -> forward.from(node, finished::push));
+        vertices.forEach(vertex -> forward.from(vertex, finished::push));
         var backward = new Walk(false);
         var groups = new ArrayList<List<AdmissionWebhook>>();
         for (var start : finished) {
-            var component = new ArrayList<Node>();
+            var component = new ArrayList<Vertex>();
             backward.from(start, component::add);
             var group = component.stream()
-                    .filter(node -> !node.scope)
+                    .filter(vertex -> !vertex.scope)
                     .sorted(IN_ORDER)
-                    .map(node -> node.webhook)
+                    .map(vertex -> vertex.webhook)
                     .toList();
             if (group.size() > 1) {
                 groups.add(group);
@@ -139,69 +140,69 @@ final class WebhookCycles {
         return groups;
     }
 
-    /** A depth-first search that visits each node once. It keeps its own stack, because a cycle can be longer than the call stack. */
+    /** A depth-first search that visits each vertex once. It keeps its own stack, because a cycle can be longer than the call stack. */
     private final class Walk {
         private final boolean forward;
         private final BitSet visited = new BitSet();
         /** By label: the unvisited webhooks when going forward, otherwise the unvisited scopes. */
-        private final Map<String, NavigableSet<Node>> unvisited = new HashMap<>();
+        private final Map<String, NavigableSet<Vertex>> unvisited = new HashMap<>();
 
         Walk(boolean forward) {
             this.forward = forward;
-            nodes.stream()
-                    .filter(node -> node.scope != forward)
-                    .forEach(node ->
-                            node.labels.forEach(label -> candidates(label).add(node)));
+            vertices.stream()
+                    .filter(vertex -> vertex.scope != forward)
+                    .forEach(vertex ->
+                            vertex.labels.forEach(label -> candidates(label).add(vertex)));
         }
 
-        private NavigableSet<Node> candidates(String label) {
+        private NavigableSet<Vertex> candidates(String label) {
             return unvisited.computeIfAbsent(label, any -> new TreeSet<>(IN_ORDER));
         }
 
-        void from(Node start, Consumer<Node> finished) {
+        void from(Vertex start, Consumer<Vertex> finished) {
             var path = new ArrayDeque<Visit>();
             enter(start, path);
             while (!path.isEmpty()) {
                 var next = path.peek().next();
                 if (next == null) {
-                    finished.accept(path.pop().node);
+                    finished.accept(path.pop().vertex);
                 } else {
                     enter(next, path);
                 }
             }
         }
 
-        private void enter(Node node, ArrayDeque<Visit> path) {
-            if (!visited.get(node.number)) {
-                visited.set(node.number);
-                node.labels.forEach(label -> candidates(label).remove(node));
-                path.push(new Visit(node));
+        private void enter(Vertex vertex, ArrayDeque<Visit> path) {
+            if (!visited.get(vertex.number)) {
+                visited.set(vertex.number);
+                vertex.labels.forEach(label -> candidates(label).remove(vertex));
+                path.push(new Visit(vertex));
             }
         }
 
-        /** A node on the path, and how far its neighbours have been tested. */
+        /** A vertex on the path, and how far its neighbours have been tested. */
         private final class Visit {
-            private final Node node;
+            private final Vertex vertex;
             private int position;
-            private Node tested;
+            private Vertex tested;
 
-            Visit(Node node) {
-                this.node = node;
+            Visit(Vertex vertex) {
+                this.vertex = vertex;
             }
 
             /** The next neighbour; null after the last. */
-            Node next() {
-                if (node.scope != forward) {
-                    return position < node.linked.size() ? node.linked.get(position++) : null;
+            Vertex next() {
+                if (vertex.scope != forward) {
+                    return position < vertex.linked.size() ? vertex.linked.get(position++) : null;
                 }
-                while (position < node.labels.size()) {
-                    var candidates = candidates(node.labels.get(position));
-                    tested = tested == null ? candidates.ceiling(nodes.get(0)) : candidates.higher(tested);
+                while (position < vertex.labels.size()) {
+                    var candidates = candidates(vertex.labels.get(position));
+                    tested = tested == null ? candidates.ceiling(vertices.get(0)) : candidates.higher(tested);
                     if (tested == null) {
                         position++;
                     } else if (forward
-                            ? blocks.test(node.webhook, tested.webhook)
-                            : blocks.test(tested.webhook, node.webhook)) {
+                            ? blocks.test(vertex.webhook, tested.webhook)
+                            : blocks.test(tested.webhook, vertex.webhook)) {
                         return tested;
                     }
                 }
