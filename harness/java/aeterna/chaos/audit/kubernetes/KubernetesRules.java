@@ -3,108 +3,112 @@ package aeterna.chaos.audit.kubernetes;
 import aeterna.chaos.audit.Rule;
 import java.util.List;
 
-/** The rules of this package. */
+/** The rules for Kubernetes' own objects. */
 public final class KubernetesRules {
     private KubernetesRules() {}
 
-    /** Every one, a line each. */
+    /** All rules of this package. */
     public static List<Rule> all() {
         return List.of(
-                // where pods may be
-                new PodsWithoutPlace(),
+                // Scheduling
+                new UnschedulableReplicas(),
                 new MayShareNode(),
                 new MayShareZone(),
-                new SpreadMissesItself(),
-                new NoRoomWithoutZone(),
+                new SpreadSelectorMismatch(),
+                new UnschedulableDuringZoneOutage(),
                 new UpdateSkewsSpread(),
-                new TiedToOneDomain(),
+                new AffinityToOneDomain(),
                 new PinnedToOneDomain(),
-                new KeptOut(),
-                new HostPortTakesNodes(),
-                new NeverEvicted(),
-                new EvictedLate(),
-                // what drains may take
+                new ExcludedByAntiAffinity(),
+                new HostPortConflict(),
+                new UnlimitedNodeFailureToleration(),
+                new LongNodeFailureToleration(),
+                // Disruption budgets
                 new NoBudget(),
                 new BudgetBlocksEvictions(),
                 new BudgetRoundsUp(),
                 new BudgetsOverlap(),
-                new BudgetKeepsNone(),
-                new BudgetCountsSeveral(),
+                new BudgetSelectsJobs(),
+                new BudgetAllowsAllEvictions(),
+                new BudgetSpansWorkloads(),
                 new UnhealthyBlocksDrain(),
                 new ZoneCannotBeDrained(),
-                // majorities
-                new ZoneTakesMajority(),
+                // Quorums
+                new MajorityInOneZone(),
                 new EvenVoters(),
                 new BudgetBelowMajority(),
                 new ScalesVoters(),
-                // volumes
-                new VolumeTaken(),
-                new VolumeShared(),
-                new VolumeHoldsPod(),
-                new VolumeBoundTooEarly(),
-                new DataInPod(),
-                new DataOnNode(),
-                // probes
+                // Volumes
+                new RolloutWithRwoVolume(),
+                new SharedRwoVolume(),
+                new SinglePodWithRwoVolume(),
+                new ImmediateVolumeBinding(),
+                new StoreWithoutVolume(),
+                new WritableHostPath(),
+                // Probes
                 new NoReadiness(),
                 new AlwaysReady(),
-                new OpenPortIsReady(),
-                new NoticedLate(),
+                new TcpReadinessProbe(),
+                new SlowReadinessProbe(),
                 new TimeoutOverPeriod(),
-                new LivenessAsksReadiness(),
-                new RestartedAtOnce(),
-                new OneSlowAnswer(),
-                new KilledAtStart(),
-                new KilledInRecovery(),
-                // how pods leave
-                new LeavesAtOnce(),
-                new KilledWhileLeaving(),
-                new KilledWithoutNotice(),
-                // updates
-                new NoRoomForUpdate(),
-                new UpdatedAllAtOnce(),
-                new RecreatedForUpdate(),
-                new GivenUpTooEarly(),
-                new CrashRollsOut(),
-                new HalfUpdated(),
-                new NeverUpdated(),
-                new NoWayBack(),
-                // how many pods there are
+                new LivenessOnReadinessEndpoint(),
+                new LivenessEqualsReadiness(),
+                new LivenessThresholdOfOne(),
+                new ShortStartupAllowance(),
+                new ShortStoreStartupAllowance(),
+                // Termination
+                new MissingPreStopDelay(),
+                new PreStopNeedsShell(),
+                new PreStopExceedsGracePeriod(),
+                new ZeroGracePeriod(),
+                // Rollouts
+                new UnschedulableSurgePod(),
+                new RolloutStopsAllPods(),
+                new RecreateStrategy(),
+                new ShortProgressDeadline(),
+                new RolloutWithoutReadiness(),
+                new RolloutPartition(),
+                new PausedDeployment(),
+                new NoRevisionHistory(),
+                // Replicas and autoscaling
                 new SingleReplica(),
                 new BarePod(),
-                new CannotScale(),
-                new FightsReplicas(),
-                new CannotMeasure(),
+                new UnreachableMaxReplicas(),
+                new ReplicasWithAutoscaler(),
+                new AutoscalerWithoutRequests(),
                 new ScalesToOne(),
-                new ScalesNothing(),
-                new ScaledTwoWays(),
-                // the way to them
+                new MissingScaleTarget(),
+                new ConflictingAutoscalers(),
+                // Networking
                 new SelectsNothing(),
                 new NoSuchPort(),
-                new ServiceTakesJobs(),
-                new AnsweredLocallyOnly(),
-                new ServesUnready(),
-                new PodsWithoutNames(),
-                new IngressLeadsNowhere(),
+                new ServiceSelectsJobs(),
+                new LocalTrafficPolicy(),
+                new PublishesNotReadyAddresses(),
+                new MissingHeadlessService(),
+                new MissingIngressBackend(),
+                new ProxyCachesAddresses(),
                 new ClosedPort(),
-                new PolicyCutsService(),
-                new NamesForgotten(),
-                // whether they can run at all
-                new DroppedField(),
+                new PolicyBlocksServicePort(),
+                new EgressWithoutDns(),
+                // Admission, resources and images
+                new UnknownApiField(),
                 new RemovedVersion(),
-                new WebhookStopsPods(),
+                new WebhookDeadlock(),
                 new NoSuchPriority(),
-                new OutrankedData(),
-                new NothingRequested(),
-                new MovingTag(),
-                new AsksRegistryToStart(),
-                // jobs
-                new JobWithoutLimit(),
-                new JobMissesStart(),
-                new JobGivesUp(),
-                // what pages tell people to type
+                new LowStorePriority(),
+                new NoResourceRequests(),
+                new NoMemoryRequest(),
+                new UnpinnedImageTag(),
+                new PullPolicyAlways(),
+                // Jobs
+                new CronJobWithoutDeadline(),
+                new ShortStartingDeadline(),
+                new JobWithoutRetries(),
+                // Runbooks
                 new NoSuchPod(),
-                new InstanceByNumber(),
-                new DrainForOutage(),
-                new LeftCordoned());
+                new PrimaryAssumedByOrdinal(),
+                new DrainAsZoneOutage(),
+                new DrainWithoutUncordon());
     }
 }
