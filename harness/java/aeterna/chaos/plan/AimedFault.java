@@ -39,13 +39,13 @@ public record AimedFault(
      *
      * @param mechanism the name of the fault that it injects
      * @param obstacle why it cannot run here, whatever the capabilities; continues a sentence that begins with its name
-     * @param checks health checks of its targets, in addition to those of the stack
+     * @param checks creates health checks of its targets, in addition to those of the stack
      * @param fault creates the fault for the deployed stack
      */
     public record Declaration(
             String mechanism,
             Optional<String> obstacle,
-            List<SteadyCheck> checks,
+            Function<ComponentStack, List<SteadyCheck>> checks,
             Function<ComponentStack, Fault> fault) {}
 
     /** A name that tells how the fault is injected. */

@@ -12,6 +12,7 @@ import aeterna.chaos.own.OwnManifests;
 import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.own.StackFile;
 import aeterna.chaos.plan.AimedFault;
+import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.yaml.Objections;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,12 +26,15 @@ record DeclaredExperiments(StackFile file, boolean existingCluster) {
     /** One fault for each entry, in file order. */
     List<AimedFault> faults() {
         return file.experiments().stream()
-                .map(spec -> aimed(spec, spec.name(), List.of(), stack -> new FaultBuilder(stack::of)))
+                .map(spec -> aimed(spec, spec.name(), stack -> List.of(), stack -> new FaultBuilder(stack::of)))
                 .toList();
     }
 
     private AimedFault aimed(
-            ExperimentSpec spec, String name, List<SteadyCheck> checks, Function<RoleTargets, FaultBuilder> builder) {
+            ExperimentSpec spec,
+            String name,
+            Function<ComponentStack, List<SteadyCheck>> checks,
+            Function<RoleTargets, FaultBuilder> builder) {
         Fault unaimed = FaultBuilder.unaimed().build(spec.fault());
         return new AimedFault(
                 name,
@@ -111,8 +115,7 @@ record DeclaredExperiments(StackFile file, boolean existingCluster) {
                 .allTargets()
                 .flatMap(target -> now.pods(target).stream())
                 .toList();
-        var checks = TargetHealth.of(now.stack().settings().testbed().cluster(), file.namespace(), pods).stream()
-                .toList();
+        var checks = TargetHealth.of(now.stack(), pods);
         var turns = spec.inTurn()
                 .map(each -> {
                     var original = now.candidates(each);

@@ -236,7 +236,7 @@ public final class OwnFaults implements StackFaults {
         var spec = file.experiment(aimed.kind());
         var objectives = spec.map(ExperimentSpec::objectives).orElse(file.objectives());
         var checks = new ArrayList<>(List.of(stack.everythingReady()));
-        aimed.declaration().ifPresent(own -> checks.addAll(own.checks()));
+        aimed.declaration().ifPresent(own -> checks.addAll(own.checks().apply(stack)));
         var experiment = Experiment.that(file.name() + " keeps its promises: " + aimed.name())
                 .steadyWhen(checks.toArray(SteadyCheck[]::new))
                 .under(stack.clients())

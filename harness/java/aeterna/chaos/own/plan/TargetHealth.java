@@ -4,12 +4,14 @@ import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.PodStatus;
 import aeterna.chaos.cluster.Rollout;
 import aeterna.chaos.model.SteadyCheck;
+import aeterna.chaos.stack.ComponentStack;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Checks that the owners of an experiment's targets have all their pods. The stack's own checks would not miss a pod of a DaemonSet or a
@@ -19,7 +21,7 @@ final class TargetHealth implements SteadyCheck {
     private static final Set<String> WITH_ROLLOUT = Set.of("Deployment", "StatefulSet");
 
     private final Cluster cluster;
-    private final Map<PodOwner, Long> wanted = new LinkedHashMap<>();
+    private final Map<PodOwner, Long> wanted;
 
     /** A bare pod is its own owner. */
     private record PodOwner(String namespace, String kind, String name) {
@@ -29,23 +31,30 @@ final class TargetHealth implements SteadyCheck {
         }
     }
 
-    private TargetHealth(Cluster cluster) {
+    private TargetHealth(Cluster cluster, Map<PodOwner, Long> wanted) {
         this.cluster = cluster;
+        this.wanted = wanted;
     }
 
-    /** Counts the Ready pods now, before any fault. Empty if the stack's own checks cover all the targets. */
-    static Optional<SteadyCheck> of(Cluster cluster, String stackNamespace, Collection<PodStatus> targets) {
-        var health = new TargetHealth(cluster);
+    /**
+     * Counts the Ready pods now, before any fault. The result creates the check for a later experiment's stack, because a repair may
+     * replace the testbed. It creates none if the stack's own checks cover all the targets.
+     */
+    static Function<ComponentStack, List<SteadyCheck>> of(ComponentStack now, Collection<PodStatus> targets) {
+        var wanted = new LinkedHashMap<PodOwner, Long>();
         targets.stream()
                 .map(PodOwner::of)
                 .distinct()
                 .filter(owner -> !owner.kind().equals("Job"))
-                .filter(owner -> !owner.namespace().equals(stackNamespace) || !WITH_ROLLOUT.contains(owner.kind()))
-                .forEach(owner -> health.wanted.put(owner, health.ready(owner)));
-        return health.wanted.isEmpty() ? Optional.empty() : Optional.of(health);
+                .filter(owner -> !owner.namespace().equals(now.namespace()) || !WITH_ROLLOUT.contains(owner.kind()))
+                .forEach(owner ->
+                        wanted.put(owner, ready(now.settings().testbed().cluster(), owner)));
+        return stack -> wanted.isEmpty()
+                ? List.of()
+                : List.of(new TargetHealth(stack.settings().testbed().cluster(), wanted));
     }
 
-    private long ready(PodOwner owner) {
+    private static long ready(Cluster cluster, PodOwner owner) {
         return cluster.pods(owner.namespace(), Map.of()).stream()
                 .filter(pod -> pod.ready() && !pod.terminating())
                 .filter(pod -> PodOwner.of(pod).equals(owner))
@@ -71,7 +80,7 @@ final class TargetHealth implements SteadyCheck {
         if (rollout.isPresent()) {
             return rollout.filter(one -> !one.complete()).map(one -> owner.namespace() + "/" + one);
         }
-        var ready = ready(owner);
+        var ready = ready(cluster, owner);
         return ready >= wanted.get(owner)
                 ? Optional.empty()
                 : Optional.of(

@@ -194,7 +194,12 @@ class DeclaredExperimentsTest {
     @Test
     void aDaemonSetPodThatNeverReturnsIsNotHealthy() throws IOException {
         declare("one: {fault: {kill-pod-abruptly: {workload: agent}}}");
-        var check = select().get(0).declaration().orElseThrow().checks().get(0);
+        var check = select().get(0)
+                .declaration()
+                .orElseThrow()
+                .checks()
+                .apply(stack())
+                .get(0);
 
         assertThat(check.look().steady()).isTrue();
         world.takeBack("agent-2");
