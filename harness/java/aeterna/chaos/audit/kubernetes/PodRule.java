@@ -29,8 +29,8 @@ interface PodRule extends Rule {
     static Stream<PodController> written(Manifests manifests) {
         return manifests
                 .once(
-                        Checked.class,
-                        any -> new Checked(manifests.podControllers().stream()
+                        CheckedWorkloads.class,
+                        any -> new CheckedWorkloads(manifests.podControllers().stream()
                                 .filter(pods -> pods.isLongRunning()
                                         && manifests.isWritten(pods.object())
                                         && !Placement.isBesideTheStack(pods))
@@ -40,5 +40,5 @@ interface PodRule extends Rule {
     }
 
     /** The result of {@link #written}, which most rules need. */
-    record Checked(List<PodController> workloads) {}
+    record CheckedWorkloads(List<PodController> workloads) {}
 }

@@ -1,0 +1,60 @@
+#!/bin/bash
+# Runs each example on the testbed twice: as it is, which must be HELD, and with a planted defect, which must break one named promise.
+# Usage: examples.sh [container-client | experiments | tls-grpc | operator]...; all by default. Exits with 3 if a run is VOID twice.
+set -euo pipefail
+unset CDPATH
+cd "$(dirname "$0")/../.."
+
+# Runs experiments of a stack. Each must break the given promise, or be HELD if the promise is "none".
+breaks() {
+  local promise=$1 code
+  shift
+  for _ in 1 2; do
+    code=0
+    ./chaos run --stack "$@" </dev/null || code=$?
+    [ "$code" = 3 ] || break
+  done
+  [ "$code" -le 1 ] || exit "$code"
+  python3 - "$promise" <<'END'
+import json
+import sys
+
+promise = sys.argv[1]
+with open("reports/latest/summary.json", encoding="utf-8") as summary:
+    experiments = json.load(summary)["scenarios"]
+if not experiments:
+    sys.exit("examples: no experiment ran")
+for each in experiments:
+    broken = [found["id"] for found in each["promises"] if found["verdict"] == "BROKEN"]
+    if not (each["verdict"] == "HELD" if promise == "none" else promise in broken):
+        sys.exit(f"examples: {each['name']} is {each['verdict']} and broke {broken}; expected to break: {promise}")
+END
+}
+
+[ $# -gt 0 ] || set -- container-client experiments tls-grpc operator
+for example in "$@"; do
+  case $example in
+    container-client)
+      breaks none examples/container-client/stack.yaml kill-pod-abruptly
+      breaks noDataLoss src/test/custom-stacks/lossy-keystore/stack.yaml kill-pod-abruptly
+      ;;
+    experiments)
+      breaks none examples/experiments/stack.yaml leader-cut-off catalog-unreachable
+      breaks recoveryTime examples/experiments/no-fallback.yaml
+      ;;
+    tls-grpc)
+      breaks none examples/tls-grpc/stack.yaml 'kill-pod-abruptly[site]' 'kill-pod-abruptly[quote]'
+      breaks recoveryTime examples/tls-grpc/stack-one-replica.yaml 'kill-pod-abruptly[site]' 'kill-pod-abruptly[quote]'
+      ;;
+    operator)
+      ./chaos images cloudnative-pg
+      breaks none examples/operator/stack.yaml kill-leader
+      breaks recoveryTime src/test/custom-stacks/slow-failover/stack.yaml kill-leader
+      ;;
+    *)
+      echo "examples: unknown example '$example'" >&2
+      exit 2
+      ;;
+  esac
+  echo "examples: $example is HELD when sound, and BROKEN with its defect"
+done
