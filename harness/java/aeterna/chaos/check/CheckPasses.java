@@ -39,13 +39,13 @@ record CheckPasses(String name, Optional<Duration> every) implements Promise {
         }
         var fault = history.injectedAt().getAsLong();
         var end = history.began(Phase.READ_BACK).getAsLong();
-        var all = history.all(RunEvent.Checked.class)
+        var all = history.all(RunEvent.CheckEvaluated.class)
                 .filter(result -> result.check().equals(name))
-                .sorted(Comparator.comparingLong(RunEvent.Checked::began))
+                .sorted(Comparator.comparingLong(RunEvent.CheckEvaluated::began))
                 .toList();
         var before = all.stream().filter(result -> result.at() <= fault).reduce((earlier, later) -> later);
         if (before.filter(result -> result.verdict() == Verdict.HELD).isEmpty()) {
-            var seen = before.map(RunEvent.Checked::seen).orElse("it was not evaluated");
+            var seen = before.map(RunEvent.CheckEvaluated::seen).orElse("it was not evaluated");
             return Finding.of(this, Verdict.VOID, "it did not pass before the fault: " + seen)
                     .withReason(Reason.UNSTEADY);
         }
@@ -62,7 +62,7 @@ record CheckPasses(String name, Optional<Duration> every) implements Promise {
                                 + judged.get(judged.size() - 1).seen()));
     }
 
-    private Optional<Finding> first(Verdict verdict, List<RunEvent.Checked> judged, long fault) {
+    private Optional<Finding> first(Verdict verdict, List<RunEvent.CheckEvaluated> judged, long fault) {
         return judged.stream()
                 .filter(result -> result.verdict() == verdict)
                 .findFirst()
@@ -72,7 +72,7 @@ record CheckPasses(String name, Optional<Duration> every) implements Promise {
                         Words.of(Duration.ofNanos(result.at() - fault)) + " after the fault, " + result.seen()));
     }
 
-    private Optional<Finding> missing(List<RunEvent.Checked> judged, long fault, long end) {
+    private Optional<Finding> missing(List<RunEvent.CheckEvaluated> judged, long fault, long end) {
         if (judged.stream().noneMatch(result -> result.began() >= end)) {
             return Optional.of(Finding.of(this, Verdict.VOID, "it has no result from the end of the experiment"));
         }

@@ -38,7 +38,7 @@ public final class PromqlApi {
         return new PromqlApi(query -> api.get(PATH, Map.of("query", query)));
     }
 
-    /** @param get returns the body of the response to a path with its query string */
+    /** A server behind a function that returns the body of the response to a path with its query string. */
     public static PromqlApi through(UnaryOperator<String> get) {
         return new PromqlApi(query -> {
             try {

@@ -54,7 +54,7 @@ public sealed interface RunEvent extends Entry {
      *
      * @param verdict HELD if it passed, BROKEN if it failed, VOID if it had no usable result
      */
-    record Checked(long began, long at, String check, Verdict verdict, String seen) implements RunEvent {}
+    record CheckEvaluated(long began, long at, String check, Verdict verdict, String seen) implements RunEvent {}
 
     /** The run spent that time on an activity before this experiment began, and after the one before it ended. */
     record Prepared(long at, Activity activity, Duration took) implements RunEvent {}

@@ -131,7 +131,7 @@ record TimelineEvent(long at, EventMark mark, String source, String subject, Str
     private static List<TimelineEvent> checks(History history) {
         var events = new ArrayList<TimelineEvent>();
         var last = new HashMap<String, Verdict>();
-        history.all(RunEvent.Checked.class).forEach(result -> {
+        history.all(RunEvent.CheckEvaluated.class).forEach(result -> {
             if (last.put(result.check(), result.verdict()) != result.verdict()) {
                 var passed = result.verdict() == Verdict.HELD;
                 var what = passed ? "passed" : result.verdict() == Verdict.BROKEN ? "failed" : "no result";

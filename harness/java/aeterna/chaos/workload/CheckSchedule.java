@@ -44,7 +44,7 @@ public record CheckSchedule(String name, CustomCheck check, Duration timeout, Op
         return new RunningCheck(this, time, recorder);
     }
 
-    private RunEvent.Checked evaluate(Timekeeper time) throws InterruptedException {
+    private RunEvent.CheckEvaluated evaluate(Timekeeper time) throws InterruptedException {
         var began = time.nanos();
         CustomCheck.CheckResult result;
         try {
@@ -56,7 +56,7 @@ public record CheckSchedule(String name, CustomCheck check, Duration timeout, Op
         } catch (Exception failed) {
             result = new CustomCheck.CheckResult(Verdict.VOID, Words.of(failed));
         }
-        return new RunEvent.Checked(began, time.nanos(), name, result.verdict(), result.seen());
+        return new RunEvent.CheckEvaluated(began, time.nanos(), name, result.verdict(), result.seen());
     }
 
     @Override

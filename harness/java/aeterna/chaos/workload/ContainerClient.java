@@ -19,7 +19,7 @@ import java.util.Locale;
  * time cannot hide an outage by sending less, and the offset of its clock does not matter.
  */
 public record ContainerClient(String name, Client client, UserProgram program) implements Workload {
-    /** @param rate operations per second */
+    /** The schedule of a container client with that many operations per second. */
     public static Client schedule(String name, Op.Kind kind, int rate, Duration deadline, Duration latencyLimit) {
         var spacing = Duration.ofSeconds(1).dividedBy(rate);
         return new Client(

@@ -98,7 +98,7 @@ class HistoryFileTest {
                 .add(new RunEvent.Prepared(1, Activity.DEPLOY, Duration.ofSeconds(90)))
                 .add(new RunEvent.WatchLost(11, RunEvent.WatchLost.PODS, "connection reset"))
                 .add(new RunEvent.WatchResumed(11, RunEvent.WatchLost.PODS))
-                .add(new RunEvent.Checked(10, 11, "books", Verdict.HELD, "the query returned 0"))
+                .add(new RunEvent.CheckEvaluated(10, 11, "books", Verdict.HELD, "the query returned 0"))
                 .add(new RunEvent.ServiceMeasured(
                         12, new ServiceLevels(0, 1, 11, seconds, true, seconds, 40, 2, latency, latency, latency)))
                 .add(new Entry.Judged(12, Verdict.HELD, "every promise was kept"))

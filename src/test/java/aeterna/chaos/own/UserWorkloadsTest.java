@@ -101,7 +101,7 @@ class UserWorkloadsTest implements UserContainers {
         assertThat(entries)
                 .filteredOn(entry -> entry instanceof Op op && op.acknowledged())
                 .hasSizeGreaterThan(9);
-        assertThat(entries).hasAtLeastOneElementOfType(RunEvent.Checked.class);
+        assertThat(entries).hasAtLeastOneElementOfType(RunEvent.CheckEvaluated.class);
         assertThat(running).isZero();
         assertThat(FILE.allPromises()).extracting(Promise::id).contains("noDataLoss", "check.no-empty-records");
     }
