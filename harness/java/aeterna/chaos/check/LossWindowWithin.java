@@ -9,8 +9,12 @@ import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Judges what asynchronous replication lost: how many acknowledged writes, and the time from the first of these
@@ -56,6 +60,14 @@ record LossWindowWithin(Duration window) implements Promise {
         if (kept && unproven.isPresent()) {
             return unproven.get();
         }
+        if (kept && losesAFirstWrite(history, lost)) {
+            return Finding.of(
+                    this,
+                    Verdict.VOID,
+                    lost.size() + " of " + acknowledged
+                            + " acknowledged writes are lost, including a client's first, so older data may be lost too;"
+                            + " make the baseline longer than " + Words.of(window));
+        }
         return Finding.of(
                         this,
                         kept ? Verdict.HELD : Verdict.BROKEN,
@@ -63,6 +75,18 @@ record LossWindowWithin(Duration window) implements Promise {
                         lost.size() + " of " + acknowledged + " acknowledged writes are lost, in a window of "
                                 + width.toMillis() + " ms")
                 .whenBroken(Reason.DATA_LOST);
+    }
+
+    /** The window is then only as wide as the experiment is old: a store that lost everything would look the same. */
+    private static boolean losesAFirstWrite(History history, Set<String> lost) {
+        return history
+                .all(Op.class)
+                .filter(Op::acknowledged)
+                .collect(Collectors.toMap(
+                        Op::client, op -> op, BinaryOperator.minBy(Comparator.comparingLong(Op::ended))))
+                .values()
+                .stream()
+                .anyMatch(first -> lost.contains(first.key()));
     }
 
     @Override

@@ -38,6 +38,14 @@ class LossWindowWithinTest {
     }
 
     @Test
+    void aStoreThatLostEverythingBeforeTheFaultDoesNotKeepAWindowLongerThanTheBaseline() {
+        histories.ok(0, 3).act(300).ok(3, 6).readBack("primary", true, without(6, 0, 1, 2));
+
+        assertThat(judge(Duration.ofMinutes(1)).verdict()).isEqualTo(Verdict.VOID);
+        assertThat(judge(Duration.ofMillis(100)).verdict()).isEqualTo(Verdict.BROKEN);
+    }
+
+    @Test
     void nothingLostIsAWindowOfZero() {
         histories.ok(0, 2).readBack("primary", true, Map.of("w-0", 1, "w-1", 1));
 
