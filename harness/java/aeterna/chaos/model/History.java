@@ -127,13 +127,21 @@ public record History(List<Entry> entries) {
      */
     public boolean repeatable() {
         var judged = judged();
-        if (judged.verdict() != Verdict.VOID || missedLimit()) {
+        if (judged.verdict() != Verdict.VOID || missedLimit() || failedCheck()) {
             return false;
         }
         return switch (judged.reason()) {
             case FAULT_MISSED, PROBER_STALLED, INTERRUPTED, TESTBED_LOST, NONE -> true;
             default -> injectedAt().isEmpty();
         };
+    }
+
+    /** Whether a custom check failed between the fault and the end of the experiment's validity. */
+    private boolean failedCheck() {
+        var from = injectedAt().orElse(Long.MAX_VALUE);
+        var until = moment(Entry.Voided.class).orElse(Long.MAX_VALUE);
+        return all(RunEvent.CheckEvaluated.class)
+                .anyMatch(result -> result.verdict() == Verdict.BROKEN && result.at() > from && result.began() < until);
     }
 
     private OptionalLong moment(Class<? extends Entry> kind) {

@@ -57,6 +57,23 @@ class SeriesTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"5, true", "15, false", "25, true"})
+    void aCheckThatFailedDuringAValidFaultIsNotRedrawn(long at, boolean repeatable) {
+        var failed = new RunEvent.CheckEvaluated(at, at + 1, "books", Verdict.BROKEN, "exit code 1");
+        var voided = new Entry.Voided(20, "the fault did not stay", Reason.FAULT_MISSED);
+
+        assertThat(attempt(
+                                Histories.began(),
+                                Verdict.VOID,
+                                Reason.FAULT_MISSED,
+                                Histories.injecting(10),
+                                failed,
+                                voided)
+                        .repeatable())
+                .isEqualTo(repeatable);
+    }
+
+    @ParameterizedTest
     @CsvSource({"2, 2, HELD, 1", "2, 3, VOID, 2", "3, 3, VOID, 2"})
     void anExcusedMissStaysCountedUnlessAnEarlierReleaseReplacedIt(
             int first, int second, Verdict verdict, int counted) {
