@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Removes credentials from error messages, which are stored in histories and reports. */
-final class Redaction {
+public final class Redaction {
     private static final String MASK = "[redacted]";
 
     /** Shorter text occurs by chance, and masking it in known words would reveal it. */
@@ -12,7 +12,7 @@ final class Redaction {
 
     private final List<String> secrets;
 
-    Redaction(List<String> secrets) {
+    public Redaction(List<String> secrets) {
         this.secrets = secrets.stream()
                 .map(Redaction::oneLine)
                 .filter(secret -> secret.length() >= SHORTEST)
@@ -26,7 +26,8 @@ final class Redaction {
                 : new Reply(reply.outcome(), of(reply.error()), reply.instance(), reply.timeline());
     }
 
-    String of(String error) {
+    /** The text without the secrets. */
+    public String of(String error) {
         var text = secrets.isEmpty() ? error : oneLine(error);
         for (var secret : secrets) {
             text = text.replace(secret, MASK);

@@ -1,5 +1,7 @@
 package aeterna.chaos.cluster;
 
+import java.util.List;
+
 /** A program of the user's that can be started any number of times. */
 @FunctionalInterface
 public interface UserProgram {
@@ -9,6 +11,11 @@ public interface UserProgram {
      * @throws aeterna.chaos.model.Problem if it cannot be started
      */
     RunningProgram start(ProgramListener listener);
+
+    /** The values that it gets from Secrets. They must not be recorded if it prints them. */
+    default List<String> secrets() {
+        return List.of();
+    }
 
     /** One instance. Thread-safe. */
     interface RunningProgram extends AutoCloseable {

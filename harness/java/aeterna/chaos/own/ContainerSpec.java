@@ -122,6 +122,14 @@ record ContainerSpec(
         return environment;
     }
 
+    /** The values in its {@link #environment} that come from Secrets. */
+    List<String> secrets(Map<String, String> environment) {
+        return env.keySet().stream()
+                .filter(name -> env.get(name).isMapping())
+                .map(environment::get)
+                .toList();
+    }
+
     private static String secret(Yaml reference, Cluster cluster, String namespace) {
         var name = reference.get("secret").text();
         var key = reference.get("key").text();

@@ -18,6 +18,7 @@ import aeterna.chaos.workload.Workload;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -99,12 +100,22 @@ record UserWorkloads(UserWork work, Testbed testbed, String namespace, Map<Strin
                 interactive,
                 namespace,
                 testbed.cluster().serviceAddress("kube-system", "kube-dns")));
-        return listener -> {
-            try {
-                return program.start(listener);
-            } catch (Problem failed) {
-                throw spec.place()
-                        .problem("cannot start the container: " + failed.getMessage(), "Check 'image' and 'command'.");
+        return new UserProgram() {
+            @Override
+            public RunningProgram start(ProgramListener listener) {
+                try {
+                    return program.start(listener);
+                } catch (Problem failed) {
+                    throw spec.place()
+                            .problem(
+                                    "cannot start the container: " + failed.getMessage(),
+                                    "Check 'image' and 'command'.");
+                }
+            }
+
+            @Override
+            public List<String> secrets() {
+                return spec.secrets(environment);
             }
         };
     }

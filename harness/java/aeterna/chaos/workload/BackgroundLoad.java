@@ -14,7 +14,7 @@ public record BackgroundLoad(String name, UserProgram program) implements Worklo
     @Override
     public Running start(Timekeeper time, Recorder recorder) {
         var stopped = new AtomicBoolean();
-        var output = new ProgramOutput((code, how) -> {
+        var output = new ProgramOutput(program, (code, how) -> {
             if (!stopped.get()) {
                 recorder.record(new Entry.Voided(
                         time.nanos(),

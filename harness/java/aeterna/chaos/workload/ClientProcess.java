@@ -44,7 +44,7 @@ final class ClientProcess implements AutoCloseable {
 
     private final Timekeeper time;
     private final Duration silence;
-    private final ProgramOutput output = new ProgramOutput(this::printed, (code, how) -> fail(how));
+    private final ProgramOutput output;
     private final Map<String, PendingRequest> pending = new LinkedHashMap<>();
     private final UserProgram.RunningProgram program;
     private final Timekeeper.Repeating watchdog;
@@ -56,6 +56,7 @@ final class ClientProcess implements AutoCloseable {
     ClientProcess(UserProgram client, Duration deadline, Timekeeper time) {
         this.time = time;
         silence = deadline.plus(GRACE);
+        output = new ProgramOutput(client, this::printed, (code, how) -> fail(how));
         program = client.start(output);
         watchdog = time.every(WATCH, WATCH, () -> silent().ifPresent(why -> fail(why + output.tail())));
     }
@@ -93,7 +94,7 @@ final class ClientProcess implements AutoCloseable {
         PendingRequest request;
         Optional<String> violation;
         try {
-            line = OperationLine.parse(text);
+            line = OperationLine.parse(text, output::quoted);
             synchronized (this) {
                 request = answeredBy(line, now);
                 violation = skipped(request).or(() -> stalled(request, line, now));
@@ -104,7 +105,7 @@ final class ClientProcess implements AutoCloseable {
                 lastLine = now;
             }
         } catch (IllegalArgumentException invalid) {
-            fail("printed an invalid line: " + invalid.getMessage() + ": " + ProgramOutput.shown(text));
+            fail("printed an invalid line: " + invalid.getMessage() + ": " + output.quoted(text));
             return;
         }
         violation.ifPresentOrElse(this::fail, () -> request.result().complete(line));

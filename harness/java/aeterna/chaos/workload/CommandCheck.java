@@ -19,8 +19,8 @@ public record CommandCheck(UserProgram program, Timekeeper time) implements Cust
     @Override
     public CheckResult evaluate() throws InterruptedException {
         var result = new CompletableFuture<CheckResult>();
-        var output =
-                new ProgramOutput((code, how) -> result.complete(new CheckResult(verdict(code), "the command " + how)));
+        var output = new ProgramOutput(
+                program, (code, how) -> result.complete(new CheckResult(verdict(code), "the command " + how)));
         try (var running = program.start(output)) {
             while (!result.isDone()) {
                 time.pause(POLL);

@@ -4,6 +4,7 @@ import aeterna.chaos.model.Op;
 import java.time.Duration;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.DeserializationFeature;
@@ -23,8 +24,11 @@ record OperationLine(String key, Duration took, Op.Outcome outcome, String error
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
 
-    /** @throws IllegalArgumentException with what is wrong with the line */
-    static OperationLine parse(String line) {
+    /**
+     * @param quoted makes the client's text fit for a message
+     * @throws IllegalArgumentException with what is wrong with the line
+     */
+    static OperationLine parse(String line, UnaryOperator<String> quoted) {
         JsonNode json;
         try {
             json = JSON.readTree(line);
@@ -35,7 +39,7 @@ record OperationLine(String key, Duration took, Op.Outcome outcome, String error
         require(json.isObject(), "it is not a JSON object");
         for (var field : json.propertyNames()) {
             if (!FIELDS.contains(field)) {
-                throw new IllegalArgumentException("the field '" + ProgramOutput.shown(field) + "' is unknown");
+                throw new IllegalArgumentException("the field '" + quoted.apply(field) + "' is unknown");
             }
         }
         require(json.path("key").isString(), "'key' must be a string");
@@ -45,7 +49,7 @@ record OperationLine(String key, Duration took, Op.Outcome outcome, String error
         var outcome = outcome(json.path("outcome").asString(""));
         var error = json.path("error");
         require(!json.hasNonNull("error") || error.isString(), "'error' must be a string");
-        var text = error.isString() && !error.asString().isBlank() ? ProgramOutput.shown(error.asString()) : "";
+        var text = error.isString() && !error.asString().isBlank() ? quoted.apply(error.asString()) : "";
         require(outcome != Op.Outcome.OK || text.isEmpty(), "it has an 'error' although its outcome is ok");
         var copies = json.path("copies");
         require(!json.hasNonNull("copies") || (copies.isInt() && copies.asInt() >= 0), "'copies' must be 0 or more");

@@ -1,5 +1,6 @@
 package aeterna.chaos.workload;
 
+import aeterna.chaos.client.Redaction;
 import aeterna.chaos.cluster.UserProgram;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -8,6 +9,7 @@ import java.util.Deque;
 import java.util.OptionalInt;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.apache.commons.lang3.StringUtils;
 
 /** Splits a program's output into lines, and keeps the last ones for messages. Its memory is bounded. */
@@ -19,6 +21,7 @@ final class ProgramOutput implements UserProgram.ProgramListener {
     private static final int SHOWN_CHARACTERS = 200;
 
     private final Deque<String> last = new ArrayDeque<>();
+    private final Redaction redaction;
     private final LineSplitter out;
     private final LineSplitter err = new LineSplitter(this::keep);
     private final BiConsumer<OptionalInt, String> ended;
@@ -28,15 +31,22 @@ final class ProgramOutput implements UserProgram.ProgramListener {
      *
      * @param ended gets the exit code, if it is known, and a phrase such as {@code exited with code 1 (last output: …)}
      */
-    ProgramOutput(BiConsumer<OptionalInt, String> ended) {
+    ProgramOutput(UserProgram program, BiConsumer<OptionalInt, String> ended) {
+        redaction = redaction(program);
         this.ended = ended;
         out = new LineSplitter(this::keep);
     }
 
     /** Passes the lines of the standard output on, and keeps only the end of the standard error. */
-    ProgramOutput(Consumer<String> lines, BiConsumer<OptionalInt, String> ended) {
+    ProgramOutput(UserProgram program, Consumer<String> lines, BiConsumer<OptionalInt, String> ended) {
+        redaction = redaction(program);
         this.ended = ended;
         out = new LineSplitter(lines);
+    }
+
+    /** Output is shown line by line, so each line of a secret is one too. */
+    private static Redaction redaction(UserProgram program) {
+        return new Redaction(program.secrets().stream().flatMap(String::lines).toList());
     }
 
     @Override
@@ -63,7 +73,14 @@ final class ProgramOutput implements UserProgram.ProgramListener {
 
     /** The last lines, to append to a message; empty if there are none. */
     synchronized String tail() {
-        return last.isEmpty() ? "" : " (last output: " + String.join(" | ", last) + ")";
+        return last.isEmpty()
+                ? ""
+                : " (last output: " + last.stream().map(this::quoted).collect(Collectors.joining(" | ")) + ")";
+    }
+
+    /** This program's text as it may be recorded: {@link #shown}, and without its secrets. */
+    String quoted(String text) {
+        return shown(redaction.of(text));
     }
 
     /** A program's text, short and without control characters. */
@@ -72,7 +89,7 @@ final class ProgramOutput implements UserProgram.ProgramListener {
     }
 
     private synchronized void keep(String line) {
-        last.addLast(shown(line));
+        last.addLast(line);
         if (last.size() > KEPT_LINES) {
             last.removeFirst();
         }

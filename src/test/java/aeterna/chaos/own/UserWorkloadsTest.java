@@ -3,6 +3,7 @@ package aeterna.chaos.own;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.UserContainers;
 import aeterna.chaos.cluster.UserProgram;
@@ -40,6 +41,8 @@ class UserWorkloadsTest implements UserContainers {
         return listener -> {
             started.add(request);
             running++;
+            var password = request.environment().getOrDefault("PASSWORD", "");
+            listener.stderr(("login with " + password + "\n").getBytes(UTF_8));
             if (request.command().get(request.command().size() - 1).contains("verify")) {
                 listener.exited(0);
             }
@@ -52,7 +55,9 @@ class UserWorkloadsTest implements UserContainers {
                         stored.add(key);
                     }
                     var result = "{\"key\":\"" + key + "\",\"start\":0,\"end\":0,\"outcome\":\"ok\"" + copies + "}\n";
-                    time.at(time.nanos(), () -> listener.stdout(result.getBytes(UTF_8)));
+                    var printed = !password.isEmpty() && key.endsWith("5")
+    ? result.replace("\"ok\"", "\"fail\",\"error\":\"denied: " + password + "\"") : result;
+time.at(time.nanos(), () -> listener.stdout(printed.getBytes(UTF_8)));
                 }
 
                 @Override
@@ -68,7 +73,7 @@ class UserWorkloadsTest implements UserContainers {
         throw new UnsupportedOperationException();
     }
 
-    private OwnStack stack() {
+    private OwnStack stack(StackFile file) {
         cluster.objects.put(
                 "Service/store", "{\"spec\": {\"clusterIP\": \"10.43.0.7\", \"ports\": [{\"port\": 7000}]}}");
         var testbed = (Testbed) Proxy.newProxyInstance(
@@ -80,17 +85,16 @@ class UserWorkloadsTest implements UserContainers {
                     case "userContainers" -> Optional.of(this);
                     default -> method.invoke(new ForeignTestbed(cluster), arguments);
                 });
-        return new OwnStack(
-                FILE,
+        return new OwnStack(file,
                 new OwnManifests(List.of()),
                 Map.of("busybox:1.37.0", "substitute"),
-                new StackSettings(testbed, Path.of("stack"), OwnStack.profile(FILE), Map.of(), Map.of(), time));
+                new StackSettings(testbed, Path.of("stack"), OwnStack.profile(file), Map.of(), Map.of(), time));
     }
 
     @Test
     void theStacksClientsIncludeTheLoadTheContainerClientAndTheCheck() {
         var entries = new ArrayList<Entry>();
-        try (var clients = stack().clients().start(time, entries::add)) {
+        try (var clients = stack(FILE).clients().start(time, entries::add)) {
             time.pass(Duration.ofSeconds(1));
         }
 
@@ -104,5 +108,26 @@ class UserWorkloadsTest implements UserContainers {
         assertThat(entries).hasAtLeastOneElementOfType(RunEvent.CheckEvaluated.class);
         assertThat(running).isZero();
         assertThat(FILE.allPromises()).extracting(Promise::id).contains("noDataLoss", "check.no-empty-records");
+    }
+
+    @Test
+    void aSecretThatAContainerPrintsIsNotRecorded() {
+        cluster.objects.put("Secret/db", "data: {password: aHVudGVyMg==}");
+        var file = StackFile.read(Yaml.parse("stack.yaml", """
+            stack: keystore
+            clients: {orders: {%1$s, command: client}}
+            load: {readers: {%1$s, command: load}}
+            checks: {intact: {%1$s, command: verify}}
+            promises: {recoveryTime: 30s, redundancyTime: 2m}
+            """.formatted("image: busybox, env: {PASSWORD: {secret: db, key: password}}")), Path.of("."));
+        var entries = new ArrayList<Entry>();
+        try (var clients = stack(file).clients().start(time, entries::add)) {
+            time.pass(Duration.ofSeconds(1));
+            clients.stop();
+        }
+
+        assertThat(started).allMatch(request -> request.environment().containsValue("hunter2"));
+        assertThat(entries.toString()).doesNotContain("hunter2")
+            .contains("denied: [redacted]", "stopped (last output: login with [redacted])", "code 0 (last output: login with [redacted])");
     }
 }

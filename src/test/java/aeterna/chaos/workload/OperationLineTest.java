@@ -15,14 +15,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class OperationLineTest {
     private static OperationLine parse(String singleQuoted) {
-        return OperationLine.parse(singleQuoted.replace('\'', '"'));
+        return OperationLine.parse(singleQuoted.replace('\'', '"'), ProgramOutput::shown);
     }
 
     @Test
     void theLinesOnThePageAreValid() throws IOException {
         var lines = Files.readAllLines(Path.of("docs/container-clients.md")).stream()
                 .filter(line -> line.startsWith("{"))
-                .map(OperationLine::parse);
+                .map(line -> OperationLine.parse(line, ProgramOutput::shown));
 
         assertThat(lines.map(OperationLine::outcome)).containsExactly(Op.Outcome.OK, Op.Outcome.UNKNOWN, Op.Outcome.OK);
     }
