@@ -13,8 +13,11 @@ public interface UserContainers {
     /** The program that starts a new container each time. */
     UserProgram program(ContainerRequest request);
 
-    /** Removes the containers that a killed run left. */
-    void removeAll();
+    /** The containers that exist, running or not, each as its id and image. Between experiments, a killed run has left them. */
+    List<String> existing();
+
+    /** Removes the containers that a killed run left, and returns them as {@link #existing} does. */
+    List<String> removeAll();
 
     /**
      * What to run.

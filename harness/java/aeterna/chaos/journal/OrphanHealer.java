@@ -93,7 +93,7 @@ public final class OrphanHealer {
     public boolean keep(String testbed) throws InterruptedException {
         var whole = time.until(PATIENCE, PAUSE, () -> {
             try {
-                return journal.open(testbed).isEmpty() || undo(testbed);
+                return (journal.open(testbed).isEmpty() && !containersLeft()) || undo(testbed);
             } catch (InterruptedException stopped) {
                 throw stopped;
             } catch (Exception failed) {
@@ -105,6 +105,18 @@ public final class OrphanHealer {
             log.accept("gave up after " + PATIENCE.toMinutes() + " min: run ./chaos heal to finish the rollback");
         }
         return whole;
+    }
+
+    /** A background load is not in the journal, and would run until the next command. */
+    private boolean containersLeft() {
+        try {
+            return opened.flatMap(Testbed::userContainers)
+                    .filter(containers -> !containers.existing().isEmpty())
+                    .isPresent();
+        } catch (Problem noEngine) {
+            // Nothing is known to be left, so there is no reason to wait for the engine.
+            return false;
+        }
     }
 
     private boolean undo(String testbed) throws Exception {
@@ -136,6 +148,9 @@ public final class OrphanHealer {
         journal.heal(testbed.name(), healer)
                 .forEach(announced ->
                         log.accept("rolled back: " + announced.fault() + " (started " + announced.wallTime() + ")"));
+        testbed.userContainers()
+                .ifPresent(containers ->
+                        containers.removeAll().forEach(name -> log.accept("removed the container " + name)));
         return journal.open(testbed.name()).isEmpty();
     }
 

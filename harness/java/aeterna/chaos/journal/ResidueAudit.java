@@ -1,6 +1,7 @@
 package aeterna.chaos.journal;
 
 import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.cluster.UserContainers;
 import aeterna.chaos.model.Machine;
 import aeterna.chaos.model.Residue;
 import java.util.ArrayList;
@@ -21,6 +22,13 @@ public record ResidueAudit(Testbed testbed) {
             testbed.machines().all().forEach(machine -> residues.addAll(traces(machine)));
             residues.addAll(testbed.nodeResidue().look());
         }
+        testbed.userContainers()
+                .map(UserContainers::existing)
+                .orElse(List.of())
+                .forEach(name -> residues.add(new Residue(
+                        Residue.Kind.PROCESS,
+                        Residue.CLUSTER,
+                        "the container " + name + " of a client, load or check")));
         residues.addAll(testbed.cluster().traces(testbed.topology()));
         Collections.sort(residues);
         return List.copyOf(residues);

@@ -6,6 +6,7 @@ import aeterna.chaos.model.Problem;
 import com.github.dockerjava.api.model.AccessMode;
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.Capability;
+import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.LogConfig;
 import com.github.dockerjava.api.model.Volume;
@@ -28,6 +29,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
  */
 record DockerUserContainers(DockerEngine dockerEngine, String testbed, String controlPlane) implements UserContainers {
     private static final int EXECUTABLE = 0b111_101_101;
+    private static final int SHORT_ID = 12;
 
     @Override
     public UserProgram program(ContainerRequest request) {
@@ -46,11 +48,26 @@ record DockerUserContainers(DockerEngine dockerEngine, String testbed, String co
     }
 
     @Override
-    public void removeAll() {
-        dockerEngine.labelled(Labels.TESTBED, testbed).stream()
+    public List<String> existing() {
+        return containers().stream().map(DockerUserContainers::name).toList();
+    }
+
+    @Override
+    public List<String> removeAll() {
+        var left = containers();
+        left.forEach(container -> dockerEngine.remove(container.getId()));
+        return left.stream().map(DockerUserContainers::name).toList();
+    }
+
+    private List<Container> containers() {
+        return dockerEngine.labelled(Labels.TESTBED, testbed).stream()
                 .filter(container ->
                         Labels.USER_CONTAINER.equals(container.getLabels().get(Labels.ROLE)))
-                .forEach(container -> dockerEngine.remove(container.getId()));
+                .toList();
+    }
+
+    private static String name(Container container) {
+        return container.getId().substring(0, SHORT_ID) + " (" + container.getImage() + ")";
     }
 
     private String create(ContainerRequest request) {

@@ -19,5 +19,8 @@ public record Leftovers(Journal journal, WatcherLog log) {
         for (var announced : journal.heal(testbed.name(), Healer.through(testbed))) {
             tell.accept("rolled back: " + announced.fault() + " (started " + announced.wallTime() + ")");
         }
+        testbed.userContainers()
+                .ifPresent(containers ->
+                        containers.removeAll().forEach(name -> tell.accept("removed the container " + name)));
     }
 }

@@ -8,6 +8,7 @@ import aeterna.chaos.fakes.FakeProvider;
 import aeterna.chaos.fakes.FakeTestbed;
 import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.fakes.FakeWorld;
+import aeterna.chaos.fakes.LeftContainers;
 import aeterna.chaos.model.Machine;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Undo;
@@ -165,5 +166,16 @@ class OrphanHealerTest {
         provider.testbed = Optional.empty();
         assertThat(orphanHealer.keep("fake")).isTrue();
         assertThat(log).containsExactly("the testbed no longer exists, so there is nothing to roll back");
+    }
+
+    @Test
+    void aLoadIsRemovedAlthoughTheJournalIsEmpty() throws Exception {
+        var containers = new LeftContainers();
+        provider.testbed = Optional.of(containers.beside(testbed));
+        orphanHealer.rehearse("fake");
+
+        assertThat(orphanHealer.keep("fake")).isTrue();
+        assertThat(containers.existing()).isEmpty();
+        assertThat(provider.acts).containsExactly("reserve for UNDO", "release");
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import aeterna.chaos.fakes.FakeCluster;
 import aeterna.chaos.fakes.FakeMachines;
 import aeterna.chaos.fakes.ForeignTestbed;
+import aeterna.chaos.fakes.LeftContainers;
 import aeterna.chaos.model.Residue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -42,5 +43,13 @@ class ResidueAuditTest {
         assertThat(new ResidueAudit(new ForeignTestbed(cluster)).look())
                 .extracting(Residue::toString)
                 .containsExactly("worker: cordon: takes no new pods");
+    }
+
+    @Test
+    void theContainerOfALoadIsListed() {
+        assertThat(new ResidueAudit(new LeftContainers().beside(cluster.on(machines))).look())
+                .singleElement()
+                .asString()
+                .contains("0123456789ab (k6)");
     }
 }

@@ -3,7 +3,6 @@ package aeterna.chaos.own;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.UserContainers;
 import aeterna.chaos.cluster.UserProgram;
@@ -15,6 +14,7 @@ import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.stack.StackSettings;
 import aeterna.chaos.time.SimulatedTime;
+import aeterna.chaos.yaml.Yaml;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,8 +56,9 @@ class UserWorkloadsTest implements UserContainers {
                     }
                     var result = "{\"key\":\"" + key + "\",\"start\":0,\"end\":0,\"outcome\":\"ok\"" + copies + "}\n";
                     var printed = !password.isEmpty() && key.endsWith("5")
-    ? result.replace("\"ok\"", "\"fail\",\"error\":\"denied: " + password + "\"") : result;
-time.at(time.nanos(), () -> listener.stdout(printed.getBytes(UTF_8)));
+                            ? result.replace("\"ok\"", "\"fail\",\"error\":\"denied: " + password + "\"")
+                            : result;
+                    time.at(time.nanos(), () -> listener.stdout(printed.getBytes(UTF_8)));
                 }
 
                 @Override
@@ -69,7 +70,12 @@ time.at(time.nanos(), () -> listener.stdout(printed.getBytes(UTF_8)));
     }
 
     @Override
-    public void removeAll() {
+    public List<String> existing() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public List<String> removeAll() {
         throw new UnsupportedOperationException();
     }
 
@@ -85,7 +91,8 @@ time.at(time.nanos(), () -> listener.stdout(printed.getBytes(UTF_8)));
                     case "userContainers" -> Optional.of(this);
                     default -> method.invoke(new ForeignTestbed(cluster), arguments);
                 });
-        return new OwnStack(file,
+        return new OwnStack(
+                file,
                 new OwnManifests(List.of()),
                 Map.of("busybox:1.37.0", "substitute"),
                 new StackSettings(testbed, Path.of("stack"), OwnStack.profile(file), Map.of(), Map.of(), time));
@@ -113,13 +120,15 @@ time.at(time.nanos(), () -> listener.stdout(printed.getBytes(UTF_8)));
     @Test
     void aSecretThatAContainerPrintsIsNotRecorded() {
         cluster.objects.put("Secret/db", "data: {password: aHVudGVyMg==}");
-        var file = StackFile.read(Yaml.parse("stack.yaml", """
+        var file = StackFile.read(
+                Yaml.parse("stack.yaml", """
             stack: keystore
             clients: {orders: {%1$s, command: client}}
             load: {readers: {%1$s, command: load}}
             checks: {intact: {%1$s, command: verify}}
             promises: {recoveryTime: 30s, redundancyTime: 2m}
-            """.formatted("image: busybox, env: {PASSWORD: {secret: db, key: password}}")), Path.of("."));
+            """.formatted("image: busybox, env: {PASSWORD: {secret: db, key: password}}")),
+                Path.of("."));
         var entries = new ArrayList<Entry>();
         try (var clients = stack(file).clients().start(time, entries::add)) {
             time.pass(Duration.ofSeconds(1));
@@ -127,7 +136,11 @@ time.at(time.nanos(), () -> listener.stdout(printed.getBytes(UTF_8)));
         }
 
         assertThat(started).allMatch(request -> request.environment().containsValue("hunter2"));
-        assertThat(entries.toString()).doesNotContain("hunter2")
-            .contains("denied: [redacted]", "stopped (last output: login with [redacted])", "code 0 (last output: login with [redacted])");
+        assertThat(entries.toString())
+                .doesNotContain("hunter2")
+                .contains(
+                        "denied: [redacted]",
+                        "stopped (last output: login with [redacted])",
+                        "code 0 (last output: login with [redacted])");
     }
 }
