@@ -56,10 +56,7 @@ record OrderedInstallation(StackFile file, OwnManifests manifests, StackSettings
         var texts = texts();
         cluster().apply(stackNamespace().document());
         inventory.track(objects(), fingerprint());
-        new NodePortClaims(cluster())
-                .take(
-                        file.namespace(),
-                        file.clients().stream().map(ClientSpec::name).toList());
+        new NodePortClaims(cluster()).take(file);
         var steps = manifests.steps();
         // Entries that can be repeated do not count, so adding one does not change the names of completed tasks.
         var task = 0;

@@ -138,7 +138,7 @@ class OrderedInstallationTest {
             stack: %s
             namespace: shop
             deploy: %s
-            clients: {web: {http: "web:80/"}}
+            clients: {web: {http: "web.edge:80/"}}
             promises: {recoveryTime: 30s, redundancyTime: 3m}
             """.formatted(name, list)), directory);
         var manifests = OwnManifests.of(file.source().orElseThrow(), "shop", programs)
@@ -159,6 +159,13 @@ class OrderedInstallationTest {
 
     private ComponentStack deploy(String list) {
         return deploy("shop", list);
+    }
+
+    @Test
+    void thePortOfAClientInAnotherNamespaceIsClaimedWithThatNamespace() {
+        deploy(LIST);
+
+        assertThat(cluster.objects.get("ConfigMap/aeterna-chaos-ways-in")).contains("web.edge");
     }
 
     @Test
