@@ -25,7 +25,6 @@ record DeploySection(Path directory) {
             "manifests", "helm", "kustomize", "run", "values", "set", "release", "namespace", "waitFor", "timeout");
 
     private static final List<String> ACTIONS = List.of("manifests", "helm", "kustomize", "run");
-    private static final int MAX_NAMESPACE = 63;
     private static final int MAX_RELEASE = 53;
 
     /** A single local source with none of the keys of a list entry is applied all at once. Anything else is a list. */
@@ -94,8 +93,8 @@ record DeploySection(Path directory) {
                 .<DeployStep>map(place -> new ApplyStep(
                         place,
                         source(action, place, entry),
-                        entry.find("namespace").map(name -> name(name, MAX_NAMESPACE)),
-                        entry.find("release").map(name -> name(name, MAX_RELEASE)),
+                        entry.find("namespace").map(name -> StackFileParser.name(name, StackFileParser.MAX_NAMESPACE)),
+                        entry.find("release").map(name -> StackFileParser.name(name, MAX_RELEASE)),
                         entry.find("waitFor").map(DeploySection::conditions).orElse(Map.of()),
                         timeout))
                 .toList();
@@ -134,15 +133,6 @@ record DeploySection(Path directory) {
                     "'waitFor' must map Kind/name to a condition", "Write it as waitFor: {Cluster/db: Ready}.");
         }
         return waitFor.map();
-    }
-
-    private static String name(Yaml name, int maxLength) {
-        if (name.text().length() > maxLength || !name.text().matches("[a-z0-9]([a-z0-9-]*[a-z0-9])?")) {
-            throw name.problem(
-                    "invalid name '" + name.text() + "'",
-                    "Use at most " + maxLength + " lower-case letters, digits and dashes, with no dash at either end.");
-        }
-        return name.text();
     }
 
     private static String assignment(Yaml value) {

@@ -71,21 +71,12 @@ public final class UserWork {
             }
             entries.map().forEach((name, value) -> {
                 if (wanted.test(value)) {
-                    objections.attempt(() -> all.add(parser.apply(name(entries.key(name)), value)));
+                    objections.attempt(() -> all.add(
+                            parser.apply(StackFileParser.name(entries.key(name), StackFileParser.MAX_NAME), value)));
                 }
             });
         }));
         return List.copyOf(all);
-    }
-
-    private static String name(Yaml name) {
-        if (name.text().length() > StackFileParser.MAX_NAME || !name.text().matches("[a-z0-9]([a-z0-9-]*[a-z0-9])?")) {
-            throw name.problem(
-                    "invalid name '" + name.text() + "'",
-                    "Use at most " + StackFileParser.MAX_NAME
-                            + " lower-case letters, digits and dashes, with no dash at either end.");
-        }
-        return name.text();
     }
 
     /** The names of the container clients. */
