@@ -45,12 +45,13 @@ final class PodClients implements ClientPlacement {
             }
         }
         client.connection().namespace().ifPresent(other -> {
-            if (client.writes()) {
+            // The bytes of a tcp client could be any command.
+            if (client.writes() || !client.exchange().send().isEmpty()) {
                 throw client.place()
                         .problem(
                                 "in an existing cluster, a client cannot write to a Service in another namespace ("
                                         + other + ")",
-                                "Use a client that only reads, or test the stack on a testbed.");
+                                "Use a client that only reads and has no 'send', or test the stack on a testbed.");
             }
             if (!client.port().matches("\\d+")) {
                 throw client.place()

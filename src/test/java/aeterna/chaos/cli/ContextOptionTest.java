@@ -97,7 +97,7 @@ class ContextOptionTest {
         assertThat(run(0, "list", stack).lines().toList())
                 .startsWith("kill-pod-gracefully[web]", "evict-node")
                 .contains(
-                        "# not available: roll-out[web]                        would change a Deployment of an existing cluster");
+                        "# not available: roll-out[web]                        would change a workload of an existing cluster");
         assertThat(server.acts).isEmpty();
     }
 

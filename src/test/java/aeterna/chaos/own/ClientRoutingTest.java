@@ -150,6 +150,7 @@ class ClientRoutingTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         redis: "cart.edge:6379"        | cannot write to a Service in another namespace
+        tcp: "cart.edge:6379", send: x | cannot write to a Service in another namespace
         http: "web.edge:http"          | cannot look up the port
         https: web, tls: {ca: edge/ca} | does not read the Secret edge/ca
         """)
