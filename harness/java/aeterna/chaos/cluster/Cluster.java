@@ -75,6 +75,11 @@ public interface Cluster extends AutoCloseable {
         throw new Problem("StatefulSets cannot be restarted in this cluster", "Use a testbed created by `./chaos up`.");
     }
 
+    /** As {@link #restart}, for a DaemonSet. */
+    default void restartDaemonSet(String namespace, String daemonSet) {
+        throw new Problem("DaemonSets cannot be restarted in this cluster", "Use a testbed created by `./chaos up`.");
+    }
+
     /** What a command printed, run in a pod's first container; throws {@link aeterna.chaos.model.Problem} when it fails. */
     String exec(String namespace, String pod, String... command);
 
@@ -89,6 +94,11 @@ public interface Cluster extends AutoCloseable {
 
     /** How far the Deployments and StatefulSets of a namespace are, by name. */
     List<Rollout> rollouts(String namespace);
+
+    /** The progress of one DaemonSet; empty if it does not exist. */
+    default Optional<Rollout> daemonSet(String namespace, String name) {
+        return manifest("apps/v1", "DaemonSet", namespace, name).map(set -> Rollout.ofDaemonSet(name, set));
+    }
 
     /** The HorizontalPodAutoscalers of a namespace, by name. */
     List<Autoscaler> autoscalers(String namespace);

@@ -1,5 +1,6 @@
 package aeterna.chaos.cluster;
 
+import aeterna.chaos.yaml.Yaml;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -8,9 +9,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * How far a Deployment or StatefulSet is with what was asked of it.
+ * How far a Deployment, StatefulSet or DaemonSet is with what was asked of it.
  *
- * @param kind {@code Deployment} or {@code StatefulSet}
+ * @param kind {@code Deployment}, {@code StatefulSet} or {@code DaemonSet}
  * @param name its name
  * @param wanted how many pods it shall have
  * @param existing how many it has, surplus ones of an update included
@@ -65,6 +66,19 @@ public record Rollout(
                 number(status.getReadyReplicas(), 0),
                 observed(status.getObservedGeneration(), object.getMetadata().getGeneration()),
                 labels(object.getSpec().getSelector()));
+    }
+
+    /** A DaemonSet's status counts nodes, so a surge pod is not among the existing ones. */
+    static Rollout ofDaemonSet(String name, Yaml object) {
+        return new Rollout(
+                "DaemonSet",
+                name,
+                object.numberAt("status", "desiredNumberScheduled").orElse(0),
+                object.numberAt("status", "currentNumberScheduled").orElse(0),
+                object.numberAt("status", "updatedNumberScheduled").orElse(0),
+                object.numberAt("status", "numberReady").orElse(0),
+                object.numberAt("status", "observedGeneration").orElse(0)
+                        >= object.numberAt("metadata", "generation").orElse(1));
     }
 
     private static Map<String, String> labels(LabelSelector selector) {

@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
 /**
- * Restarts a Deployment or StatefulSet, as {@code kubectl rollout restart} does. The fault is complete when no pod of the old revision is
- * left.
+ * Restarts a Deployment, StatefulSet or DaemonSet, as {@code kubectl rollout restart} does. The fault is complete when no pod of the old
+ * revision is left.
  */
 @API(status = STABLE)
 public final class RollOut implements OneShotFault {
@@ -35,7 +35,7 @@ public final class RollOut implements OneShotFault {
         this.target = target;
     }
 
-    /** Restarts the Deployment or StatefulSet that owns the target pods. */
+    /** Restarts the Deployment, StatefulSet or DaemonSet that owns the target pods. */
     public static RollOut of(Target pods) {
         return new RollOut(pods);
     }
@@ -50,13 +50,12 @@ public final class RollOut implements OneShotFault {
     @API(status = INTERNAL)
     public PreparedFault prepare(Testbed testbed, RandomGenerator chance) {
         var one = TargetResolver.pods(testbed, target, chance).get(0);
-        var stateful = kind(one).equals("StatefulSet");
-        if (stateful) {
+        if (Set.of("StatefulSet", "DaemonSet").contains(kind(one))) {
             demandRollingUpdate(testbed, one);
         } else if (!kind(one).equals("Deployment")) {
             throw new Problem(
-                    one.id() + " does not belong to a Deployment or StatefulSet",
-                    "Target the pods of a Deployment or StatefulSet.");
+                    one.id() + " does not belong to a Deployment, StatefulSet or DaemonSet",
+                    "Target the pods of a Deployment, StatefulSet or DaemonSet.");
         }
         var victims = testbed.cluster().pods().stream()
                 .filter(pod -> pod.namespace().equals(one.namespace())
@@ -68,10 +67,10 @@ public final class RollOut implements OneShotFault {
                 new Injected(BlastRadius.of(TargetResolver.ids(victims), List.of(), List.of()), List.of()),
                 () -> sight(testbed, victims),
                 () -> {
-                    if (stateful) {
-                        testbed.cluster().restartStatefulSet(one.namespace(), one.controller());
-                    } else {
-                        testbed.cluster().restart(one.namespace(), one.controller());
+                    switch (kind(one)) {
+                        case "StatefulSet" -> testbed.cluster().restartStatefulSet(one.namespace(), one.controller());
+                        case "DaemonSet" -> testbed.cluster().restartDaemonSet(one.namespace(), one.controller());
+                        default -> testbed.cluster().restart(one.namespace(), one.controller());
                     }
                 });
     }
@@ -80,16 +79,16 @@ public final class RollOut implements OneShotFault {
         return pod.owner().replaceFirst("/.*", "").replace("ReplicaSet", "Deployment");
     }
 
-    /** Otherwise some pods keep the old revision by design, and the StatefulSet would never be steady again. */
+    /** Otherwise some pods keep the old revision by design, and the workload would never be steady again. */
     private static void demandRollingUpdate(Testbed testbed, PodStatus pod) {
         testbed.cluster()
-                .manifest("apps/v1", "StatefulSet", pod.namespace(), pod.controller())
+                .manifest("apps/v1", kind(pod), pod.namespace(), pod.controller())
                 .flatMap(set -> set.at("spec", "updateStrategy"))
                 .filter(strategy -> strategy.textAt("type").equals(Optional.of("OnDelete"))
                         || strategy.numberAt("rollingUpdate", "partition").orElse(0) > 0)
                 .ifPresent(strategy -> {
                     throw new Problem(
-                            "the StatefulSet " + pod.controller()
+                            "the " + kind(pod) + " " + pod.controller()
                                     + " does not replace all its pods by itself: its update"
                                     + " strategy is OnDelete or has a partition",
                             "Kill its pods instead.");
@@ -115,11 +114,13 @@ public final class RollOut implements OneShotFault {
 
     /** Whether the workload's controller knows a revision that some of its pods do not have. */
     private static boolean revised(Testbed testbed, PodStatus victim) {
-        return testbed.cluster().rollouts(victim.namespace()).stream()
-                .anyMatch(rollout -> rollout.name().equals(victim.controller())
-                        && rollout.kind().equals(kind(victim))
-                        && rollout.observed()
-                        && rollout.existing() > rollout.updated());
+        var rollouts = kind(victim).equals("DaemonSet")
+                ? testbed.cluster().daemonSet(victim.namespace(), victim.controller()).stream()
+                : testbed.cluster().rollouts(victim.namespace()).stream();
+        return rollouts.anyMatch(rollout -> rollout.name().equals(victim.controller())
+                && rollout.kind().equals(kind(victim))
+                && rollout.observed()
+                && rollout.existing() > rollout.updated());
     }
 
     @Override

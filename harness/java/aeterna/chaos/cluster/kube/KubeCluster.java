@@ -29,7 +29,6 @@ import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.RollableScalableResource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;
@@ -321,21 +320,28 @@ public final class KubeCluster implements Cluster {
 
     @Override
     public void restart(String namespace, String deployment) {
-        restart(
-                namespace + "/" + deployment,
-                client.apps().deployments().inNamespace(namespace).withName(deployment));
+        var workload = client.apps().deployments().inNamespace(namespace).withName(deployment);
+        restart(namespace + "/" + deployment, () -> workload.rolling().restart());
     }
 
     @Override
     public void restartStatefulSet(String namespace, String name) {
-        restart(
-                namespace + "/" + name,
-                client.apps().statefulSets().inNamespace(namespace).withName(name));
+        var workload = client.apps().statefulSets().inNamespace(namespace).withName(name);
+        restart(namespace + "/" + name, () -> workload.rolling().restart());
     }
 
-    private void restart(String id, RollableScalableResource<?> workload) {
+    @Override
+    public void restartDaemonSet(String namespace, String name) {
+        var workload = client.apps().daemonSets().inNamespace(namespace).withName(name);
+        var patch = """
+            {"spec":{"template":{"metadata":{"annotations":{"kubectl.kubernetes.io/restartedAt":"%s"}}}}}
+            """.formatted(time.wallTime());
+        restart(namespace + "/" + name, () -> workload.patch(PatchContext.of(PatchType.JSON_MERGE), patch));
+    }
+
+    private void restart(String id, Runnable request) {
         try {
-            workload.rolling().restart();
+            request.run();
         } catch (KubernetesClientException refused) {
             throw refusal("restart " + id, refused);
         }

@@ -66,12 +66,12 @@ class OwnFaultsTest {
     }
 
     @Test
-    void aDaemonSetIsNotRolledOut() {
-        cluster.owned("pg-1", "DaemonSet/pg");
+    void anOperatorsOwnPodsAreNotRolledOut() {
+        cluster.owned("pg-1", "Cluster/pg");
 
         assertThatThrownBy(() -> aim(RollOut.of(pod("pg-1"))))
                 .isInstanceOf(Problem.class)
-                .hasMessage("aeterna/pg-1 does not belong to a Deployment or StatefulSet");
+                .hasMessage("aeterna/pg-1 does not belong to a Deployment, StatefulSet or DaemonSet");
     }
 
     @Test

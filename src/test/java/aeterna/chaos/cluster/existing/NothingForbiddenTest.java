@@ -198,10 +198,11 @@ class NothingForbiddenTest {
 
     private static void changeWhatBelongsToOthers(Testbed testbed, String namespace, Random chance) {
         var cluster = testbed.cluster();
-        switch (chance.nextInt(6)) {
+        switch (chance.nextInt(7)) {
             case 0 -> cluster.cordon("node-1", true);
             case 1 -> cluster.restart(namespace, "web");
             case 4 -> cluster.restartStatefulSet(namespace, "web");
+            case 5 -> cluster.restartDaemonSet(namespace, "web");
             case 2 -> cluster.deleteNamespace(namespace);
             case 3 -> cluster.deleteClaim(namespace, "data", "uid");
             default -> cluster.exec(namespace, "web-5f-0", "true");
