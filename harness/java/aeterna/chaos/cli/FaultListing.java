@@ -9,6 +9,7 @@ import aeterna.chaos.own.OwnManifests;
 import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.own.StackFile;
 import aeterna.chaos.own.plan.OwnFaults;
+import aeterna.chaos.plan.AimedFault;
 import aeterna.chaos.plan.FaultObstacles;
 import aeterna.chaos.plan.FaultSelection;
 import aeterna.chaos.plan.StackFaults;
@@ -63,9 +64,15 @@ final class FaultListing {
             out.println("# The faults for single workloads, such as kill-pod-abruptly[NAME], depend on the cluster."
                     + " Add --context to list them.");
         }
-        faults.planned(topology).orElseGet(() -> faults.withoutWorkloads(topology)).stream()
-                .filter(fault -> all || fault.byDefault())
+        var aimed = faults.planned(topology).orElseGet(() -> faults.withoutWorkloads(topology));
+        aimed.stream()
+                .filter(fault -> all ? !fault.onlyByName() : fault.byDefault())
                 .forEach(fault -> out.println(fault.name()));
+        if (all || file.experiments().isEmpty()) {
+            aimed.stream()
+                    .filter(AimedFault::onlyByName)
+                    .forEach(fault -> out.println("# available by name: " + fault.name()));
+        }
         if (all) {
             othersThan(faults, FaultObstacles.withoutTarget(faults.targets(topology)));
         }

@@ -17,7 +17,7 @@ import java.util.function.Function;
  * @param byDefault whether the fault is part of a run that names no faults
  * @param fault creates the fault for given targets
  * @param aims finds the targets in the deployed stack
- * @param declaration present for an experiment that the stack defines itself, which finds its own targets
+ * @param declaration present for a fault that finds and checks its own targets, such as an experiment that the stack defines
  */
 public record AimedFault(
         String name,
@@ -51,6 +51,11 @@ public record AimedFault(
     /** A name that tells how the fault is injected. */
     public String mechanism() {
         return declaration.map(Declaration::mechanism).orElseGet(this::storedName);
+    }
+
+    /** Whether the fault is left out even when all faults are selected. Its kind selects it only if the kind has no other fault. */
+    public boolean onlyByName() {
+        return declaration.isPresent() && !byDefault;
     }
 
     /** The name without the target. It selects all faults of this kind. */

@@ -64,7 +64,9 @@ public record FaultSelection(List<String> names, boolean all) {
 
     private List<AimedFault> among(List<AimedFault> aimed) {
         if (names.isEmpty()) {
-            return aimed.stream().filter(fault -> all || fault.byDefault()).toList();
+            return aimed.stream()
+                    .filter(fault -> all ? !fault.onlyByName() : fault.byDefault())
+                    .toList();
         }
         return names.stream()
                 .flatMap(name -> named(name, aimed).stream())
@@ -77,11 +79,14 @@ public record FaultSelection(List<String> names, boolean all) {
                 .filter(fault -> fault.name().equals(name) || fault.kind().equals(name))
                 .toList();
         if (!found.isEmpty()) {
-            return found;
+            var usual = found.stream().filter(fault -> !fault.onlyByName()).toList();
+            return usual.isEmpty() ? found : usual;
         }
         // Only the deployed stack tells how many turns an experiment has.
         return aimed.stream()
-                .filter(fault -> fault.declaration().isPresent() && name.matches(fault.name() + "\\[\\d+]"))
+                .filter(fault -> fault.declaration().isPresent()
+                        && !fault.onlyByName()
+                        && name.matches(fault.name() + "\\[\\d+]"))
                 .map(fault -> List.of(new AimedFault(name, true, fault.fault(), fault.aims(), fault.declaration())))
                 .findFirst()
                 .orElseThrow(() -> new Problem(

@@ -9,6 +9,7 @@ import aeterna.chaos.model.Target;
 import aeterna.chaos.own.OwnManifests;
 import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.own.StackFile;
+import aeterna.chaos.own.StackWorkloads;
 import aeterna.chaos.own.plan.OwnFaults;
 import aeterna.chaos.plan.AimedFault;
 import aeterna.chaos.wiring.OwnRequest;
@@ -78,7 +79,7 @@ public record Loss(String name, Function<Target, Fault> fault, BiFunction<OwnSta
     /** Refuses names, in the request or in its stack file, that are not default faults of the stack. */
     public static void demandKnown(OwnRequest request, OwnManifests manifests) {
         var file = request.file();
-        new OwnFaults(file, manifests, false).checkExpectations(manifests.controllers(), manifests.deployments());
+        new OwnFaults(file, manifests, false).checkExpectations(StackWorkloads.of(manifests, file.namespace()));
         named(request.losses(), of(manifests.controllers(), manifests.deployments(), file));
     }
 }

@@ -58,7 +58,8 @@ record DeclaredExperiments(StackFile file, boolean existingCluster) {
                         faults().stream(),
                         others.stream()
                                 .filter(fault -> file.experiment(fault.kind()).isEmpty())
-                                .map(fault -> new AimedFault(fault.name(), false, fault.fault(), fault.aims())))
+                                .map(fault -> new AimedFault(
+                                        fault.name(), false, fault.fault(), fault.aims(), fault.declaration())))
                 .toList();
     }
 

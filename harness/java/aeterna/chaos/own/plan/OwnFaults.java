@@ -1,6 +1,5 @@
 package aeterna.chaos.own.plan;
 
-import aeterna.chaos.cluster.Rollout;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.Fault;
 import aeterna.chaos.fault.FaultKind;
@@ -19,6 +18,7 @@ import aeterna.chaos.own.LeaderSpec;
 import aeterna.chaos.own.OwnManifests;
 import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.own.StackFile;
+import aeterna.chaos.own.StackWorkloads;
 import aeterna.chaos.plan.AimedFault;
 import aeterna.chaos.plan.FaultSelection;
 import aeterna.chaos.plan.StackFaults;
@@ -55,6 +55,7 @@ public final class OwnFaults implements StackFaults {
     private final OwnManifests manifests;
     private final boolean existingCluster;
     private final DeclaredExperiments declared;
+    private final ByNameFaults byName;
 
     /** @param manifests empty if the stack is already deployed */
     public OwnFaults(StackFile file, OwnManifests manifests, boolean existingCluster) {
@@ -62,6 +63,7 @@ public final class OwnFaults implements StackFaults {
         this.manifests = manifests;
         this.existingCluster = existingCluster;
         declared = new DeclaredExperiments(file, existingCluster);
+        byName = new ByNameFaults(existingCluster);
     }
 
     @Override
@@ -83,7 +85,7 @@ public final class OwnFaults implements StackFaults {
     public Optional<List<AimedFault>> planned(Topology topology) {
         return file.source().map(source -> {
             declared.checkAgainst(manifests);
-            return onTestbed(manifests.controllers(), manifests.deployments(), topology, true);
+            return onTestbed(StackWorkloads.of(manifests, file.namespace()), topology, true);
         });
     }
 
@@ -94,37 +96,34 @@ public final class OwnFaults implements StackFaults {
 
     @Override
     public List<AimedFault> resolve(List<AimedFault> selected, Supplier<ComponentStack> stack) {
-        return file.experiments().isEmpty() ? selected : declared.resolve(selected, (OwnStack) stack.get());
+        var checked = selected.stream()
+                .map(fault -> fault.onlyByName() ? ByNameFaults.resolve(fault, (OwnStack) stack.get()) : fault)
+                .toList();
+        return file.experiments().isEmpty() ? checked : declared.resolve(checked, (OwnStack) stack.get());
     }
 
     @Override
     public List<AimedFault> on(Testbed testbed) {
-        var workloads = manifests.controllers();
-        var deployments = manifests.deployments();
-        if (file.source().isEmpty()) {
-            var rollouts = testbed.cluster().rollouts(file.namespace());
-            workloads = rollouts.stream().map(Rollout::name).toList();
-            deployments = rollouts.stream()
-                    .filter(rollout -> rollout.kind().equals("Deployment"))
-                    .map(Rollout::name)
-                    .toList();
-        }
+        var workloads = file.source().isEmpty()
+                ? StackWorkloads.of(testbed.cluster(), file.namespace())
+                : StackWorkloads.of(manifests, file.namespace());
         var killsProcesses = testbed.capabilities().contains(Capability.POD_PROCESSES);
-        if (!existingCluster) {
-            return onTestbed(workloads, deployments, testbed.topology(), killsProcesses);
-        }
-        checkExpectations(workloads, deployments);
-        return declared.before(
-                Stream.concat(standard(workloads, deployments, killsProcesses).stream(), podNetwork(workloads).stream())
-                        .toList());
+        return existingCluster
+                ? including(workloads, killsProcesses, podNetwork(workloads.controllers()))
+                : onTestbed(workloads, testbed.topology(), killsProcesses);
     }
 
-    private List<AimedFault> onTestbed(
-            List<String> workloads, List<String> deployments, Topology topology, boolean killsProcesses) {
-        checkExpectations(workloads, deployments);
-        return declared.before(Stream.concat(
-                        standard(workloads, deployments, killsProcesses).stream(),
-                        onRequest(workloads, targets(topology)).stream())
+    private List<AimedFault> onTestbed(StackWorkloads workloads, Topology topology, boolean killsProcesses) {
+        return including(workloads, killsProcesses, onRequest(workloads.controllers(), targets(topology)));
+    }
+
+    private List<AimedFault> including(StackWorkloads workloads, boolean killsProcesses, List<AimedFault> others) {
+        checkExpectations(workloads);
+        return declared.before(Stream.of(
+                        standard(workloads.controllers(), workloads.deployments(), killsProcesses),
+                        others,
+                        byName.of(workloads))
+                .flatMap(List::stream)
                 .toList());
     }
 
@@ -136,8 +135,10 @@ public final class OwnFaults implements StackFaults {
     }
 
     /** Refuses expected verdicts of unknown faults. One file serves testbeds and existing clusters, so a fault of either may be named. */
-    public void checkExpectations(List<String> workloads, List<String> deployments) {
-        var anywhere = new ArrayList<>(standard(workloads, deployments, true));
+    public void checkExpectations(StackWorkloads owners) {
+        var workloads = owners.controllers();
+        var anywhere = new ArrayList<>(standard(workloads, owners.deployments(), true));
+        anywhere.addAll(byName.of(owners));
         anywhere.addAll(podNetwork(workloads));
         anywhere.addAll(onRequest(
                 workloads,
@@ -211,7 +212,7 @@ public final class OwnFaults implements StackFaults {
     }
 
     /** A pod, with its node and its zone. */
-    private static Function<ComponentStack, FaultKind.Aims> around(Function<OwnStack, Target> podOf) {
+    static Function<ComponentStack, FaultKind.Aims> around(Function<OwnStack, Target> podOf) {
         return stack -> {
             var pod = podOf.apply((OwnStack) stack);
             var targets = Targets.on(stack.settings().testbed());
@@ -236,7 +237,10 @@ public final class OwnFaults implements StackFaults {
         var spec = file.experiment(aimed.kind());
         var objectives = spec.map(ExperimentSpec::objectives).orElse(file.objectives());
         var checks = new ArrayList<>(List.of(stack.everythingReady()));
-        aimed.declaration().ifPresent(own -> checks.addAll(own.checks().apply(stack)));
+        checks.addAll(aimed.declaration()
+                .map(AimedFault.Declaration::checks)
+                .orElseGet(() -> TargetHealth.ofOperatorPods(stack))
+                .apply(stack));
         var experiment = Experiment.that(file.name() + " keeps its promises: " + aimed.name())
                 .steadyWhen(checks.toArray(SteadyCheck[]::new))
                 .under(stack.clients())

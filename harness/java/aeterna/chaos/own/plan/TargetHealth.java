@@ -4,6 +4,7 @@ import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.PodStatus;
 import aeterna.chaos.cluster.Rollout;
 import aeterna.chaos.model.SteadyCheck;
+import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.stack.ComponentStack;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -37,21 +38,42 @@ final class TargetHealth implements SteadyCheck {
     }
 
     /**
-     * Counts the Ready pods now, before any fault. The result creates the check for a later experiment's stack, because a repair may
-     * replace the testbed. It creates none if the stack's own checks cover all the targets.
+     * Counts the Ready pods now, before any fault, and at least the targets. The result creates the check for a later experiment's stack,
+     * because a repair may replace the testbed. It creates none if the stack's own checks cover all the targets.
      */
-    static Function<ComponentStack, List<SteadyCheck>> of(ComponentStack now, Collection<PodStatus> targets) {
+    static Function<ComponentStack, List<SteadyCheck>> of(OwnStack now, Collection<PodStatus> targets) {
         var wanted = new LinkedHashMap<PodOwner, Long>();
         targets.stream()
                 .map(PodOwner::of)
                 .distinct()
                 .filter(owner -> !owner.kind().equals("Job"))
-                .filter(owner -> !owner.namespace().equals(now.namespace()) || !WITH_ROLLOUT.contains(owner.kind()))
-                .forEach(owner ->
-                        wanted.put(owner, ready(now.settings().testbed().cluster(), owner)));
+                .filter(owner -> !owner.namespace().equals(now.namespace())
+                        || !WITH_ROLLOUT.contains(owner.kind())
+                        || !now.controllers().contains(owner.name()))
+                .forEach(owner -> {
+                    var targeted = targets.stream()
+                            .filter(pod -> PodOwner.of(pod).equals(owner))
+                            .map(PodStatus::id)
+                            .distinct()
+                            .count();
+                    wanted.put(
+                            owner,
+                            Math.max(targeted, ready(now.settings().testbed().cluster(), owner)));
+                });
         return stack -> wanted.isEmpty()
                 ? List.of()
                 : List.of(new TargetHealth(stack.settings().testbed().cluster(), wanted));
+    }
+
+    /** The check for a default fault, which hits a custom resource's pods as leaders, or if the stack has no workload of its own. */
+    static Function<ComponentStack, List<SteadyCheck>> ofOperatorPods(OwnStack now) {
+        return of(
+                now,
+                now.settings().testbed().cluster().pods(now.namespace(), Map.of()).stream()
+                        .filter(pod -> pod.ready() && !pod.terminating() && pod.replaced())
+                        .filter(pod -> now.controllers().isEmpty()
+                                || !WITH_ROLLOUT.contains(PodOwner.of(pod).kind()))
+                        .toList());
     }
 
     private static long ready(Cluster cluster, PodOwner owner) {
@@ -79,6 +101,14 @@ final class TargetHealth implements SteadyCheck {
                 : Optional.<Rollout>empty();
         if (rollout.isPresent()) {
             return rollout.filter(one -> !one.complete()).map(one -> owner.namespace() + "/" + one);
+        }
+        // The count at the start is too low if the DaemonSet was still starting.
+        var daemons = Optional.of(owner)
+                .filter(one -> one.kind().equals("DaemonSet"))
+                .flatMap(one -> cluster.daemonSet(one.namespace(), one.name()))
+                .filter(one -> !one.observed() || one.ready() < one.wanted());
+        if (daemons.isPresent()) {
+            return daemons.map(one -> owner.namespace() + "/" + one);
         }
         var ready = ready(cluster, owner);
         return ready >= wanted.get(owner)

@@ -1,0 +1,120 @@
+package aeterna.chaos.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import aeterna.chaos.console.Console;
+import aeterna.chaos.fakes.FakePrograms;
+import aeterna.chaos.fakes.FakeTime;
+import aeterna.chaos.own.ClientSpec;
+import aeterna.chaos.own.StackFile;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** Complete stack files, as {@code ./chaos list --stack} reads them. */
+class FaultListingTest {
+    private static final String BOOKS =
+            "{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: books}, spec: {instances: 3}}";
+
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+    private final PrintStream printed = new PrintStream(out, true, StandardCharsets.UTF_8);
+
+    @TempDir
+    private Path directory;
+
+    private CliContext context() {
+        return new CliContext(
+                Path.of("").toAbsolutePath(),
+                Map.of("XDG_CACHE_HOME", directory.toString()),
+                new Console(printed, printed, false, 100),
+                new FakeTime(),
+                new FakePrograms());
+    }
+
+    private List<String> list(StackFile file) {
+        out.reset();
+        new FaultListing(context()).ofCustomStack(file, false);
+        return out.toString(StandardCharsets.UTF_8).lines().toList();
+    }
+
+    private Path write(String name, String text) throws IOException {
+        return Files.writeString(directory.resolve(name), text);
+    }
+
+    @Test
+    void aDraftOffersDaemonSetsOperatorsPodsAndEveryRollOutByName() throws IOException {
+        var manifests = write("shop.yaml", """
+            {apiVersion: apps/v1, kind: DaemonSet, metadata: {name: porter}}
+            ---
+            {apiVersion: v1, kind: Service, metadata: {name: porter}, spec: {selector: {app: porter}, ports: [{port: 80}]}}
+            ---
+            {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: shelf}}
+            ---
+            """ + BOOKS);
+        var stack = directory.resolve("stack.yaml");
+        assertThat(new CommandLine(new InitCommand(context())).execute(manifests.toString(), "--output=" + stack))
+                .isZero();
+
+        assertThat(list(StackFile.read(stack)))
+                .startsWith("kill-pod-abruptly[shelf]", "kill-pod-gracefully[shelf]", "kill-leader[books]")
+                .endsWith(
+                        "control-plane-outage",
+                        "# available by name: kill-pod-abruptly[porter]",
+                        "# available by name: kill-pod-gracefully[porter]",
+                        "# available by name: kill-pod-abruptly[books]",
+                        "# available by name: kill-pod-gracefully[books]",
+                        "# available by name: roll-out[shelf]",
+                        "# available by name: roll-out[porter]");
+    }
+
+    @Test
+    void oneFileHasSeveralSourcesTlsGrpcSecretKeysAndAnotherNamespace() throws IOException {
+        write("books.yaml", BOOKS);
+        write("quote.yaml", "{apiVersion: apps/v1, kind: Deployment, metadata: {name: quote}}");
+        var file = StackFile.read(write("stack.yaml", """
+            stack: market
+            deploy: {manifests: [./books.yaml, ./quote.yaml]}
+            clients:
+              site: {https: "edge:443/"}
+              quotes: {grpc: "quote:8080"}
+              other: {http: "desk.lobby:8080/ok"}
+              books: {postgres: "books-rw:5432/app", secret: books, username: reader, passwordKey: postgres-password}
+              login: {http: "edge:80/", expect: {status: 302}}
+            promises: {recoveryTime: 30s, redundancyTime: 3m}
+            """));
+
+        assertThat(list(file)).contains("roll-out[quote]", "# available by name: kill-pod-abruptly[books]");
+        assertThat(file.clients().get(0).connection().tls()).isPresent();
+        assertThat(file.clients().get(2).connection().namespace()).contains("lobby");
+        assertThat(file.clients().get(3).credentials().passwordKey()).isEqualTo("postgres-password");
+    }
+
+    @Test
+    void ordinaryFormsAreAcceptedUnlessAClientIsTooSlowForItsPromise() throws IOException {
+        var text = """
+            stack: shop
+            clients:
+              a: {http: "http://web:8080/"}
+              b: {http: "web.shop.svc.cluster.local:8080/", every: 0.5s}
+              c: {postgres: "postgres://db:5432/shop", secret: db}
+              e: {http: "web:8080/", every: 0m5s}
+            promises: {recoveryTime: 30s, redundancyTime: 3 min, noDataLoss: c}
+            expected: {power-off-zone: "BROKEN (nothing lost): replication is asynchronous"}
+            """;
+        var file = StackFile.read(write("stack.yaml", text));
+
+        assertThat(list(file)).contains("power-off-zone");
+        assertThat(file.clients()).extracting(ClientSpec::service).containsExactly("web", "web", "db", "web");
+        assertThatThrownBy(() -> StackFile.read(write("slow.yaml", text.replace("0m5s", "1m30s"))))
+                .hasMessageContaining("e sends a request every 90 s, too few to measure 30 s");
+    }
+}
