@@ -13,6 +13,9 @@ public record Substitutes(List<String> names, Set<String> components) {
     /** The one substitute that belongs to the testbed, and not to a component. */
     public static final String NODE_IMAGE = "node image";
 
+    /** Begins the name of a custom stack's image that a local build replaced. Older baselines lack these, so they are not compared. */
+    public static final String REPLACED_IMAGE = "image ";
+
     public Substitutes {
         names = List.copyOf(names);
         components = Set.copyOf(components);
@@ -27,6 +30,7 @@ public record Substitutes(List<String> names, Set<String> components) {
     /** Those of these that the other side lacks, unless that may be because it deployed fewer components. */
     public List<String> lackedBy(Substitutes other) {
         return names.stream()
+                .filter(name -> !name.startsWith(REPLACED_IMAGE))
                 .filter(name -> !other.names.contains(name))
                 .filter(name -> name.equals(NODE_IMAGE) || other.components.containsAll(components))
                 .toList();

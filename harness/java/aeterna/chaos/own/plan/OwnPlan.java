@@ -3,8 +3,10 @@ package aeterna.chaos.own.plan;
 import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.expect.Expectations;
+import aeterna.chaos.image.Recipe;
 import aeterna.chaos.model.Image;
 import aeterna.chaos.model.Progress;
+import aeterna.chaos.model.Substitutes;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.own.LocalBuilds;
 import aeterna.chaos.own.OwnManifests;
@@ -33,6 +35,7 @@ public final class OwnPlan implements StackPlan {
     private final StackFile file;
     private final Optional<String> probeImage;
     private OwnManifests manifests;
+    private List<String> replacedImages = List.of();
 
     /** @param probeImage the image of the client pods in an existing cluster; empty on a testbed */
     public OwnPlan(PlanContext context, StackFile file, Optional<String> probeImage) {
@@ -111,7 +114,19 @@ public final class OwnPlan implements StackPlan {
                                 .map(recipe -> images.ensure(List.of(recipe.name()), progress)
                                         .get(recipe.name()))
                                 .orElseGet(() -> new Image(reference, Image.Flavour.REAL, reference))));
+        replacedImages = replaced(byReference);
         return byReference;
+    }
+
+    /** The images that a local build replaced. A reference to a recipe itself asks for that build, and replaces nothing. */
+    static List<String> replaced(Map<String, Image> byReference) {
+        return byReference.entrySet().stream()
+                .filter(image -> image.getValue().flavour() == Image.Flavour.OFFLINE)
+                .filter(image -> !image.getKey().startsWith(Recipe.REPOSITORY + "/"))
+                .map(image -> Substitutes.REPLACED_IMAGE + image.getKey() + " (replaced by the local build "
+                        + image.getValue().name() + ")")
+                .sorted()
+                .toList();
     }
 
     @Override
@@ -146,6 +161,6 @@ public final class OwnPlan implements StackPlan {
 
     @Override
     public StackConditions conditions(Set<String> componentsWithImages, Set<String> images, Profile profile) {
-        return new StackConditions(file.location(), List.of(), List.of(), List.of());
+        return new StackConditions(file.location(), replacedImages, List.of(), List.of());
     }
 }
