@@ -36,7 +36,7 @@ for example in "$@"; do
   case $example in
     container-client)
       breaks none examples/container-client/stack.yaml kill-pod-abruptly
-      breaks noDataLoss src/test/custom-stacks/lossy-keystore/stack.yaml kill-pod-abruptly
+      breaks noDataLoss src/test/custom-stacks/lossy-keystore/stack.yaml 'kill-pod-abruptly[store]'
       ;;
     experiments)
       breaks none examples/experiments/stack.yaml leader-cut-off catalog-unreachable
