@@ -76,7 +76,7 @@ class DeploySectionTest {
         [{manifests: web.yaml, release: x}]                     | 'release' applies only to a Helm chart
         [{run: x, namespace: y}]                                | 'namespace' does not apply to a command
         [{run: [a, b]}]                                         | must be a shell command
-        [{helm: "oci://registry.invalid/chart"}]                | only 'manifests' can be a URL
+        [{helm: "oci://example.invalid/chart"}]                 | only 'manifests' can be a URL
         [{manifests: web.yaml, namespace: Big}]                 | invalid name 'Big'
         [{manifests: web.yaml, waitFor: Ready}]                 | must map Kind/name
         [{manifests: web.yaml, waitFor: {Cluster/db: Ready}}]   | not in this source
