@@ -12,16 +12,16 @@ import java.util.TreeMap;
  * One thing seen in a run: a line of the history. Moments are nanoseconds on the run's monotonic clock. The names of the
  * records and of their components are the format of the file that histories are kept in.
  */
-public sealed interface Entry permits Op, Finding, RunEvent, Entry.Timed {
+public sealed interface Entry permits Op, KeyOp, Finding, RunEvent, Entry.Timed {
     /** The version of that format; {@code docs/formats.md} says what each of them is. */
-    int FORMAT = 3;
+    int FORMAT = 4;
 
     /** When it was seen; the end of all time for what was found out afterwards. */
     default long at() {
         return Long.MAX_VALUE;
     }
 
-    /** Everything but requests, findings and {@link RunEvent}s. */
+    /** Everything but operations, findings and {@link RunEvent}s. */
     sealed interface Timed extends Entry {}
 
     /** What the timeline shows as it stands, in words. They are for people: verdicts rest on an entry's other components. */

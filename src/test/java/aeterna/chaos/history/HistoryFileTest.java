@@ -13,6 +13,7 @@ import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Injected;
+import aeterna.chaos.model.KeyOp;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Outage;
 import aeterna.chaos.model.Phase;
@@ -92,6 +93,18 @@ class HistoryFileTest {
                         List.of(new Outage("write", 1, 2, seconds, seconds, false, true))))
                 .add(new Entry.ClientEnded(11, "write"))
                 .add(new RunEvent.ActedAgain(11))
+                .add(new KeyOp(
+                        "db",
+                        KeyOp.KeyWorkload.REGISTER,
+                        2,
+                        "k",
+                        KeyOp.KeyFunction.CAS,
+                        3,
+                        4,
+                        10,
+                        11,
+                        KeyOp.KeyOutcome.MISMATCH,
+                        "db-0"))
                 .add(new RunEvent.CpuWaited(10, 11, Map.of("uid-1", seconds), Map.of("node-1", seconds)))
                 .add(new RunEvent.FaultStuck(11, "no new pod is Ready"))
                 .add(new RunEvent.RecoveryOverdue(11))
