@@ -70,6 +70,7 @@ public record FaultBuilder(Function<TargetSpec, Target> targets) {
             case TOGETHER -> together(spec);
             case IN_SEQUENCE -> inSequence(spec);
             case REPEATEDLY -> repeatedly(spec);
+            case SCHEDULE -> new Schedule(spec.steps(), this);
         };
     }
 

@@ -7,12 +7,15 @@ import aeterna.chaos.fault.spec.FaultForm;
 import aeterna.chaos.fault.spec.FaultParameter;
 import aeterna.chaos.fault.spec.FaultSpec;
 import aeterna.chaos.fault.spec.FaultType;
+import aeterna.chaos.fault.spec.StepSpec;
 import aeterna.chaos.fault.spec.TargetSpec;
 import aeterna.chaos.fault.spec.TargetSpec.TargetLevel;
 import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.yaml.Yaml;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +29,7 @@ final class ExperimentFault {
     static final String DURATION = "duration";
     static final String MIN_DURATION = "minDuration";
     static final List<String> DURATIONS = List.of(DURATION, MIN_DURATION);
+    static final Set<String> STEP_KEYS = Set.of("at", DURATION, "sameTarget", "fault");
 
     /** Counts the combinations too. YAML aliases could otherwise describe millions. */
     private static final int MOST_FAULTS = 32;
@@ -51,7 +55,12 @@ final class ExperimentFault {
                     "the settings of " + type + " must be a mapping", "Its keys are: " + sorted(keys(type)) + ".");
         }
         var section = body.isMapping() || body.isEmpty() ? settings(body, type) : Section.empty(body);
-        var spec = new FaultSpec(type, targets(section, type.form()), parameters(section, type), parts(section, type));
+        var spec = new FaultSpec(
+                type,
+                targets(section, type.form()),
+                parameters(section, type),
+                parts(section, type),
+                steps(section, type));
         built(spec, key);
         return spec;
     }
@@ -71,7 +80,8 @@ final class ExperimentFault {
                         ? key.problem("unknown fault '" + key.text() + "'", Nearest.remedy(key.text(), names))
                         : key.problem(
                                 "unknown key '" + key.text() + "'",
-                                "Only duration or minDuration can stand beside the fault. Put its target and parameters under '"
+                                "Only duration or minDuration can stand beside the fault. Put its target and"
+                                        + " parameters under '"
                                         + known.get(0).text() + "'.");
             }
         }
@@ -99,6 +109,7 @@ final class ExperimentFault {
                     case SIDES, NODE_SIDES, DEPENDENCY -> Set.of("from", "to");
                     case COMBINATION -> Set.of("faults");
                     case REPETITION -> Set.of("fault");
+                    case STEPS -> Set.of("steps");
                     case PODS, WORKLOAD, NODES, ZONES, LEADER, GROUP -> TargetSection.KEYS;
                 });
         type.parameters().forEach(parameter -> keys.add(parameter.toString()));
@@ -113,7 +124,7 @@ final class ExperimentFault {
 
     private List<TargetSpec> targets(Section section, FaultForm form) {
         return switch (form) {
-            case NONE, COMBINATION, REPETITION -> List.of();
+            case NONE, COMBINATION, REPETITION, STEPS -> List.of();
             case PODS, WORKLOAD, NODES, ZONES, LEADER, GROUP -> List.of(targets.single(section, form));
             case SIDES, NODE_SIDES, DEPENDENCY -> {
                 var from = targets.side(section.get("from"), form);
@@ -172,7 +183,69 @@ final class ExperimentFault {
                     "the parts of a combination share one duration",
                     "Move '" + key + "' directly under the experiment's 'fault'.");
         }));
-        return read(value);
+        var part = read(value);
+        if (part.type() == FaultType.SCHEDULE) {
+            throw value.problem("a schedule cannot be part of another fault", "Add the other faults to its steps.");
+        }
+        return part;
+    }
+
+    private List<StepSpec> steps(Section section, FaultType type) {
+        if (type.form() != FaultForm.STEPS) {
+            return List.of();
+        }
+        var values = section.get("steps");
+        if (!values.isList() || values.list().isEmpty()) {
+            throw values.problem(
+                    "a schedule needs a list of steps",
+                    "Write one like {at: 0s, fault: {kill-pod-abruptly: {workload: web}}}.");
+        }
+        var steps = new ArrayList<StepSpec>();
+        for (var value : values.list()) {
+            var step = step(Section.of(value, STEP_KEYS));
+            if (!steps.isEmpty()
+                    && step.at().compareTo(steps.get(steps.size() - 1).at()) < 0) {
+                throw value.problem("this step starts before the previous one", "Sort the steps by 'at'.");
+            }
+            steps.add(step);
+        }
+        return steps;
+    }
+
+    private StepSpec step(Section step) {
+        var value = step.get("fault");
+        DURATIONS.forEach(key -> value.at(key).ifPresent(misplaced -> {
+            throw misplaced.problem(
+                    "'" + key + "' cannot stand under the fault of a step", "Put 'duration' beside 'at'.");
+        }));
+        var fault = read(value);
+        if (!fault.parts().isEmpty() || !fault.steps().isEmpty()) {
+            throw value.problem("a step cannot be a combination", "Give each of its faults a step.");
+        }
+        var duration = step.find(DURATION);
+        if (built(fault, value) instanceof HeldFault) {
+            if (duration.isEmpty()) {
+                throw value.problem("a step with " + fault.type() + " needs a duration", "Add 'duration' beside 'at'.");
+            }
+        } else if (duration.isPresent()) {
+            throw duration.get()
+                    .problem(fault.type() + " is complete once injected, so it has no duration", "Remove it.");
+        }
+        var same = step.find("sameTarget").filter(ClientSection::flag);
+        if (same.isPresent()
+                && (fault.targets().isEmpty()
+                        || fault.targets().get(0).role().isPlace()
+                        || fault.type().form().whole()
+                        || fault.type().form() == FaultForm.DEPENDENCY)) {
+            throw same.get()
+                    .problem("'sameTarget' has no effect, because this fault does not pick pods by role", "Remove it.");
+        }
+        var at = step.get("at");
+        return new StepSpec(
+                at.text().matches("0 ?(ms|s)?") ? Duration.ZERO : StackFile.duration(at),
+                duration.map(StackFile::duration),
+                same.isPresent(),
+                fault);
     }
 
     /** The faults themselves know the ranges of their parameters. */
@@ -192,6 +265,9 @@ final class ExperimentFault {
             throw minimum.get().problem("both 'duration' and 'minDuration' are set", "Keep one of them.");
         }
         return fixed.or(() -> minimum).map(time -> {
+            if (spec.type() == FaultType.SCHEDULE) {
+                throw time.problem("a schedule has no duration of its own", "Give each step its 'duration'.");
+            }
             if (!(built(spec, value) instanceof HeldFault)) {
                 throw time.problem(spec.type() + " is complete once injected, so it has no duration", "Remove it.");
             }

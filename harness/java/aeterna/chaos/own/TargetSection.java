@@ -54,7 +54,7 @@ final class TargetSection {
             case DEPENDENCY -> List.of("workload", "label", "service");
             case SIDES -> Stream.concat(PODS.stream(), PLACES.stream()).toList();
             case NODE_SIDES -> PLACES;
-            case NONE, COMBINATION, REPETITION -> List.of();
+            case NONE, COMBINATION, REPETITION, STEPS -> List.of();
         };
     }
 

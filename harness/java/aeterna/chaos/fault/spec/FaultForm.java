@@ -25,7 +25,9 @@ public enum FaultForm {
     /** Two or more faults. */
     COMBINATION,
     /** One fault. */
-    REPETITION;
+    REPETITION,
+    /** Steps, each with a fault and its times. */
+    STEPS;
 
     /** Whether its one target stands for all its pods. */
     public boolean whole() {

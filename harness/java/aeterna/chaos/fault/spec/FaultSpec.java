@@ -15,18 +15,36 @@ import java.util.stream.Stream;
  * @param targets none, one, or {@code from} and {@code to}, as the type's form says
  * @param parameters the values that differ from the defaults, as they were written
  * @param parts the faults that a combination consists of
+ * @param steps the steps of a schedule, in the order of their times
  */
 public record FaultSpec(
-        FaultType type, List<TargetSpec> targets, Map<FaultParameter, String> parameters, List<FaultSpec> parts) {
+        FaultType type,
+        List<TargetSpec> targets,
+        Map<FaultParameter, String> parameters,
+        List<FaultSpec> parts,
+        List<StepSpec> steps) {
     public FaultSpec {
         targets = List.copyOf(targets);
         parameters = Map.copyOf(parameters);
         parts = List.copyOf(parts);
+        steps = List.copyOf(steps);
     }
 
-    /** Its own targets and those of its parts. */
+    /** A fault that is not a schedule. */
+    public FaultSpec(
+            FaultType type, List<TargetSpec> targets, Map<FaultParameter, String> parameters, List<FaultSpec> parts) {
+        this(type, targets, parameters, parts, List.of());
+    }
+
+    /** A schedule of these steps. */
+    public static FaultSpec schedule(List<StepSpec> steps) {
+        return new FaultSpec(FaultType.SCHEDULE, List.of(), Map.of(), List.of(), steps);
+    }
+
+    /** Its own targets and those of its parts and steps. */
     public Stream<TargetSpec> allTargets() {
-        return Stream.concat(targets.stream(), parts.stream().flatMap(FaultSpec::allTargets));
+        var inner = Stream.concat(parts.stream(), steps.stream().map(StepSpec::fault));
+        return Stream.concat(targets.stream(), inner.flatMap(FaultSpec::allTargets));
     }
 
     /** The value of a parameter, or its default. */
@@ -60,6 +78,8 @@ public record FaultSpec(
         }
         if (type.form() == FaultForm.REPETITION) {
             entries.add("fault: " + parts.get(0));
+        } else if (!steps.isEmpty()) {
+            entries.add(steps.stream().map(StepSpec::toString).collect(Collectors.joining(", ", "steps: [", "]")));
         } else if (!parts.isEmpty()) {
             entries.add(parts.stream().map(FaultSpec::toString).collect(Collectors.joining(", ", "faults: [", "]")));
         }

@@ -60,7 +60,8 @@ public enum FaultType {
     DELAY_DEPENDENCY(FaultForm.DEPENDENCY, DELAY),
     TOGETHER(FaultForm.COMBINATION),
     IN_SEQUENCE(FaultForm.COMBINATION, PAUSE),
-    REPEATEDLY(FaultForm.REPETITION, COUNT, PAUSE);
+    REPEATEDLY(FaultForm.REPETITION, COUNT, PAUSE),
+    SCHEDULE(FaultForm.STEPS);
 
     private final FaultForm form;
 

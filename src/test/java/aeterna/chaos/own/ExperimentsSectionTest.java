@@ -64,6 +64,10 @@ class ExperimentsSectionTest {
                     case DEPENDENCY -> "from: {workload: web}, to: {service: db}";
                     case COMBINATION -> "faults: [" + kill + ", control-plane-outage]";
                     case REPETITION -> "fault: " + kill;
+                    case STEPS ->
+                        "steps: [{at: 0s, duration: 90s, fault: {freeze-pod: {leader: db}}}, {at: 1.5s, sameTarget:"
+                                + " true, fault: "
+                                + kill + "}]";
                 };
         var parameters = type.parameters().stream()
                 .flatMap(parameter -> (parameter.required() ? Optional.of("/x") : parameter.usual())
@@ -223,6 +227,15 @@ class ExperimentsSectionTest {
         fault: {repeatedly: {fault: control-plane-outage}}                        | without a duration
         fault: {repeatedly: {fault: {freeze-pod: {leader: db}, duration: 1s}}}    | share one duration
         fault: {partition: {from: {workload: a, pick: each}, to: {workload: b, pick: each}}} | only one target
+        fault: {schedule: {steps: []}}                                            | a list of steps
+        fault: {schedule: {steps: [{at: 0s, fault: control-plane-outage}]}}       | needs a duration
+        fault: {schedule: {steps: [{duration: 1s, fault: control-plane-outage}]}} | 'at' is missing
+        fault: {schedule: {steps: [{at: 0s, duration: 1s, fault: {roll-out: {workload: a}}}]}} | has no duration
+        fault: {schedule: {steps: [{at: 0s, sameTarget: true, fault: {roll-out: {workload: a}}}]}} | 'sameTarget' has no effect
+        fault: {schedule: {steps: [{at: 0s, fault: {roll-out: {workload: a}}}]}, duration: 1s} | no duration of its own
+        fault: {schedule: {steps: [{at: 0s, fault: {repeatedly: {fault: {roll-out: {workload: a}}}}}]}} | cannot be a combination
+        fault: {repeatedly: {fault: {schedule: {steps: [{at: 0s, fault: {roll-out: {workload: a}}}]}}}} | cannot be part
+        fault: {schedule: {steps: [{at: 2s, fault: &f {roll-out: {workload: a}}}, {at: 1s, fault: *f}]}} | before the previous
         fault: control-plane-outage, promises: {recoveryAfterHealing: 5s}         | after a fixed time
         fault: control-plane-outage, promises: {lossWindow: 5s}                   | no evidence
         fault: control-plane-outage, promises: {noDataLoss: []}                   | cannot turn

@@ -1,0 +1,25 @@
+package aeterna.chaos.fault.spec;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * One step of a schedule as data. {@link #toString} writes it in the form that a stack file reads.
+ *
+ * @param at the time from the start of the schedule to the injection
+ * @param duration how long the fault stays in place; empty for a fault that is complete once injected
+ * @param sameTarget whether the fault's first target is what the latest earlier step with the same role picked
+ */
+public record StepSpec(Duration at, Optional<Duration> duration, boolean sameTarget, FaultSpec fault) {
+    /** The step as a YAML flow mapping, such as <code>{at: 5s, fault: {kill-pod-abruptly: {leader: db}}}</code>. */
+    @Override
+    public String toString() {
+        return "{at: " + text(at)
+                + duration.map(time -> ", duration: " + text(time)).orElse("")
+                + (sameTarget ? ", sameTarget: true" : "") + ", fault: " + fault + "}";
+    }
+
+    private static String text(Duration time) {
+        return time.toMillisPart() == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
+    }
+}
