@@ -10,6 +10,8 @@ import aeterna.chaos.stack.RealFlavours.UpstreamComponent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,10 +54,12 @@ public record LocalBuilds(Images images, ImageMode mode, Path stackDirectory) im
         }
     }
 
-    /** Pulls or builds the images that have a recipe; the nodes pull the others. The keys are the manifests' references. */
-    public Map<String, Image> ensure(OwnManifests manifests, Progress progress) {
+    /** Pulls or builds the images that have a recipe; the nodes pull the others. The keys are the given references. */
+    public Map<String, Image> ensure(OwnManifests manifests, Collection<String> others, Progress progress) {
+        var references = new LinkedHashSet<>(manifests.images());
+        references.addAll(others);
         var byReference = new TreeMap<String, Image>();
-        for (var reference : manifests.images()) {
+        for (var reference : references) {
             byReference.put(
                     reference,
                     images.recipes()

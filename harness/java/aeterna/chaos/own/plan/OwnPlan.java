@@ -103,17 +103,7 @@ public final class OwnPlan implements StackPlan {
     public Map<String, Image> ensureImages(Profile profile, Runnable beforeBuilding, Progress progress) {
         var rendered = manifests();
         beforeBuilding.run();
-        var byReference = new TreeMap<>(builds().ensure(rendered, progress));
-        var images = context.images();
-        file.userWork()
-                .images()
-                .forEach(reference -> byReference.computeIfAbsent(
-                        reference,
-                        absent -> images.recipes()
-                                .replacing(reference)
-                                .map(recipe -> images.ensure(List.of(recipe.name()), progress)
-                                        .get(recipe.name()))
-                                .orElseGet(() -> new Image(reference, Image.Flavour.REAL, reference))));
+        var byReference = builds().ensure(rendered, file.userWork().images(), progress);
         replacedImages = replaced(byReference);
         return byReference;
     }
