@@ -18,7 +18,6 @@ import aeterna.chaos.model.Observation.Extent;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Target;
 import aeterna.chaos.model.Verdict;
-import aeterna.chaos.planted.PowerOffWithStandbysBehind;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Result;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -53,12 +52,13 @@ class FaultContractTest {
     }
 
     /** Experiments' own faults, and what no example of the catalogue shows: sides that are pods. */
+    @SuppressWarnings("deprecation") // Planted faults are deprecated for users only.
     private static final List<Case> OTHERS = List.of(
             new Case("partition of pods", aims -> Partition.from(pods("aeterna/app-5"), aims.keeper())),
             new Case(
                     "power-off with standbys behind",
                     aims -> new PowerOffWithStandbysBehind(
-                            pods("aeterna/app-1"), pods("aeterna/app-3"), Duration.ofSeconds(2))),
+                            pods("aeterna/app-1"), pods("aeterna/app-3"), Duration.ofSeconds(2), new FakeTime())),
             new Case("isolated pod", aims -> FaultKind.isolatePod(aims.pod())),
             new Case("late pod", aims -> FaultKind.latePod(aims.pod())),
             new Case("lossy pod", aims -> FaultKind.lossyPod(aims.pod())),
@@ -375,6 +375,7 @@ class FaultContractTest {
         var here = everything()
                 .map(one -> fault(one, world).getClass())
                 .filter(type -> type.getPackage().equals(Fault.class.getPackage()))
+                .filter(type -> !type.isAnnotationPresent(Deprecated.class))
                 .map(Class::getSimpleName)
                 .collect(Collectors.toSet());
         assertThat(classes).hasSizeGreaterThan(15).isEqualTo(here);

@@ -11,7 +11,6 @@ import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Observation.Extent;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Target;
-import aeterna.chaos.planted.NoFault;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -119,6 +118,7 @@ class KillPodTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // Planted faults are deprecated for users only.
     void nothingIsSeenOfAFaultThatDoesNothing() throws Exception {
         var preparedFault = aim(NoFault.on(pod("aeterna/api-1")));
 

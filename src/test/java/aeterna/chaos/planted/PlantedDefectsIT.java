@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.aeterna.AeternaStack;
 import aeterna.chaos.fault.KillPod;
+import aeterna.chaos.fault.NoFault;
+import aeterna.chaos.fault.PowerOffWithStandbysBehind;
 import aeterna.chaos.junit.ChaosScenario;
 import aeterna.chaos.model.Ledger;
 import aeterna.chaos.model.Verdict;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** The harness itself is tested on the real stack: a planted defect must come out BROKEN, a fault that does nothing VOID. */
 @ChaosScenario
+@SuppressWarnings("deprecation") // Planted faults are deprecated for users only.
 class PlantedDefectsIT {
     private Session session;
 
@@ -59,7 +62,8 @@ class PlantedDefectsIT {
                 // Directly: both poolers may be on the machines that are cut off, and then nothing more is
                 // acknowledged.
                 .under(AckedWrites.through(postgres.direct()))
-                .inject(new PowerOffWithStandbysBehind(postgres.primary(), postgres.standbys(), ofSeconds(2))
+                .inject(new PowerOffWithStandbysBehind(
+                                postgres.primary(), postgres.standbys(), ofSeconds(2), session.time())
                         .untilServed())
                 .promise(noAcknowledgedWriteLost())
                 .timeout(ofMinutes(3)));

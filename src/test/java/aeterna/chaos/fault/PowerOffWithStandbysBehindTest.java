@@ -1,4 +1,4 @@
-package aeterna.chaos.planted;
+package aeterna.chaos.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("deprecation") // Planted faults are deprecated for users only.
 class PowerOffWithStandbysBehindTest {
     private final FakeCluster cluster = new FakeCluster();
     private final FakeMachines machines = new FakeMachines("node-1", "node-2", "node-3");
@@ -32,7 +33,7 @@ class PowerOffWithStandbysBehindTest {
     }
 
     private PreparedFault aim(List<String> primary, List<String> standbys) {
-        return new PowerOffWithStandbysBehind(pods(primary), pods(standbys), Duration.ofSeconds(2))
+        return new PowerOffWithStandbysBehind(pods(primary), pods(standbys), Duration.ofSeconds(2), time)
                 .prepare(cluster.on(machines), new Random(7));
     }
 
@@ -75,6 +76,6 @@ class PowerOffWithStandbysBehindTest {
 
         assertThatThrownBy(() -> aim(List.of("aeterna/pg-1"), List.of("aeterna/pg-2")))
                 .isInstanceOf(Problem.class)
-                .hasMessageContaining("same machine");
+                .hasMessageContaining("same node");
     }
 }
