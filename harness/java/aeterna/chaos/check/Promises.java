@@ -101,6 +101,34 @@ public final class Promises {
         return new LossWindowWithin(window);
     }
 
+    /**
+     * No read returns a value that was replaced more than the limit ago; zero allows no stale read. This and the next four promises
+     * judge a client that checks reads or a register; see {@code docs/consistency.md}. An empty name means every such client.
+     */
+    public static Promise staleReadsAtMost(String client, Duration limit) {
+        return new StaleReadsAtMost(client, limit);
+    }
+
+    /** No reader gets an older value than it has read before. */
+    public static Promise monotonicReads(String client) {
+        return new MonotonicReads(client);
+    }
+
+    /** The final read of each key returns at least the highest value that any reader saw. */
+    public static Promise noSeenValueLost(String client) {
+        return new NoSeenValueLost(client);
+    }
+
+    /** No read returns a value that was never written, or whose write was refused. */
+    public static Promise noUnwrittenValueRead(String client) {
+        return new NoUnwrittenValueRead(client);
+    }
+
+    /** The reads, writes and compare-and-sets of each key are linearizable. VOID if the search reaches its step or memory limit. */
+    public static Promise linearizable(String client) {
+        return new LinearizableRegister(client);
+    }
+
     /** No split brain: two PostgreSQL instances never acknowledge writes during the same period. */
     public static Promise neverTwoPrimaries() {
         return new NeverTwoPrimaries("");

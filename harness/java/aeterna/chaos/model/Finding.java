@@ -20,6 +20,7 @@ import org.apiguardian.api.API;
  * @param outages each client's outage, for the timeline; empty unless the promise is about outages
  * @param id the promise's {@linkplain Promise#id() id}
  * @param reason the reason code if it is not HELD
+ * @param proof the operations that prove a consistency violation, in the order of sending; otherwise empty
  */
 @API(status = STABLE)
 public record Finding(
@@ -31,13 +32,30 @@ public record Finding(
         String because,
         @API(status = INTERNAL) List<Outage> outages,
         String id,
-        @API(status = INTERNAL) Reason reason)
+        @API(status = INTERNAL) Reason reason,
+        @API(status = INTERNAL) List<KeyOp> proof)
         implements Entry {
     public Finding {
         outages = List.copyOf(outages);
         // Formats 1 and 2 have neither.
         id = id == null ? PromiseIds.ofText(promise) : id;
         reason = reason == null ? Reason.NONE : reason;
+        proof = proof == null ? List.of() : List.copyOf(proof);
+    }
+
+    /** A finding without a proof. */
+    @API(status = INTERNAL)
+    public Finding(
+            String promise,
+            Verdict verdict,
+            Optional<Duration> limit,
+            Optional<Duration> measured,
+            Duration error,
+            String because,
+            List<Outage> outages,
+            String id,
+            Reason reason) {
+        this(promise, verdict, limit, measured, error, because, outages, id, reason, List.of());
     }
 
     /** A finding whose id follows from the promise's text. */
@@ -61,7 +79,7 @@ public record Finding(
     /** A copy with another verdict, and with {@code more} appended to its reason. */
     public Finding but(Verdict another, String more) {
         var why = another == verdict ? reason : Reason.usualFor(another);
-        return new Finding(promise, another, limit, measured, error, because + more, outages, id, why);
+        return new Finding(promise, another, limit, measured, error, because + more, outages, id, why, proof);
     }
 
     /** A finding without numbers. */
@@ -96,7 +114,7 @@ public record Finding(
     /** The same with that reason. */
     @API(status = INTERNAL)
     public Finding withReason(Reason why) {
-        return new Finding(promise, verdict, limit, measured, error, because, outages, id, why);
+        return new Finding(promise, verdict, limit, measured, error, because, outages, id, why, proof);
     }
 
     /** The same with that reason if it is BROKEN. */
@@ -107,12 +125,18 @@ public record Finding(
 
     /** The same with the ± of its number. */
     public Finding withError(Duration other) {
-        return new Finding(promise, verdict, limit, measured, other, because, outages, id, reason);
+        return new Finding(promise, verdict, limit, measured, other, because, outages, id, reason, proof);
     }
 
     /** The same with the outages that it rests on. */
     @API(status = INTERNAL)
     public Finding withOutages(List<Outage> others) {
-        return new Finding(promise, verdict, limit, measured, error, because, others, id, reason);
+        return new Finding(promise, verdict, limit, measured, error, because, others, id, reason, proof);
+    }
+
+    /** The same with the operations that prove its violation. */
+    @API(status = INTERNAL)
+    public Finding withProof(List<KeyOp> operations) {
+        return new Finding(promise, verdict, limit, measured, error, because, outages, id, reason, operations);
     }
 }

@@ -92,6 +92,27 @@ public record KeyOp(
         return !reads() && (ok() || outcome == KeyOutcome.UNKNOWN);
     }
 
+    /** A copy with another function and outcome. */
+    public KeyOp as(KeyFunction other, KeyOutcome result) {
+        return new KeyOp(
+                client,
+                workload,
+                process,
+                key,
+                other,
+                other == KeyFunction.CAS ? expected : 0,
+                value,
+                sent,
+                ended,
+                result,
+                instance);
+    }
+
+    /** Who sent it where, such as {@code process 2 on db-1}. */
+    public String origin() {
+        return "process " + process + (instance.isEmpty() ? "" : " on " + instance);
+    }
+
     /** What it did, such as {@code read 3} or {@code cas 3 to 4 (unknown)}. */
     public String action() {
         var action =

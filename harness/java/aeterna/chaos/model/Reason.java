@@ -34,6 +34,14 @@ public enum Reason {
     UNSAFE_ACK,
     SPLIT_BRAIN,
     WRONG_RESTORE,
+    /** A read returned a value that had been replaced for longer than the limit. */
+    STALE_READ,
+    /** A reader got an older value than it had read before. */
+    READ_WENT_BACK,
+    /** A read returned a value that was never written, or whose write was refused. */
+    UNWRITTEN_VALUE,
+    /** No order of a register's operations explains their results. */
+    NOT_LINEARIZABLE,
     /** An expected event, such as a promotion or an alert, did not occur. */
     NEVER_HAPPENED,
     /** Any other assertion failed. */
@@ -61,6 +69,8 @@ public enum Reason {
     LOAD_FAILED,
     /** The history has too little to judge the promise. */
     NO_EVIDENCE,
+    /** The search for a linearization reached its step or memory limit. */
+    SEARCH_LIMIT,
     INTERRUPTED,
     /** An abort or stop condition ended the experiment. */
     ABORTED,

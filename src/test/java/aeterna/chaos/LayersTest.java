@@ -62,7 +62,8 @@ class LayersTest {
             Map.entry("floor", Set.of("model", "yaml")),
             Map.entry("attribution", Set.of("model")),
             Map.entry("gate", Set.of("model", "attribution")),
-            Map.entry("check", Set.of("model", "attribution")),
+            Map.entry("consistency", Set.of("model")),
+            Map.entry("check", Set.of("model", "attribution", "consistency")),
             Map.entry(
                     "run",
                     Set.of(
