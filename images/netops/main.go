@@ -55,6 +55,9 @@ func commands() []command {
 		{name: "load", synopsis: "look|limit --container ID [--container ID …] [--millicores N]", run: runLoad},
 		{name: "cpuwait", synopsis: "--container ID [--container ID …] [--interval 1s]", goOn: runCPUWait},
 		{name: "disk", synopsis: "state|fill|empty --container ID --pod UID --path P [--at-most BYTES]", run: runDisk},
+		{name: "volumes", synopsis: "--container ID [--container ID …]", run: runVolumes},
+		{name: "powercut", synopsis: "cut|collect --container ID [--container ID …]", run: runPowerCut},
+		{name: "stall", synopsis: "start|hold|end|probe --container ID [--container ID …] [--volume NAME]", goOn: runStall},
 	}
 }
 

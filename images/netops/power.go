@@ -6,6 +6,7 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -16,6 +17,8 @@ import (
 type powerReport struct {
 	Targets   int   `json:"targets"`
 	SkewNanos int64 `json:"skew_nanos"`
+	// SwitchedOff are the processes of those that were to be thawed, but are in the middle of a power cut.
+	SwitchedOff []int `json:"switched_off,omitempty"`
 }
 
 // runPower ends or freezes containers all at once, as a power cut or a stalled
@@ -46,9 +49,20 @@ func runPower(arguments []string, out io.Writer) error {
 		}
 		machines = append(machines, found)
 	}
-	began := time.Now()
-	failed := act(machines)
 	report := powerReport{Targets: len(machines)}
+	var failed error
+	if arguments[0] == "thaw" {
+		machines = slices.DeleteFunc(machines, func(m *frozenMachine) bool {
+			cut := hasShutDownVolume(m)
+			if cut {
+				report.SwitchedOff = append(report.SwitchedOff, m.pid)
+				failed = errors.Join(failed, switchOff([]*frozenMachine{m}))
+			}
+			return cut
+		})
+	}
+	began := time.Now()
+	failed = errors.Join(failed, act(machines))
 	if report.Targets > 1 {
 		report.SkewNanos = time.Since(began).Nanoseconds()
 	}

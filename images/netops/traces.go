@@ -42,6 +42,7 @@ var looks = []func(*machine, func(kind, what string)) error{
 	lookAtLimits,
 	lookAtMounts,
 	lookAtFiles,
+	lookAtVolumes,
 	lookAtNetworks,
 	lookAtCable,
 }
@@ -104,7 +105,7 @@ func longLived(self int) ([]string, error) {
 		}
 		for _, p := range beside {
 			words := wordsOf(p.pid)
-			if p.pid != self && len(words) > 1 && (words[1] == "delay" || words[1] == "burn") {
+			if p.pid != self && len(words) > 1 && (words[1] == "delay" || words[1] == "burn" || words[1] == "stall") {
 				found = append(found, fmt.Sprintf("%s (pid %d)", strings.Join(words, " "), p.pid))
 			}
 		}

@@ -1,0 +1,236 @@
+package main
+
+import (
+	"bufio"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"os/signal"
+	"runtime"
+	"slices"
+	"strings"
+	"sync"
+	"syscall"
+	"time"
+
+	"golang.org/x/sys/unix"
+)
+
+const (
+	// A write to the page cache that takes longer is blocked, even if the kernel does not say where it waits.
+	blockedAfter = 3 * time.Second
+	// A holder first writes all dirty pages of its volume, and only then can it end.
+	holderEnds = 10 * time.Second
+)
+
+// runStall blocks all writes to a volume by freezing its file system. Blocked processes cannot be killed, and a frozen file system
+// outlives its mounts. So a process of its own holds each stall, and ends it when it is told to or when the node dies.
+func runStall(ctx context.Context, arguments []string, out io.Writer) error {
+	if len(arguments) == 0 || !slices.Contains([]string{"start", "hold", "end", "probe"}, arguments[0]) {
+		return usageError{"stall: say start, hold, end or probe"}
+	}
+	var name string
+	containers, err := parseContainers("stall", arguments[1:], &name)
+	if err != nil {
+		return err
+	}
+	if verb := arguments[0]; verb == "start" || verb == "hold" {
+		if name == "" || len(containers) > 1 {
+			return usageError{"stall: name one --container and one --volume"}
+		}
+		if verb == "start" {
+			return startHolder(containers[0], name)
+		}
+		return holdStall(ctx, containers[0], name, out)
+	}
+	for _, container := range containers {
+		if arguments[0] == "end" {
+			err = errors.Join(err, endStalls(container, name))
+		} else {
+			err = errors.Join(err, probeNode(container, name, out))
+		}
+	}
+	return err
+}
+
+// startHolder returns when the volume is frozen.
+func startHolder(container, name string) error {
+	holder := exec.Command("/proc/self/exe", "stall", "hold", "--container", container, "--volume", name)
+	holder.Args[0] = os.Args[0]
+	holder.SysProcAttr = &syscall.SysProcAttr{Setsid: true}
+	answers, err := holder.StdoutPipe()
+	if err != nil {
+		return err
+	}
+	holder.Stderr = holder.Stdout
+	if err := holder.Start(); err != nil {
+		return err
+	}
+	answer, _ := bufio.NewReader(answers).ReadString('\n')
+	go holder.Wait()
+	if !strings.HasPrefix(answer, "{") {
+		return fmt.Errorf("the volume %s was not stalled: %s", name, strings.TrimSpace(answer))
+	}
+	return nil
+}
+
+func holdStall(ctx context.Context, container, name string, out io.Writer) error {
+	// The process that waits for the answer may be gone, and this one must still thaw the volume.
+	signal.Ignore(syscall.SIGPIPE)
+	pid, err := initOf(container)
+	if err != nil {
+		return err
+	}
+	volumes, err := volumesOf(pid, container, name)
+	defer closeVolumes(volumes)
+	if len(volumes) == 0 {
+		return errors.Join(err, fmt.Errorf("%s has no usable volume %s", place{Container: container}, name))
+	}
+	return volumes[0].stallWhile(func() bool { return ctx.Err() == nil && isAlive(pid) }, out)
+}
+
+func (v *volume) stallWhile(wanted func() bool, out io.Writer) error {
+	if err := v.request(fsFreeze, 0); err != nil {
+		return fmt.Errorf("freezing the volume %s: %w", v.name, err)
+	}
+	err := json.NewEncoder(out).Encode(map[string]string{"stalled": v.name})
+	for err == nil && wanted() {
+		time.Sleep(50 * time.Millisecond)
+	}
+	return errors.Join(err, v.thaw())
+}
+
+// thaw accepts a volume that is not frozen.
+func (v *volume) thaw() error {
+	if err := v.request(fsThaw, 0); err != nil && !errors.Is(err, syscall.EINVAL) {
+		return fmt.Errorf("thawing the volume %s: %w", v.name, err)
+	}
+	return nil
+}
+
+// endStalls ends the stall of one volume, or of all volumes of the node. It needs no process of the pod or the node to run.
+func endStalls(container, name string) error {
+	for end := time.Now().Add(holderEnds); ; time.Sleep(20 * time.Millisecond) {
+		holders, err := holdersOf(container, name)
+		if err = errors.Join(err, signalAll(holders, syscall.SIGTERM)); err != nil {
+			return err
+		}
+		if len(holders) == 0 {
+			break
+		}
+		if time.Now().After(end) {
+			return fmt.Errorf("the process %d still holds a stall after %s", holders[0].pid, holderEnds)
+		}
+	}
+	// In case a holder was killed. A node that is off thaws its volumes when it boots.
+	return withVolumes(container, name, func(volumes []*volume) error { return inParallel(volumes, (*volume).thaw) })
+}
+
+func holdersOf(container, name string) ([]process, error) {
+	wanted := []string{"stall", "hold", "--container", container, "--volume"}
+	var holders []process
+	err := eachProcess(func(pid int, _ string) bool {
+		if words := wordsOf(pid); len(words) == 7 && slices.Equal(words[1:6], wanted) && (name == "" || words[6] == name) {
+			holders = append(holders, process{pid: pid})
+		}
+		return true
+	})
+	return holders, err
+}
+
+// withVolumes acts on the volumes that can have been stalled: not on those of a node that is off, or that fail the proof.
+func withVolumes(container, name string, act func([]*volume) error) error {
+	pid, err := initOf(container)
+	if errors.Is(err, errNodeOff) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	volumes, _ := volumesOf(pid, container, name)
+	defer closeVolumes(volumes)
+	return act(volumes)
+}
+
+type probeReport struct {
+	Container string `json:"container"`
+	Volume    string `json:"volume"`
+	Blocked   bool   `json:"blocked"`
+}
+
+func probeNode(container, name string, out io.Writer) error {
+	var printing sync.Mutex
+	return withVolumes(container, name, func(volumes []*volume) error {
+		return inParallel(volumes, func(v *volume) error {
+			blocked, err := v.blocksWrites()
+			if err != nil {
+				return err
+			}
+			printing.Lock()
+			defer printing.Unlock()
+			return json.NewEncoder(out).Encode(probeReport{container, v.name, blocked})
+		})
+	})
+}
+
+// blocksWrites tries a write. One that fails is not blocked. A blocked one keeps its thread until the stall ends.
+func (v *volume) blocksWrites() (bool, error) {
+	// The writer may outlive the caller's descriptor.
+	fd, err := unix.FcntlInt(v.root.Fd(), unix.F_DUPFD_CLOEXEC, 0)
+	if err != nil {
+		return false, err
+	}
+	own := &volume{name: v.name, root: os.NewFile(uintptr(fd), v.name)}
+	thread, done := make(chan int, 1), make(chan struct{})
+	go func() {
+		runtime.LockOSThread()
+		defer runtime.UnlockOSThread()
+		defer close(done)
+		defer own.root.Close()
+		thread <- unix.Gettid()
+		if file, err := own.unnamedFile(); err == nil {
+			_, _ = file.WriteString(mark)
+			file.Close()
+		}
+	}()
+	waitsIn := fmt.Sprintf("/proc/self/task/%d/wchan", <-thread)
+	for end := time.Now().Add(blockedAfter); time.Now().Before(end); {
+		select {
+		case <-done:
+			return false, nil
+		case <-time.After(200 * time.Millisecond):
+		}
+		if where, _ := os.ReadFile(waitsIn); string(where) == "percpu_rwsem_wait" {
+			break // the lock that a freeze takes
+		}
+	}
+	return true, nil
+}
+
+// lookAtVolumes finds what a stall or a power cut has left.
+func lookAtVolumes(node *machine, tell func(kind, what string)) error {
+	volumes, _ := volumesOf(node.pid, node.group, "") // no fault touches one that fails the proof
+	defer closeVolumes(volumes)
+	for _, v := range volumes {
+		if v.isShutDown() {
+			tell("mount", "the volume "+v.name+" is shut down")
+			continue
+		}
+		value, unreadable := readCanary(v)
+		blocked, err := v.blocksWrites()
+		if err = errors.Join(unreadable, err); err != nil {
+			return err
+		}
+		if value != canaryMissing {
+			tell("file", "a power cut's canary on the volume "+v.name)
+		}
+		if blocked {
+			tell("frozen", "the volume "+v.name+" blocks writes")
+		}
+	}
+	return nil
+}
