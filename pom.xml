@@ -507,9 +507,11 @@
                         <include>aeterna/chaos/fault/OneShotFault.java</include>
                         <include>aeterna/chaos/fault/Partition.java</include>
                         <include>aeterna/chaos/fault/PauseNode.java</include>
+                        <include>aeterna/chaos/fault/PowerCut.java</include>
                         <include>aeterna/chaos/fault/PowerOffNode.java</include>
                         <include>aeterna/chaos/fault/Repeatedly.java</include>
                         <include>aeterna/chaos/fault/RollOut.java</include>
+                        <include>aeterna/chaos/fault/StallDisk.java</include>
                         <include>aeterna/chaos/fault/StressCpu.java</include>
                         <include>aeterna/chaos/fault/StressMemory.java</include>
                         <include>aeterna/chaos/fault/Targets.java</include>

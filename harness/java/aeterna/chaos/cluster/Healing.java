@@ -28,7 +28,8 @@ public record Healing(Machines machines) {
         if (!frozen.isEmpty()) {
             machines.thaw(frozen);
         }
-        var off = named(before, machine -> machine.power() == Power.OFF);
+        // The thaw completes an interrupted power cut.
+        var off = named(frozen.isEmpty() ? before : machines.all(), machine -> machine.power() == Power.OFF);
         if (!off.isEmpty()) {
             machines.powerOn(off);
         }

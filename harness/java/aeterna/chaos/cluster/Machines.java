@@ -25,7 +25,7 @@ public interface Machines {
     /** Stops all processes of the nodes at once, connections and memory staying as they are. */
     Duration freeze(Collection<String> nodes);
 
-    /** Continues frozen nodes. */
+    /** Continues frozen nodes. A node whose volumes an interrupted power cut has shut down is switched off instead. */
     void thaw(Collection<String> nodes);
 
     /** Switches the nodes off without warning; volumes (and the host's page cache) survive. */

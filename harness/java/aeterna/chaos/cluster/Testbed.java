@@ -165,6 +165,11 @@ public interface Testbed extends AutoCloseable {
         throw lacks("access to pod volumes");
     }
 
+    /** Power cuts and stalls of its volumes; refused without {@link Capability#VOLUMES}. */
+    default Disks disks() {
+        throw lacks("power cuts and stalls of volumes");
+    }
+
     /** Runs the user's images where no fault hits them; empty if it cannot. */
     default Optional<UserContainers> userContainers() {
         return Optional.empty();

@@ -36,6 +36,11 @@ public record FaultBuilder(Function<TargetSpec, Target> targets) {
             case FREEZE_PROCESS -> FreezeProcess.of(first(spec), text(spec, FaultParameter.PROCESS));
             case DNS_LOSS -> DnsLoss.of(first(spec));
             case FILL_VOLUME -> FillVolume.of(first(spec), text(spec, FaultParameter.PATH));
+            case STALL_DISK ->
+                spec.text(FaultParameter.PATH)
+                        .map(path -> StallDisk.of(first(spec), path))
+                        .orElseGet(() -> StallDisk.of(first(spec)));
+            case POWER_CUT -> PowerCut.of(first(spec));
             case LOSE_VOLUME -> LoseVolume.of(first(spec));
             case ISOLATE_POD -> FaultKind.isolatePod(first(spec));
             case POD_LATENCY -> FaultKind.latePod(first(spec));

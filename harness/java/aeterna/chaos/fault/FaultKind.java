@@ -6,6 +6,7 @@ import static aeterna.chaos.fault.FaultKind.Aim.NODE;
 import static aeterna.chaos.fault.FaultKind.Aim.POD;
 import static aeterna.chaos.fault.FaultKind.Aim.PROCESS;
 import static aeterna.chaos.fault.FaultKind.Aim.SECOND_ZONE;
+import static aeterna.chaos.fault.FaultKind.Aim.STATEFUL_POD;
 import static aeterna.chaos.fault.FaultKind.Aim.VOLUME_PATH;
 import static aeterna.chaos.fault.FaultKind.Aim.ZONE;
 
@@ -75,6 +76,12 @@ public enum FaultKind {
             SeenBy.NO_PROCESS,
             List.of(ZONE),
             aims -> PowerOffNode.of(aims.zone())),
+    POWER_CUT(
+            "Powers off a pod's node, whose volumes lose all unsynced writes.",
+            "pods, nodes or zones",
+            SeenBy.CANARIES,
+            List.of(STATEFUL_POD),
+            aims -> PowerCut.of(aims.keeper())),
     FREEZE_NODE(
             "Stops all processes of a node. Its kernel still answers on the network.",
             "nodes",
@@ -145,6 +152,12 @@ public enum FaultKind {
             "the free space that the file system reports",
             List.of(DATA_POD, VOLUME_PATH),
             aims -> FillVolume.of(aims.keeper(), aims.volume())),
+    STALL_DISK(
+            "Blocks all writes to a pod's volume.",
+            "pods, mount path",
+            SeenBy.BLOCKED,
+            List.of(STATEFUL_POD),
+            aims -> StallDisk.of(aims.keeper())),
     STRESS_CPU(
             "Limits a node to 200 millicores and runs two busy threads on it.",
             "nodes, threads, millicores",
@@ -217,6 +230,7 @@ public enum FaultKind {
     public enum Aim {
         POD("a pod"),
         DATA_POD("a pod with a PersistentVolumeClaim"),
+        STATEFUL_POD("a pod of a StatefulSet or an operator"),
         NODE("a node"),
         ZONE("a zone"),
         SECOND_ZONE("a second zone"),
@@ -262,9 +276,9 @@ public enum FaultKind {
             return around(missing(POD), missing(NODE), missing(ZONE));
         }
 
-        /** Only a pod, a node and a zone. */
+        /** Only a pod, which is also the keeper, a node and a zone. */
         public static Aims around(Target pod, Target node, Target zone) {
-            return new Aims(pod, missing(DATA_POD), node, zone, missing(SECOND_ZONE), "", "", "");
+            return new Aims(pod, pod, node, zone, missing(SECOND_ZONE), "", "", "");
         }
 
         /** A copy with two zones, for faults on the network between them. */
@@ -378,19 +392,5 @@ public enum FaultKind {
     /** The fault with its default parameters: a {@link HeldFault} or a {@link OneShotFault}. */
     public Fault on(Aims targets) {
         return example.apply(targets);
-    }
-
-    /** Values that several entries share. */
-    private static final class SeenBy {
-        static final Duration DEADLINE = Duration.ofMinutes(2);
-        static final String POD_GONE = "the pod's UID is gone, and its node runs none of its processes";
-        static final String STOPPED = "the host kernel reports every targeted process as stopped";
-        static final String NO_PROCESS = "the host kernel lists no process of the targeted nodes";
-        static final String DRAINED = "the nodes are cordoned and run no process of an evictable pod";
-        static final String MATRIX = "connection tests between all nodes fail only where intended";
-        static final String PAUSED = STOPPED + "; " + MATRIX;
-        static final String COUNTERS = "the packet counters of the nodes' kernels";
-
-        private SeenBy() {}
     }
 }

@@ -21,7 +21,7 @@ import org.apiguardian.api.API;
 
 /**
  * Powers off a node, or every node of a zone. Rollback powers it on. The host keeps its page cache, so unsynced writes survive: this
- * fault does not test durability.
+ * fault does not test durability. {@link PowerCut} does.
  */
 @API(status = STABLE)
 public final class PowerOffNode implements HeldFault {
@@ -57,7 +57,7 @@ public final class PowerOffNode implements HeldFault {
     }
 
     /** By their processes, as the host's kernel has them: there are none. */
-    private static NodeFault.NodesAffected off(Testbed testbed) {
+    static NodeFault.NodesAffected off(Testbed testbed) {
         var off = testbed.podProcesses().look().entrySet().stream()
                 .filter(node -> node.getValue().all().processes() == 0)
                 .map(Map.Entry::getKey)

@@ -5,6 +5,7 @@ import aeterna.chaos.journal.Healer.Needs;
 import aeterna.chaos.model.Node;
 import aeterna.chaos.model.Undo;
 import java.util.Collection;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -79,6 +80,21 @@ final class RollbackSteps implements Undo.Visitor<RollbackSteps.StepBack> {
                 testbed.volumes().empty(step.pod(), step.path());
             }
         });
+    }
+
+    @Override
+    public StepBack collectCanaries(Undo.CollectCanaries step) {
+        return onNodes(
+                Needs.INSIDE, step.nodes(), (testbed, nodes) -> testbed.disks().collectCanaries(nodes));
+    }
+
+    /** With the machines, because other steps may have to write to the volume or wait for its blocked processes. */
+    @Override
+    public StepBack resumeDisk(Undo.ResumeDisk step) {
+        return onNodes(
+                Needs.MACHINES,
+                List.of(step.disk().node()),
+                (testbed, nodes) -> testbed.disks().resume(step.disk()));
     }
 
     private static StepBack onNodes(

@@ -18,7 +18,7 @@ public enum Capability {
     TRAFFIC("control over the network traffic of nodes"),
     /** The CPU and memory of one node can be stressed without affecting the others. */
     STRAIN("nodes whose CPU and memory can be stressed"),
-    /** Pod volumes have their own file systems, which can be inspected and filled. */
+    /** Pod volumes have their own file systems, which can be filled, stalled and shut down. */
     VOLUMES("volumes with their own file systems"),
     /** Blocking the API server's port also disconnects the cluster's own controllers. */
     API_OUTAGE("controllers that reach the API server through its public port");

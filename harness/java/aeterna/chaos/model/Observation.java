@@ -20,7 +20,9 @@ public record Observation(Extent seen, String what) {
         /** Something is affected that was not targeted. */
         ELSEWHERE,
         /** The fault took effect and the cluster ended it, for example when the kubelet killed a frozen container. */
-        REMEDIED;
+        REMEDIED,
+        /** Evidence that only the rollback gives shows that the fault did not have its effect, such as the canaries of a power cut. */
+        DISPROVED;
 
         /** True if the fault is still in effect, or the cluster itself ended it. */
         public boolean stayed() {

@@ -14,7 +14,7 @@ public record Residue(Kind kind, String where, String what) implements Comparabl
     public enum Kind {
         /** A machine that is off. */
         POWER,
-        /** A machine, or a pod on one, whose processes the freezer holds. */
+        /** A machine, or a pod on one, whose processes the freezer holds; or a stalled volume. */
         FROZEN,
         /** A machine whose cable is out, down or gone. */
         CABLE,
@@ -30,9 +30,9 @@ public record Residue(Kind kind, String where, String what) implements Comparabl
         PROCESS,
         /** A machine that may use less of the processor than all of it. */
         LIMIT,
-        /** A file that fills a volume. */
+        /** A file that fills a volume, or a power cut's canary. */
         FILE,
-        /** A volume put in the place of another one. */
+        /** A volume put in the place of another one, or one that is shut down. */
         MOUNT,
         /** A node that takes no new pods. */
         CORDON,

@@ -28,6 +28,10 @@ public sealed interface Undo {
         T endStrain(EndStrain step);
 
         T emptyVolume(EmptyVolume step);
+
+        T collectCanaries(CollectCanaries step);
+
+        T resumeDisk(ResumeDisk step);
     }
 
     /** Continue frozen machines. */
@@ -129,6 +133,26 @@ public sealed interface Undo {
         @Override
         public <T> T accept(Visitor<T> visitor) {
             return visitor.emptyVolume(this);
+        }
+    }
+
+    /** Read and remove the canaries that a power cut left on the volumes of nodes. */
+    record CollectCanaries(SortedSet<String> nodes) implements Undo {
+        public CollectCanaries {
+            nodes = new TreeSet<>(nodes);
+        }
+
+        @Override
+        public <T> T accept(Visitor<T> visitor) {
+            return visitor.collectCanaries(this);
+        }
+    }
+
+    /** Let a stalled volume take writes again. */
+    record ResumeDisk(Disk disk) implements Undo {
+        @Override
+        public <T> T accept(Visitor<T> visitor) {
+            return visitor.resumeDisk(this);
         }
     }
 }

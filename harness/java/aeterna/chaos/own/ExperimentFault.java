@@ -110,7 +110,7 @@ final class ExperimentFault {
                     case COMBINATION -> Set.of("faults");
                     case REPETITION -> Set.of("fault");
                     case STEPS -> Set.of("steps");
-                    case PODS, WORKLOAD, NODES, ZONES, LEADER, GROUP -> TargetSection.KEYS;
+                    case PODS, WORKLOAD, NODES, ZONES, ANY_TARGET, LEADER, GROUP -> TargetSection.KEYS;
                 });
         type.parameters().forEach(parameter -> keys.add(parameter.toString()));
         return keys;
@@ -125,7 +125,7 @@ final class ExperimentFault {
     private List<TargetSpec> targets(Section section, FaultForm form) {
         return switch (form) {
             case NONE, COMBINATION, REPETITION, STEPS -> List.of();
-            case PODS, WORKLOAD, NODES, ZONES, LEADER, GROUP -> List.of(targets.single(section, form));
+            case PODS, WORKLOAD, NODES, ZONES, ANY_TARGET, LEADER, GROUP -> List.of(targets.single(section, form));
             case SIDES, NODE_SIDES, DEPENDENCY -> {
                 var from = targets.side(section.get("from"), form);
                 var to = targets.side(section.get("to"), form);
@@ -150,7 +150,7 @@ final class ExperimentFault {
         var values = new EnumMap<FaultParameter, String>(FaultParameter.class);
         for (var parameter : type.parameters()) {
             var key = parameter.toString();
-            (parameter.required() ? Optional.of(section.get(key)) : section.find(key)).ifPresent(value -> {
+            (type.requires(parameter) ? Optional.of(section.get(key)) : section.find(key)).ifPresent(value -> {
                 var text = value.text();
                 try {
                     parameter.check(text);

@@ -52,7 +52,8 @@ final class TargetSection {
             case LEADER -> List.of("leader");
             case GROUP -> List.of("members", "workload", "label", "service");
             case DEPENDENCY -> List.of("workload", "label", "service");
-            case SIDES -> Stream.concat(PODS.stream(), PLACES.stream()).toList();
+            case SIDES, ANY_TARGET ->
+                Stream.concat(PODS.stream(), PLACES.stream()).toList();
             case NODE_SIDES -> PLACES;
             case NONE, COMBINATION, REPETITION, STEPS -> List.of();
         };
@@ -60,6 +61,9 @@ final class TargetSection {
 
     /** The one target of a fault, whose keys stand beside its parameters. */
     TargetSpec single(Section fault, FaultForm form) {
+        if (form == FaultForm.ANY_TARGET) {
+            return anyLevel(fault, form, TargetPick.ONE);
+        }
         var level = form == FaultForm.NODES
                 ? TargetLevel.NODE
                 : form == FaultForm.ZONES ? TargetLevel.ZONE : TargetLevel.POD;
@@ -69,21 +73,19 @@ final class TargetSection {
 
     /** The value of {@code from} or {@code to}. */
     TargetSpec side(Yaml value, FaultForm form) {
-        var side = section(value);
+        return anyLevel(section(value), form, TargetPick.ALL);
+    }
+
+    private TargetSpec anyLevel(Section side, FaultForm form, TargetPick usual) {
         var key = role(side, roles(form));
         if (!key.endsWith("Of")) {
-            return target(side, key, TargetLevel.POD, TargetPick.ALL, form != FaultForm.DEPENDENCY);
+            return target(side, key, TargetLevel.POD, usual, form != FaultForm.DEPENDENCY);
         }
         for (var misplaced : List.of(PICK, NAMESPACE)) {
             refuse(side, misplaced, "beside '" + key + "'", "Move it into the value of '" + key + "'.");
         }
         var pods = section(side.get(key));
-        return target(
-                pods,
-                role(pods, PODS),
-                key.equals("nodeOf") ? TargetLevel.NODE : TargetLevel.ZONE,
-                TargetPick.ALL,
-                true);
+        return target(pods, role(pods, PODS), key.equals("nodeOf") ? TargetLevel.NODE : TargetLevel.ZONE, usual, true);
     }
 
     private static Section section(Yaml value) {

@@ -52,7 +52,10 @@ public record FaultObstacles(Set<Capability> capabilities) {
                 reasons.computeIfAbsent(
                         name,
                         absent -> lacking(name, kind.on(FaultKind.Aims.none()).requires())
-                                .orElse("needs a workload on a testbed"));
+                                .orElse(
+                                        kind.aims().contains(FaultKind.Aim.STATEFUL_POD)
+                                                ? "needs " + FaultKind.Aim.STATEFUL_POD
+                                                : "needs a workload on a testbed"));
             }
         }
         return reasons;

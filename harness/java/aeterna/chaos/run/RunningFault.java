@@ -192,8 +192,14 @@ final class RunningFault {
     }
 
     /** Whether the witness sees that nothing is damaged any more. */
-    boolean gone() throws InterruptedException {
-        return sight().filter(seen -> seen.seen().over()).isPresent();
+    boolean gone() throws InterruptedException, InconclusiveException {
+        var observation = sight();
+        if (observation.isPresent() && observation.get().seen() == Extent.DISPROVED) {
+            throw new InconclusiveException(
+                    Reason.FAULT_MISSED,
+                    "the fault did not take effect: " + observation.get().what());
+        }
+        return observation.filter(seen -> seen.seen().over()).isPresent();
     }
 
     /** Undoes what was announced, if anything was. */

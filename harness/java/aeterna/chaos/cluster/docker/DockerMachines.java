@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -93,7 +94,7 @@ final class DockerMachines implements Machines {
 
     @Override
     public Duration freeze(Collection<String> nodes) {
-        return power("freeze", running(nodes));
+        return skew(power("freeze", running(nodes)));
     }
 
     @Override
@@ -105,7 +106,15 @@ final class DockerMachines implements Machines {
                 dockerEngine.client().unpauseContainerCmd(container.getId()).exec();
             }
         });
-        power("thaw", running);
+        var switchedOff = power("thaw", running).stream()
+                .flatMap(report -> report.path("switched_off").valueStream())
+                .map(JsonNode::asString)
+                .toList();
+        if (!switchedOff.isEmpty()) {
+            awaitOff(running.stream()
+                    .filter(container -> switchedOff.contains(pid(container)))
+                    .toList());
+        }
     }
 
     private List<Container> running(Collection<String> nodes) {
@@ -115,18 +124,23 @@ final class DockerMachines implements Machines {
     }
 
     /** In one act of the kernel's own, past the engine, which would go through them one after another. */
-    private Duration power(String act, List<Container> containers) {
+    private Optional<JsonNode> power(String act, List<Container> containers) {
         // The engine says 0 of one that has ended meanwhile.
         var pids = containers.parallelStream()
                 .map(this::pid)
                 .filter(pid -> !pid.equals("0"))
                 .toList();
         if (pids.isEmpty()) {
-            return Duration.ZERO;
+            return Optional.empty();
         }
         var arguments =
                 Stream.concat(Stream.of("power", act), pids.stream().flatMap(pid -> Stream.of("--container-pid", pid)));
-        return Duration.ofNanos(netops.run(arguments).get(0).get("skew_nanos").asLong());
+        return Optional.of(netops.run(arguments).get(0));
+    }
+
+    private static Duration skew(Optional<JsonNode> report) {
+        return Duration.ofNanos(
+                report.map(line -> line.get("skew_nanos").asLong()).orElse(0L));
     }
 
     private String pid(Container container) {
@@ -136,15 +150,20 @@ final class DockerMachines implements Machines {
     @Override
     public Duration powerOff(Collection<String> nodes) {
         var running = running(nodes);
-        var skew = power("off", running);
+        var skew = skew(power("off", running));
+        awaitOff(running);
+        return skew;
+    }
+
+    /** Waits until the engine has noticed that the containers were killed. */
+    void awaitOff(List<Container> killed) {
         each(
-                running,
+                killed,
                 container -> dockerEngine
                         .client()
                         .waitContainerCmd(container.getId())
                         .start()
                         .awaitStatusCode(NOTICES.toSeconds(), TimeUnit.SECONDS));
-        return skew;
     }
 
     @Override
@@ -210,7 +229,8 @@ final class DockerMachines implements Machines {
         return line.get("state").asString().equals("up");
     }
 
-    private List<Container> workers(Collection<String> nodes) {
+    /** The containers of these nodes; refuses the control plane. */
+    List<Container> workers(Collection<String> nodes) {
         if (nodes.isEmpty()) {
             throw new Problem("no node was specified", "Specify at least one worker node of the testbed.");
         }

@@ -93,6 +93,7 @@ public final class DockerProvider implements Provider {
         var nodes = new VerifiedNodes(dockerEngine, testbed, topology, identity);
         var netops = netops(testbed, nodes);
         var host = dockerEngine.address().host();
+        var machines = new DockerMachines(dockerEngine, testbed, topology, nodes, netops);
         return new DockerTestbed(
                 distribution.name(),
                 testbed,
@@ -108,12 +109,13 @@ public final class DockerProvider implements Provider {
                         host + ":" + topology.apiPort(),
                         connect,
                         kubeconfig(testbed)),
-                new DockerMachines(dockerEngine, testbed, topology, nodes, netops),
+                machines,
                 new NodePodProcesses(netops),
                 new NodeTraffic(netops),
                 new NodeProber(netops),
                 new NodeStrain(netops),
                 new PodVolumes(netops),
+                new NodeDisks(netops, machines, time),
                 new ContainerResidue(dockerEngine, testbed, nodes, netops),
                 netops,
                 new RegistryMirror(dockerEngine, testbed, time),

@@ -2,6 +2,7 @@ package aeterna.chaos.cluster.docker;
 
 import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.CpuWaitListener;
+import aeterna.chaos.cluster.Disks;
 import aeterna.chaos.cluster.Machines;
 import aeterna.chaos.cluster.NodeResidue;
 import aeterna.chaos.cluster.PodProcesses;
@@ -40,6 +41,7 @@ record DockerTestbed(
         Prober prober,
         Strain strain,
         Volumes volumes,
+        Disks disks,
         NodeResidue nodeResidue,
         Netops netops,
         RegistryMirror registry,

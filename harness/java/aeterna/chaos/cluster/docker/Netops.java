@@ -142,19 +142,33 @@ final class Netops implements AutoCloseable {
                 .getId();
     }
 
-    /** Thaws the frozen ones of these containers, by the helper among them if there is one: a frozen container cannot be killed. */
+    /**
+     * Thaws these containers and their volumes, by the helper among them if there is one. Neither a frozen container nor a process that
+     * waits for a stalled volume can be killed.
+     */
     static void thaw(DockerEngine dockerEngine, List<Container> containers) {
         var running = containers.stream()
                 .filter(container -> container.getState().equals("running"))
                 .toList();
-        var pids = running.stream()
+        var nodes = containers.stream()
                 .filter(container -> container.getLabels().containsKey(Labels.NODE))
+                .toList();
+        var pids = nodes.stream()
+                .filter(running::contains)
                 .map(container ->
                         dockerEngine.inspect(container.getId()).getState().getPidLong());
-        var command = Stream.concat(
-                        Stream.of(PROGRAM, "power", "thaw"),
-                        pids.flatMap(pid -> Stream.of("--container-pid", "" + pid)))
-                .toArray(String[]::new);
+        runInHelper(
+                dockerEngine,
+                running,
+                Stream.concat(Stream.of("stall", "end"), named(nodes.stream().map(Container::getId))));
+        runInHelper(
+                dockerEngine,
+                running,
+                Stream.concat(Stream.of("power", "thaw"), pids.flatMap(pid -> Stream.of("--container-pid", "" + pid))));
+    }
+
+    private static void runInHelper(DockerEngine dockerEngine, List<Container> running, Stream<String> arguments) {
+        var command = Stream.concat(Stream.of(PROGRAM), arguments).toArray(String[]::new);
         running.stream()
                 .filter(container ->
                         Labels.RESIDENT.equals(container.getLabels().get(Labels.ROLE)))

@@ -66,6 +66,9 @@ public final class CombinedWitness implements Witness {
             }
         }
         var what = String.join("; ", words);
+        if (extent.contains(Extent.DISPROVED)) {
+            return new Observation(Extent.DISPROVED, what);
+        }
         if (extent.contains(Extent.ELSEWHERE)) {
             return new Observation(Extent.ELSEWHERE, what);
         }

@@ -30,7 +30,11 @@ public final class TargetResolver {
      * @throws Problem when there are none, or one of them is the control plane or not whole
      */
     public static NavigableSet<String> nodes(Testbed testbed, Target target, RandomGenerator chance) {
-        var blastRadius = target.resolve(chance);
+        return nodes(testbed, target, target.resolve(chance));
+    }
+
+    /** The same for a target that is already resolved. */
+    public static NavigableSet<String> nodes(Testbed testbed, Target target, BlastRadius blastRadius) {
         var nodes = new TreeSet<>(blastRadius.nodes());
         for (var zone : blastRadius.zones()) {
             nodesIn(testbed, zone).forEach(node -> nodes.add(node.name()));

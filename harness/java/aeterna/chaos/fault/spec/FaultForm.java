@@ -12,6 +12,8 @@ public enum FaultForm {
     NODES,
     /** A zone by name, or the zones of pods. */
     ZONES,
+    /** Pods, a node or a zone by name, or the nodes or zones of pods. */
+    ANY_TARGET,
     /** The leader of a group. */
     LEADER,
     /** All pods of a group. */

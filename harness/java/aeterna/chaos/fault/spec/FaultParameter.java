@@ -39,8 +39,8 @@ public enum FaultParameter {
         return Optional.of(usual).filter(text -> !text.isEmpty());
     }
 
-    /** Whether a fault that takes the parameter needs a value. */
-    public boolean required() {
+    /** Whether a fault that takes the parameter needs a value, unless its type says otherwise. */
+    boolean required() {
         return this == CONTAINER || this == PROCESS || this == PATH;
     }
 

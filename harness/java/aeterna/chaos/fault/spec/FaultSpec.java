@@ -73,6 +73,8 @@ public record FaultSpec(
         if (type.form().twoSided()) {
             entries.add("from: " + targets.get(0).asSide());
             entries.add("to: " + targets.get(1).asSide());
+        } else if (type.form() == FaultForm.ANY_TARGET) {
+            entries.add(targets.get(0).withLevel(false));
         } else {
             targets.forEach(target -> entries.add(target.entries(type.form().whole())));
         }

@@ -29,6 +29,7 @@ public enum FaultType {
     FREEZE_PROCESS(FaultForm.PODS, PROCESS),
     DNS_LOSS(FaultForm.PODS),
     FILL_VOLUME(FaultForm.PODS, PATH),
+    STALL_DISK(FaultForm.PODS, PATH),
     LOSE_VOLUME(FaultForm.PODS),
     ISOLATE_POD(FaultForm.PODS),
     POD_LATENCY(FaultForm.PODS),
@@ -47,6 +48,7 @@ public enum FaultType {
     FREEZE_ZONE(FaultForm.ZONES),
     PAUSE_ZONE(FaultForm.ZONES),
     ISOLATE_ZONE(FaultForm.ZONES),
+    POWER_CUT(FaultForm.ANY_TARGET),
     CONTROL_PLANE_OUTAGE(FaultForm.NONE),
     PARTITION(FaultForm.SIDES),
     PARTITION_ONE_WAY(FaultForm.SIDES),
@@ -86,6 +88,11 @@ public enum FaultType {
     /** The parameters that it takes. */
     public List<FaultParameter> parameters() {
         return parameters;
+    }
+
+    /** Whether a stack file must give that parameter a value. */
+    public boolean requires(FaultParameter parameter) {
+        return parameter.required() && this != STALL_DISK;
     }
 
     /** The key in a stack file, such as {@code freeze-zone}. */

@@ -105,8 +105,13 @@ public record TargetSpec(TargetRole role, String name, Optional<String> namespac
 
     /** The value of {@code from} or {@code to}. */
     String asSide() {
-        var pods = "{" + entries(true) + "}";
-        return level == TargetLevel.POD || role.isPlace() ? pods : "{" + level + "Of: " + pods + "}";
+        return "{" + withLevel(true) + "}";
+    }
+
+    /** The entries where no fault type implies the level. */
+    String withLevel(boolean allByDefault) {
+        var pods = entries(allByDefault);
+        return level == TargetLevel.POD || role.isPlace() ? pods : level + "Of: {" + pods + "}";
     }
 
     static String scalar(String text) {

@@ -20,10 +20,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The faults that run only by name, and only on a testbed: killing a pod of a DaemonSet or a custom resource, and rolling out a StatefulSet
- * or a DaemonSet.
+ * The faults that run only by name, and only on a testbed: killing a pod of a DaemonSet or a custom resource, rolling out a StatefulSet or
+ * a DaemonSet, and the storage faults of a StatefulSet or a custom resource.
  */
 record ByNameFaults(boolean existingCluster) {
+    static final List<FaultKind> STORAGE = List.of(FaultKind.POWER_CUT, FaultKind.STALL_DISK);
+
     private static final List<FaultKind> KILLS = List.of(FaultKind.KILL_POD_ABRUPTLY, FaultKind.KILL_POD_GRACEFULLY);
 
     /** A Deployment or StatefulSet keeps its name if another owner has the same one. */
@@ -37,6 +39,10 @@ record ByNameFaults(boolean existingCluster) {
                 .distinct()
                 .filter(name -> !workloads.deployments().contains(name))
                 .forEach(name -> faults.add(at("roll-out", name, aims -> FaultKind.rollOut(aims.pod()))));
+        Stream.concat(workloads.statefulSets().stream(), workloads.customResources().stream())
+                .distinct()
+                .filter(name -> !workloads.deployments().contains(name))
+                .forEach(name -> STORAGE.forEach(kind -> faults.add(at(kind.toString(), name, kind::on))));
         return faults;
     }
 
@@ -66,7 +72,8 @@ record ByNameFaults(boolean existingCluster) {
         if (pods.isEmpty()) {
             throw new Problem(
                     "cannot run " + fault.name() + ": " + owner + " owns no pod in the namespace " + stack.namespace(),
-                    "Check that its pods are running, or select them by label under 'experiments' (docs/experiments.md).");
+                    "Check that its pods are running, or select them by label under 'experiments'"
+                            + " (docs/experiments.md).");
         }
         var checks = TargetHealth.of(stack, pods);
         return new AimedFault(

@@ -73,7 +73,7 @@ public final class OwnFaults implements StackFaults {
 
     @Override
     public Set<FaultKind.Aim> targets(Topology topology) {
-        var targets = EnumSet.of(FaultKind.Aim.POD, FaultKind.Aim.NODE, FaultKind.Aim.ZONE);
+        var targets = EnumSet.of(FaultKind.Aim.POD, FaultKind.Aim.STATEFUL_POD, FaultKind.Aim.NODE, FaultKind.Aim.ZONE);
         // In an existing cluster, latency and packet loss are aimed at pods, whatever its zones are.
         if (topology.zones().size() > 1 || existingCluster) {
             targets.add(FaultKind.Aim.SECOND_ZONE);
@@ -192,6 +192,7 @@ public final class OwnFaults implements StackFaults {
         for (var kind : FaultKind.values()) {
             if (DEFAULT_PER_STACK.contains(kind)
                     || DEFAULT_PER_WORKLOAD.contains(kind)
+                    || ByNameFaults.STORAGE.contains(kind)
                     || !targets.containsAll(kind.aims())) {
                 continue;
             }

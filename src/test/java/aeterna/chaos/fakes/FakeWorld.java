@@ -64,6 +64,7 @@ public class FakeWorld extends QuietCluster implements Prober, Volumes {
 
     public Consumer<Op> sink = op -> {};
     public int subscriptions;
+    public final FakeDisks disks = new FakeDisks(this);
 
     final Map<String, Power> power = new TreeMap<>();
     final Set<String> cutOff = new TreeSet<>();
@@ -121,13 +122,13 @@ public class FakeWorld extends QuietCluster implements Prober, Volumes {
     /** Everything that a fault can change, in words: equal words mean an equal world. */
     public String state() {
         return "power " + power + ", cut off " + cutOff + ", cordoned " + cordoned + ", " + processes + ", " + network
-                + ", " + strain + ", filled " + filled;
+                + ", " + strain + ", filled " + filled + ", " + disks;
     }
 
     /** Ends all damage behind everybody's back. */
     public void endEarly() {
         power.replaceAll((node, was) -> Power.ON);
-        List.of(cutOff, cordoned, filled).forEach(Collection::clear);
+        List.of(cutOff, cordoned, filled, disks.stalled).forEach(Collection::clear);
         processes.thawAll();
         network.endAll();
         strain.endAll();

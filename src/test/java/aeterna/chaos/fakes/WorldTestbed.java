@@ -1,6 +1,7 @@
 package aeterna.chaos.fakes;
 
 import aeterna.chaos.cluster.Cluster;
+import aeterna.chaos.cluster.Disks;
 import aeterna.chaos.cluster.Machines;
 import aeterna.chaos.cluster.NodeResidue;
 import aeterna.chaos.cluster.PodProcesses;
@@ -70,6 +71,11 @@ record WorldTestbed(FakeWorld world) implements Testbed {
     @Override
     public Volumes volumes() {
         return world;
+    }
+
+    @Override
+    public Disks disks() {
+        return world.disks;
     }
 
     @Override

@@ -56,6 +56,7 @@ class ExperimentsSectionTest {
                 switch (type.form()) {
                     case NONE -> "";
                     case PODS, NODES, ZONES -> "label: 'app=web, tier=front', pick: majority, namespace: other";
+                    case ANY_TARGET -> "zoneOf: {workload: web, pick: all}";
                     case WORKLOAD -> "workload: web";
                     case LEADER -> "leader: db";
                     case GROUP -> "members: db";
@@ -70,7 +71,7 @@ class ExperimentsSectionTest {
                                 + kill + "}]";
                 };
         var parameters = type.parameters().stream()
-                .flatMap(parameter -> (parameter.required() ? Optional.of("/x") : parameter.usual())
+                .flatMap(parameter -> (type.requires(parameter) ? Optional.of("/x") : parameter.usual())
                         .map(value -> ", " + parameter + ": " + value).stream())
                 .collect(Collectors.joining());
         return "{" + type + ": {" + target + parameters + "}}";

@@ -40,6 +40,7 @@ class DockerTestbedTest {
                 null,
                 null,
                 null,
+                null,
                 null);
         var expectations = Expectations.read(Path.of("scenarios/expected.yaml"));
 

@@ -1,0 +1,80 @@
+package aeterna.chaos.cluster;
+
+import aeterna.chaos.model.Disk;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Power cuts and stalls of the volumes that the harness created. Thread-safe.
+ *
+ * <p>An implementation acts only on a file system that it has proven to be such a volume, and throws a
+ * {@link aeterna.chaos.model.Problem} for any other.
+ */
+public interface Disks {
+    /** The volumes of running nodes, and where their pods can keep data. */
+    DiskLayout layout(Collection<String> nodes);
+
+    /**
+     * Freezes the nodes at once, drops the unsynced writes of all their volumes, and powers the nodes off. Leaves a canary on each volume.
+     * After an interruption, {@link Machines#thaw} and then {@link Machines#powerOn} restore the nodes.
+     */
+    CutDisks cutPower(Collection<String> nodes);
+
+    /** Waits until the nodes have mounted their volumes, then reads and removes the canaries. Finding none is fine. */
+    void collectCanaries(Collection<String> nodes);
+
+    /** What this process collected since it last cut the power of the volume's node; empty until then. */
+    Optional<Canary> canary(Disk disk);
+
+    /** Blocks all writes to the volume until it is resumed or its node is powered off. */
+    void stall(Disk disk);
+
+    /** Ends a stall, whatever has become of the volume's pod and node. A volume that is not stalled or is gone is fine. */
+    void resume(Disk disk);
+
+    /** Tries a write on every volume of every running node, and tells whether it blocks. */
+    Map<Disk, Boolean> blockedWrites();
+
+    /** The volumes of some nodes, and the writable mounts of their pods that outlast a reboot. */
+    record DiskLayout(List<Disk> disks, List<DataMount> mounts) {
+        public DiskLayout {
+            disks = List.copyOf(disks);
+            mounts = List.copyOf(mounts);
+        }
+
+        /** The mounts of one pod. */
+        public List<DataMount> of(PodStatus pod) {
+            return mounts.stream()
+                    .filter(mount -> mount.podUid().equals(pod.uid()))
+                    .toList();
+        }
+    }
+
+    /** @param disk empty for a mount of the node's own disk, such as an emptyDir or a hostPath */
+    record DataMount(String podUid, String path, Optional<Disk> disk) {}
+
+    /**
+     * The result of a power cut.
+     *
+     * @param skew the time between the first and the last node
+     * @param shutDown the volumes that refused requests afterwards
+     */
+    record CutDisks(Duration skew, List<Disk> shutDown) {
+        public CutDisks {
+            shutDown = List.copyOf(shutDown);
+        }
+    }
+
+    /** The value that a volume has kept of a canary that was synced once, and then overwritten without a sync. */
+    enum Canary {
+        /** The first value: the power cut worked. */
+        SYNCED,
+        /** The second value: unsynced writes survived. */
+        UNSYNCED,
+        /** Neither: a synced write was lost. */
+        MISSING
+    }
+}

@@ -1,0 +1,116 @@
+package aeterna.chaos.fault;
+
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
+import aeterna.chaos.cluster.Disks.DataMount;
+import aeterna.chaos.cluster.Disks.DiskLayout;
+import aeterna.chaos.cluster.PodStatus;
+import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.fault.parts.NodeFault;
+import aeterna.chaos.fault.parts.PodsGoneWitness;
+import aeterna.chaos.fault.parts.PowerCutWitness;
+import aeterna.chaos.fault.parts.PreparedAct;
+import aeterna.chaos.fault.parts.PreparedFault;
+import aeterna.chaos.fault.parts.TargetResolver;
+import aeterna.chaos.model.Capability;
+import aeterna.chaos.model.FailureMode;
+import aeterna.chaos.model.Floor;
+import aeterna.chaos.model.Injected;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Target;
+import aeterna.chaos.model.Undo;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import org.apiguardian.api.API;
+
+/**
+ * Cuts the power of nodes at once: their PersistentVolumes lose every write that was not synced. Rollback powers the nodes on. Other
+ * storage, such as an emptyDir or a hostPath, keeps its unsynced writes. The run is not applicable if the nodes have no volume, or if a
+ * target pod has none.
+ */
+@API(status = STABLE)
+public final class PowerCut implements HeldFault {
+    private static final String ONLY_CLAIMS =
+            "A power cut drops unsynced writes only on PersistentVolumeClaims of the testbed's"
+                    + " StorageClass. Keep the data on one, or use power-off-node, which does not test durability.";
+
+    private final Target target;
+
+    private PowerCut(Target target) {
+        this.target = target;
+    }
+
+    /** Cuts the power of the target node, all nodes of the target zone, or the nodes of the target pods. */
+    public static PowerCut of(Target target) {
+        return new PowerCut(target);
+    }
+
+    @Override
+    @API(status = INTERNAL)
+    public Set<Capability> requires() {
+        return Set.of(Capability.MACHINE_POWER, Capability.POD_PROCESSES, Capability.VOLUMES);
+    }
+
+    @Override
+    @API(status = INTERNAL)
+    public Optional<Floor> floor() {
+        return target.floor(FailureMode.SILENT);
+    }
+
+    @Override
+    @API(status = INTERNAL)
+    public PreparedFault prepare(Testbed testbed, RandomGenerator chance) {
+        var aimed = target.resolve(chance);
+        var nodes = TargetResolver.nodes(testbed, target, aimed);
+        var layout = testbed.disks().layout(nodes);
+        var pods = testbed.cluster().pods();
+        if (!aimed.pods().isEmpty()) {
+            PodsGoneWitness.victims(aimed.pods(), pods, target).forEach(pod -> demandVolume(pod, layout));
+        }
+        if (layout.disks().isEmpty()) {
+            throw new Problem(
+                    "not applicable: there is no volume on " + String.join(", ", nodes) + ", so no write could be lost",
+                    ONLY_CLAIMS);
+        }
+        var witness = new PowerCutWitness(testbed.disks(), layout.disks(), spared(pods, layout));
+        var off = NodeFault.aim(this, testbed, nodes, new Undo.PowerOn(nodes), witness::cutPower, PowerOffNode::off);
+        // Taken from last to first. The nodes are frozen during the injection, and stay so if it is interrupted.
+        var undo = List.of(new Undo.CollectCanaries(nodes), new Undo.PowerOn(nodes), (Undo) new Undo.Thaw(nodes));
+        return new PreparedAct(
+                new Injected(off.planned().hit(), undo),
+                () -> witness.with(off.witness().look()),
+                (PreparedAct.TimedAct) off::inject);
+    }
+
+    private static void demandVolume(PodStatus pod, DiskLayout layout) {
+        var mounts = layout.of(pod);
+        if (mounts.stream().allMatch(mount -> mount.disk().isEmpty())) {
+            var paths = mounts.stream().map(DataMount::path).toList();
+            throw new Problem(
+                    "not applicable: " + pod.id() + " writes to no volume that a power cut affects"
+                            + (paths.isEmpty()
+                                    ? ""
+                                    : "; unsynced writes to " + String.join(", ", paths) + " would survive"),
+                    ONLY_CLAIMS);
+        }
+    }
+
+    /** The mounts whose unsynced writes survive. Kubernetes' own pods keep no data of the stack. */
+    private static List<String> spared(List<PodStatus> pods, DiskLayout layout) {
+        return pods.stream()
+                .filter(pod -> !pod.namespace().equals("kube-system"))
+                .flatMap(pod -> layout.of(pod).stream()
+                        .filter(mount -> mount.disk().isEmpty())
+                        .map(mount -> pod.id() + ":" + mount.path()))
+                .sorted()
+                .toList();
+    }
+
+    @Override
+    public String toString() {
+        return "cut the power of " + target + " (PersistentVolumes lose unsynced writes; emptyDir and hostPath do not)";
+    }
+}
