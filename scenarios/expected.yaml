@@ -15,6 +15,21 @@ EveryFault.fill-volume:
     any: "NOT APPLICABLE (not-applicable): volumes are directories on the node's disk, so filling one would fill the host's disk"
     k3s-offline: HELD
     kind-offline: HELD
+EveryFault.stall-disk:
+  any:
+    any: "NOT APPLICABLE (not-applicable): volumes are directories on the node's disk, so stalling one would stall the host's disk"
+    k3s-offline: HELD
+    kind-offline: HELD
+EveryFault.power-cut:
+  any:
+    any: "NOT APPLICABLE (not-applicable): volumes are directories on the node's disk, so a power cut would shut down the host's disk"
+    k3s-offline: HELD
+    kind-offline: HELD
+PowerCutScenario:
+  any:
+    any: "NOT APPLICABLE (not-applicable): volumes are directories on the node's disk, so a power cut would shut down the host's disk"
+    k3s-offline: HELD
+    kind-offline: HELD
 DiskFullScenario:
   any:
     any: "NOT APPLICABLE (not-applicable): volumes are directories on the node's disk, so filling one would fill the host's disk"

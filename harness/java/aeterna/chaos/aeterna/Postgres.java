@@ -248,6 +248,11 @@ public class Postgres
         return led.followers("the PostgreSQL standbys", cloudNativePg::standbyFloor);
     }
 
+    /** The primary and all Ready standbys. */
+    public Target instances() {
+        return pods.every("the PostgreSQL instances", failureMode -> Optional.empty());
+    }
+
     /** A random Ready standby. */
     public Target anyStandby() {
         return led.anyFollower("a PostgreSQL standby", cloudNativePg::standbyFloor);

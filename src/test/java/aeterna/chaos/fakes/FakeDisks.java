@@ -50,7 +50,7 @@ public final class FakeDisks implements Disks {
     public DiskLayout layout(Collection<String> nodes) {
         var mounts = new ArrayList<>(otherMounts);
         world.pods().stream()
-                .filter(pod -> nodes.contains(pod.node()) && pod.owner().startsWith("StatefulSet/"))
+                .filter(pod -> nodes.contains(pod.node()) && pod.owner().matches("(StatefulSet|Cluster)/.*"))
                 .forEach(pod -> mounts.add(new DataMount(
                         pod.uid(), "/data", on(List.of(pod.node())).stream().findFirst())));
         return new DiskLayout(on(nodes), mounts);

@@ -149,6 +149,19 @@ class ScenarioMutantsTest {
                             s -> s.sees(
                                     -1,
                                     at -> new Entry.RoleChanged(at, "qdrant", "db-1", "leader", "", Duration.ZERO)))),
+            // Without fsync: the last commits before the cut are gone, or the old primary's files are inconsistent.
+            Map.entry(
+                    "everyCommitSurvivesWhenAllInstancesLosePower",
+                    new Planted(
+                            "noDataLoss",
+                            s -> s.store().hangs(untilRemoval()),
+                            s -> s.store().stores(0, between(-3, 0)))),
+            Map.entry(
+                    "PowerCut",
+                    new Planted(
+                            "redundancyTime",
+                            s -> s.store().refuses(between(0, 10)).promoted(after(10)),
+                            s -> s.unhealthy(after(0)))),
             Map.entry("QdrantQuorumLoss", ACKNOWLEDGES_ALONE),
             Map.entry("isServedThroughout", NOTICED),
             Map.entry(

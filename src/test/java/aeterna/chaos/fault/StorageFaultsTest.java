@@ -1,0 +1,163 @@
+package aeterna.chaos.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import aeterna.chaos.cluster.Disks.Canary;
+import aeterna.chaos.cluster.Disks.DataMount;
+import aeterna.chaos.fakes.FakeTime;
+import aeterna.chaos.fakes.FakeWorld;
+import aeterna.chaos.fakes.Rig;
+import aeterna.chaos.fault.parts.PreparedFault;
+import aeterna.chaos.journal.Healer;
+import aeterna.chaos.journal.Journal;
+import aeterna.chaos.model.BlastRadius;
+import aeterna.chaos.model.Disk;
+import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.Observation.Extent;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.Target;
+import aeterna.chaos.model.Undo;
+import aeterna.chaos.model.Verdict;
+import aeterna.chaos.run.Result;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What power cuts and stalls must prove or refuse, beyond the contract of all faults. */
+class StorageFaultsTest {
+    @TempDir
+    Path folder;
+
+    private final FakeWorld world = new FakeWorld();
+    private final Targets targets = Targets.on(world.testbed());
+
+    private static Target pods(String... names) {
+        return chance ->
+                BlastRadius.of(Stream.of(names).map(name -> "aeterna/" + name).toList(), List.of(), List.of());
+    }
+
+    private Result run(HeldFault fault) {
+        var rig = new Rig(folder);
+        return rig.runner(world.testbed()).run(rig.experiment().inject(fault.holdFor(Duration.ofSeconds(5))));
+    }
+
+    private PreparedFault prepare(Fault fault) {
+        return fault.prepare(world.testbed(), new Random(7));
+    }
+
+    private void mount(String pod, String path, Optional<Disk> disk) {
+        world.disks.otherMounts.add(
+                new DataMount(world.parts("aeterna", pod).orElseThrow().uid(), path, disk));
+    }
+
+    private static void assertVoid(Result result, Reason reason, String because) {
+        assertThat(result.verdict()).as(result.because()).isEqualTo(Verdict.VOID);
+        assertThat(result.history().first(Entry.Voided.class).orElseThrow().reason())
+                .isEqualTo(reason);
+        assertThat(result.because()).contains(because);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "UNSYNCED, the unsynced canary survived on data on node-3",
+        "MISSING, the synced canary is missing on data on node-3"
+    })
+    void oneWrongCanaryMakesAPowerCutVoid(Canary kept, String because) {
+        world.disks.keeps.put("node-3", kept);
+        var cut = PowerCut.of(pods("app-1", "app-3"));
+
+        assertVoid(run(cut), Reason.FAULT_MISSED, because);
+        assertVoid(run(Together.of(FreezePod.of(pods("app-5")), cut)), Reason.FAULT_MISSED, because);
+    }
+
+    @Test
+    void aPowerOffThatMissesAVolumeIsNoPowerCut() {
+        world.disks.missed.add("node-2");
+
+        assertVoid(run(PowerCut.of(targets.zone("zone-a"))), Reason.FAULT_MISSED, "not shut down: data on node-2");
+    }
+
+    @Test
+    void aPowerCutIsNotOverUntilItsCanariesAreRead() throws Exception {
+        var cut = prepare(PowerCut.of(pods("app-1")));
+        cut.inject(new FakeTime());
+
+        world.machines().powerOn(List.of("node-1"));
+        assertThat(cut.witness().look().seen()).isEqualTo(Extent.PARTLY);
+
+        world.disks.collectCanaries(List.of("node-1"));
+        assertThat(cut.witness().look().seen()).isEqualTo(Extent.NOTHING);
+    }
+
+    @Test
+    void aPowerCutWithoutAVolumeIsNotApplicable() {
+        world.disks.withoutVolume.add("node-1");
+
+        assertVoid(run(PowerCut.of(targets.node("node-1"))), Reason.NOT_APPLICABLE, "there is no volume on node-1");
+        assertVoid(run(PowerCut.of(pods("app-1", "app-3"))), Reason.NOT_APPLICABLE, "writes to /data would survive");
+    }
+
+    @Test
+    void theWitnessNamesTheStorageThatAPowerCutSpares() throws Exception {
+        world.disks.withoutVolume.add("node-1");
+        mount("app-2", "/scratch", Optional.empty());
+        var cut = prepare(PowerCut.of(targets.zone("zone-a")));
+
+        cut.inject(new FakeTime());
+
+        assertThat(cut.witness().look().seen()).isEqualTo(Extent.LANDED);
+        assertThat(cut.witness().look().what()).endsWith("mounts: aeterna/app-1:/data, aeterna/app-2:/scratch");
+    }
+
+    @Test
+    void anotherProcessRollsBackAPowerCutThatEndedAfterTheFreeze() {
+        var before = world.state();
+        var file = folder.resolve("journal.jsonl");
+        var undo = Stream.of(PowerCut.of(pods("app-1", "app-3")), StallDisk.of(pods("app-5")))
+                .flatMap(fault -> prepare(fault).planned().undo().stream())
+                .toList();
+        new Journal(file, new FakeTime()).announce("fake", "storage faults", undo);
+        world.disks.stall(new Disk("node-5", "data"));
+        world.machines().freeze(List.of("node-1", "node-3"));
+        world.disks.cutPower(List.of("node-1"));
+
+        new Journal(file, new FakeTime()).heal("fake", Healer.through(world.testbed()));
+
+        assertThat(world.state()).isEqualTo(before);
+    }
+
+    @Test
+    void aStallNeedsAPathOnlyToChooseAmongVolumes() {
+        var log = new Disk("node-1", "log");
+        mount("app-1", "/log", Optional.of(log));
+        mount("app-1", "/scratch", Optional.empty());
+
+        assertThat(prepare(StallDisk.of(pods("app-1"), "/log/")).planned().undo())
+                .containsExactly(new Undo.ResumeDisk(log));
+        for (var unclear : List.of(StallDisk.of(pods("app-1")), StallDisk.of(pods("app-1"), "/scratch"))) {
+            assertThatThrownBy(() -> prepare(unclear))
+                    .isInstanceOfSatisfying(
+                            Problem.class,
+                            refused -> assertThat(refused.remedy()).contains("/data, /log."));
+        }
+    }
+
+    @Test
+    void aStallEndsWithItsNode() throws Exception {
+        var stall = prepare(StallDisk.of(pods("app-1")));
+        stall.inject(new FakeTime());
+
+        world.disks.cutPower(List.of("node-1"));
+
+        assertThat(stall.witness().look().seen()).isEqualTo(Extent.REMEDIED);
+    }
+}
