@@ -548,10 +548,13 @@
                         <include>aeterna/chaos/time/Clock.java</include>
                         <include>aeterna/chaos/time/Timekeeper.java</include>
                         <include>aeterna/chaos/workload/AckedWrites.java</include>
+                        <include>aeterna/chaos/workload/CasRegister.java</include>
                         <include>aeterna/chaos/workload/Clients.java</include>
+                        <include>aeterna/chaos/workload/InstanceReads.java</include>
                         <include>aeterna/chaos/workload/Meanwhile.java</include>
                         <include>aeterna/chaos/workload/Reads.java</include>
                         <include>aeterna/chaos/workload/RestoredWrites.java</include>
+                        <include>aeterna/chaos/cluster/StoreInstances.java</include>
                         <include>aeterna/chaos/workload/Workload.java</include>
                     </sourceFileIncludes>
                 </configuration>

@@ -3,6 +3,7 @@ package aeterna.chaos.aeterna;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
+import aeterna.chaos.cluster.StoreInstances;
 import aeterna.chaos.model.Observer;
 import aeterna.chaos.observe.AlertWatch;
 import aeterna.chaos.observe.ZoneClients;
@@ -88,6 +89,16 @@ public class AeternaStack extends ComponentStack {
     /** The database. */
     public Postgres postgres() {
         return component(Postgres.class);
+    }
+
+    /** The pods of the database, for reads from every instance. */
+    public StoreInstances postgresInstances() {
+        return new StoreInstances(settings().testbed(), NAMESPACE, StoreInstances.labelled(Postgres.LABELS), 5432);
+    }
+
+    /** The pods of the cache, for reads from every instance. */
+    public StoreInstances cacheInstances() {
+        return new StoreInstances(settings().testbed(), NAMESPACE, StoreInstances.labelled(Cache.LABELS), 6379);
     }
 
     /** The connection pooler in front of the database. */

@@ -55,6 +55,8 @@ public class Cache
     public static final String ID = "cache";
 
     private static final String NAME = "aeterna-dragonfly";
+
+    static final Map<String, String> LABELS = Map.of("app", NAME);
     /** The name of the substitute operator's Deployment. */
     public static final String OPERATOR = "aeterna-dragonfly-operator";
 
@@ -112,7 +114,7 @@ public class Cache
         this.cluster = cluster;
         this.namespace = namespace;
         this.entrance = entrance;
-        pods = new Selection(cluster, namespace, Map.of("app", NAME));
+        pods = new Selection(cluster, namespace, LABELS);
         led = new LedPods(pods, "replica of the cache", this::leader);
     }
 

@@ -83,6 +83,24 @@ public class CacheEndpoint implements OwnEndpoint {
         timeout = Timeouts.question(deadline);
     }
 
+    private CacheEndpoint(CacheEndpoint other, String address) {
+        name = other.name;
+        this.address = HostAndPort.from(address);
+        login = other.login;
+        timeout = other.timeout;
+        tls = other.tls;
+    }
+
+    /** An endpoint with the same settings at another host and port. */
+    CacheEndpoint at(String other) {
+        return new CacheEndpoint(this, other);
+    }
+
+    @Override
+    public Optional<RegisterStore> registers() {
+        return Optional.of(new RedisRegisters(this));
+    }
+
     @Override
     public Duration timeout() {
         return timeout;
@@ -204,7 +222,7 @@ public class CacheEndpoint implements OwnEndpoint {
         return connect(silence, Timeouts.CONNECT);
     }
 
-    private Connection connect(Duration silence, Duration connect) {
+    Connection connect(Duration silence, Duration connect) {
         var settings = DefaultJedisClientConfig.builder()
                 // Nothing is negotiated and no client name is set: connecting takes no request but the login.
                 .serverDefaultProtocol()
@@ -239,7 +257,13 @@ public class CacheEndpoint implements OwnEndpoint {
         }
     }
 
-    private static String said(Exception failed) {
+    /** What an error reply means for the command. */
+    static Reply refused(JedisDataException refused) {
+        var error = said(refused);
+        return NOT_RUN.matcher(error).lookingAt() ? Reply.fail(error) : Reply.unknown(error);
+    }
+
+    static String said(Exception failed) {
         var cause = failed.getCause() == null ? "" : " (" + failed.getCause().getMessage() + ")";
         return failed.getMessage() + cause;
     }
@@ -287,8 +311,7 @@ public class CacheEndpoint implements OwnEndpoint {
                 return reply;
             } catch (JedisDataException refused) {
                 discard(cache);
-                var error = said(refused);
-                return NOT_RUN.matcher(error).lookingAt() ? Reply.fail(error) : Reply.unknown(error);
+                return refused(refused);
             } catch (JedisException broken) {
                 discard(cache);
                 return Reply.unknown(said(broken));

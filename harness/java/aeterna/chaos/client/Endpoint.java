@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import aeterna.chaos.model.Op;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.apiguardian.api.API;
 
@@ -45,6 +46,12 @@ public interface Endpoint extends Entrance {
     @API(status = INTERNAL)
     default EndpointTraits traits() {
         return EndpointTraits.DEFAULT;
+    }
+
+    /** Its keys for the consistency checks; empty if the protocol has none. */
+    @API(status = INTERNAL)
+    default Optional<RegisterStore> registers() {
+        return Optional.empty();
     }
 
     /** Sends one read-only request over a new connection, to check that the endpoint is reachable. */

@@ -73,6 +73,20 @@ public class SqlEndpoint implements OwnEndpoint {
         timeout = Timeouts.question(deadline);
     }
 
+    private SqlEndpoint(SqlEndpoint other, String address) {
+        name = other.name;
+        url = "jdbc:postgresql://" + address + "/" + other.login.database();
+        login = other.login;
+        writable = false;
+        timeout = other.timeout;
+        tls = other.tls;
+    }
+
+    /** A read-only endpoint with the same settings at another host and port. */
+    SqlEndpoint at(String address) {
+        return new SqlEndpoint(this, address);
+    }
+
     /** A read-only endpoint for standbys. It creates no table. */
     public static SqlEndpoint toStandbys(String name, String address, Login login) {
         return new SqlEndpoint(name, address, login, false, Timeouts.QUESTION);
@@ -106,6 +120,12 @@ public class SqlEndpoint implements OwnEndpoint {
         return new SqlSession(connection);
     }
 
+    @Override
+    @API(status = INTERNAL)
+    public Optional<RegisterStore> registers() {
+        return writable ? Optional.of(new SqlRegisters(this)) : Optional.empty();
+    }
+
     private void makeTable() throws SQLException {
         try (var database = connect(LISTING);
                 var statement = database.createStatement()) {
@@ -134,12 +154,12 @@ public class SqlEndpoint implements OwnEndpoint {
         }
     }
 
-    /** Drops the table of writes, so that it does not grow from run to run. */
+    /** Drops the tables of writes, so that they do not grow from run to run. */
     @Override
     public void deleteAll() throws SQLException {
         try (var database = connect(LISTING);
                 var statement = database.createStatement()) {
-            statement.execute("drop table if exists " + TABLE);
+            statement.execute("drop table if exists " + TABLE + ", " + SqlRegisters.TABLE);
         }
     }
 
@@ -172,7 +192,7 @@ public class SqlEndpoint implements OwnEndpoint {
         return String.valueOf(Math.max(1, time.plusMillis(999).toSeconds()));
     }
 
-    private Connection connect(Duration silence, Duration connect) throws SQLException {
+    Connection connect(Duration silence, Duration connect) throws SQLException {
         var settings = new Properties();
         settings.setProperty("user", login.user());
         settings.setProperty("password", login.password());
@@ -213,7 +233,7 @@ public class SqlEndpoint implements OwnEndpoint {
     }
 
     /** Success, unless PostgreSQL warns that the commit is on one disk alone. */
-    private static Reply acknowledged(Statement statement, String instance, int timeline) throws SQLException {
+    static Reply acknowledged(Statement statement, String instance, int timeline) throws SQLException {
         for (SQLWarning warning = statement.getWarnings(); warning != null; warning = warning.getNextWarning()) {
             if (Objects.requireNonNullElse(warning.getMessage(), "").contains("synchronous replication")) {
                 return Reply.unknown("committed, but confirmed by no standby: " + warning.getMessage());

@@ -13,6 +13,9 @@ public interface UserContainers {
     /** The program that starts a new container each time. */
     UserProgram program(ContainerRequest request);
 
+    /** The harness's own {@code netops relay}, which connects to pod addresses from the same place. */
+    UserProgram relay();
+
     /** The containers that exist, running or not, each as its id and image. Between experiments, a killed run has left them. */
     List<String> existing();
 

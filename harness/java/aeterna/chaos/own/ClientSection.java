@@ -38,7 +38,8 @@ final class ClientSection {
             "deadline",
             "latencyLimit",
             "expect",
-            "send");
+            "send",
+            InstancesSpec.KEY);
     static final Set<String> WRITE_KEYS = Set.of("post", "put", "to", "expect");
     static final Set<String> EXPECT_KEYS = Set.of("status", "body");
 
@@ -253,7 +254,8 @@ final class ClientSection {
         if (!value.text().matches("any|[1-9][0-9]{0,2}")) {
             throw value.problem(
                     "invalid value '" + value.text() + "' for 'mentions'",
-                    "Specify how often the response to 'read' contains one stored value, such as 2, or 'any' if that varies.");
+                    "Specify how often the response to 'read' contains one stored value, such as 2, or 'any' if that"
+                            + " varies.");
         }
         return value.text().equals("any") ? Write.ANY_MENTIONS : Integer.parseInt(value.text());
     }

@@ -16,7 +16,7 @@ import java.util.Set;
  * @param rate operations per second
  */
 record ContainerClientSpec(String name, ContainerSpec container, int rate, Duration deadline, Duration latencyLimit) {
-    static final Set<String> KEYS = ContainerSpec.keysAnd("rate", "deadline", "latencyLimit");
+    static final Set<String> KEYS = ContainerSpec.keysAnd("rate", "deadline", "latencyLimit", InstancesSpec.KEY);
 
     /** For all container clients together: what {@code ./chaos bench container-client} shows that the harness can record. */
     static final int MAX_RATE = 5000;

@@ -67,6 +67,9 @@ public record ExperimentSpec(
         if (existingClusterFault().isEmpty()) {
             return Optional.of("injects " + fault.type() + ", which needs a testbed");
         }
+        if (!objectives.consistency().clients().isEmpty()) {
+            return Optional.of("has promises about reads or linearizability, which need a testbed");
+        }
         var target = fault.targets().get(0);
         if (!target.namespace().orElse(namespace).equals(namespace)) {
             return Optional.of("targets another namespace than " + namespace + " in an existing cluster");

@@ -4,11 +4,13 @@ import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.EndpointSpec;
 import aeterna.chaos.client.EndpointTraits;
 import aeterna.chaos.client.OwnEndpoint;
+import aeterna.chaos.client.RegisterStore;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Problem;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,7 +57,8 @@ final class NodePortEndpoint implements OwnEndpoint {
                     .problem(
                             "the Service '" + client.service() + "' has internalTrafficPolicy: Local, and no pod on "
                                     + entryNode + ", where clients enter the testbed",
-                            "Run one of its pods on that node, or use a client of the application that calls this Service.");
+                            "Run one of its pods on that node, or use a client of the application that calls this"
+                                    + " Service.");
         }
         objects.cluster()
                 .apply(routing.nodePortService(client.name(), namespace, StackObjects.port(client, service), nodePort));
@@ -122,6 +125,11 @@ final class NodePortEndpoint implements OwnEndpoint {
                 Stream.concat(Stream.of(traits.caveat()), caveats.stream())
                         .filter(caveat -> !caveat.isEmpty())
                         .collect(Collectors.joining("; ")));
+    }
+
+    @Override
+    public Optional<RegisterStore> registers() {
+        return opened().registers();
     }
 
     @Override

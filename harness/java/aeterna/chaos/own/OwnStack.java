@@ -153,16 +153,26 @@ public final class OwnStack extends ComponentStack {
 
     /**
      * The workload of all clients in the stack file. They run in this process on a testbed, and in {@link #probes} in an existing cluster.
-     * It includes the file's container clients, background loads and checks.
+     * It includes the file's container clients, background loads and checks, and the workloads for its promises about reads and registers.
      */
     public Workload clients() {
-        return new UserWorkloads(
-                        file.userWork(),
-                        settings().testbed(),
-                        file.namespace(),
-                        replaced,
-                        settings().clock())
-                .with(component().clientSide().clients(), file.promises().nothingLost());
+        return clients(file.objectives());
+    }
+
+    /** The same for an experiment that has its own promises. */
+    @API(status = INTERNAL)
+    public Workload clients(ServiceObjectives objectives) {
+        var containers = new UserWorkloads(
+                file.userWork(),
+                settings().testbed(),
+                file.namespace(),
+                replaced,
+                settings().clock());
+        var clients = containers.with(
+                component().clientSide().clients(), file.promises().nothingLost());
+        return objectives.consistency().clients().isEmpty()
+                ? clients
+                : new ConsistencyWorkloads(clients, objectives.consistency(), file, this::endpoint, containers);
     }
 
     /** The checks that must pass while the clients run; otherwise the verdict is VOID. */

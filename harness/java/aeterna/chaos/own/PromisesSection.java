@@ -44,7 +44,11 @@ final class PromisesSection {
             "latency",
             "noDuplicateWrites",
             "noRefusedWriteStored",
-            "singleLeader");
+            "singleLeader",
+            ConsistencySection.STALE,
+            ConsistencySection.MONOTONIC,
+            ConsistencySection.SEEN,
+            ConsistencySection.LINEARIZABLE);
 
     /** The promises that only an experiment can make, because they depend on its fault. */
     static final Set<String> EXPERIMENT_KEYS = Set.of(AFTER_HEALING, LOSS_WINDOW);
@@ -58,6 +62,7 @@ final class PromisesSection {
     private final Predicate<String> invalid;
     private final List<ClientSpec> clients;
     private final UserWork userWork;
+    private final ConsistencySection consistency;
     private final JudgeSettings judging;
     private final Duration timeout;
     private final List<Promise> promises = new ArrayList<>();
@@ -73,7 +78,8 @@ final class PromisesSection {
                 false,
                 clients,
                 userWork,
-                invalid);
+                invalid,
+                new ConsistencySection(file, clients, userWork, invalid));
     }
 
     private PromisesSection(
@@ -82,7 +88,9 @@ final class PromisesSection {
             boolean ofExperiment,
             List<ClientSpec> clients,
             UserWork userWork,
-            Predicate<String> invalid) {
+            Predicate<String> invalid,
+            ConsistencySection consistency) {
+        this.consistency = consistency;
         this.section = section;
         this.observation = observation;
         this.ofExperiment = ofExperiment;
@@ -114,7 +122,8 @@ final class PromisesSection {
                 true,
                 clients,
                 userWork,
-                invalid);
+                invalid,
+                consistency);
     }
 
     /**
@@ -184,7 +193,13 @@ final class PromisesSection {
         safety(Promises.noDuplicateWrites(), written, NO_WRITER);
         safety(Promises.noRefusedWriteStored(), written, NO_WRITER);
         safety(Promises.atMostOneLeader(), led, "Add an entry under 'leaders'.");
-        return new ServiceObjectives(promises, waived, judging, timeout);
+        var checked = consistency.read(this::limit, promises::add);
+        return new ServiceObjectives(promises, waived, judging, timeout, checked);
+    }
+
+    /** The file and its experiments share it. */
+    ConsistencySection consistency() {
+        return consistency;
     }
 
     private static Promise errorRate(Yaml limit) {

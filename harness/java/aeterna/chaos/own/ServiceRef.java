@@ -67,7 +67,7 @@ record ServiceRef(String name, Optional<String> namespace, Optional<String> port
         port(service(cluster, stackNamespace));
     }
 
-    private Yaml service(Cluster cluster, String stackNamespace) {
+    Yaml service(Cluster cluster, String stackNamespace) {
         var in = namespace.orElse(stackNamespace);
         return cluster.manifest("v1", "Service", in, name)
                 .orElseThrow(() -> place.problem(
@@ -75,7 +75,7 @@ record ServiceRef(String name, Optional<String> namespace, Optional<String> port
                         "List the Services with `./chaos kubectl get services -n " + in + "`."));
     }
 
-    private Yaml port(Yaml service) {
+    Yaml port(Yaml service) {
         var ports = service.listAt("spec", "ports");
         return ports.stream()
                 .filter(one -> port.isEmpty()

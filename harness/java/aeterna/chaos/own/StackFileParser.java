@@ -94,6 +94,7 @@ final class StackFileParser {
         rejectDuplicates(expected);
         var timeout = objections.reading(() -> file.find("clientTimeout").map(StackFile::duration));
         raise();
+        section.orElseThrow().consistency().rejectUnusedInstances(objections);
         var stack = new StackFile(
                 name.orElseThrow(),
                 namespace.orElseThrow(),

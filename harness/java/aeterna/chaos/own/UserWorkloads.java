@@ -15,12 +15,14 @@ import aeterna.chaos.workload.ContainerClient;
 import aeterna.chaos.workload.CustomCheck;
 import aeterna.chaos.workload.QueryCheck;
 import aeterna.chaos.workload.Workload;
+import aeterna.chaos.workload.Workload.Running;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Turns a stack file's container clients, loads and checks into workloads. The containers' Services and Secrets are read when the
@@ -55,14 +57,14 @@ record UserWorkloads(UserWork work, Testbed testbed, String namespace, Map<Strin
     private Workload resolved(Workload builtIn, Collection<String> writers) {
         var all = new ArrayList<Workload>();
         work.loads()
-                .forEach(load -> all.add(new BackgroundLoad(load.name(), program(load.container(), Map.of(), false))));
+                .forEach(load -> all.add(new BackgroundLoad(
+                        load.name(), programs(load.container(), false).apply(Map.of()))));
         all.add(builtIn);
         for (var client : work.clients()) {
-            var seconds = BigDecimal.valueOf(client.deadline().toMillis(), 3).stripTrailingZeros();
             all.add(new ContainerClient(
                     client.name(),
                     client.schedule(writers.contains(client.name())),
-                    program(client.container(), Map.of("CHAOS_DEADLINE", seconds.toPlainString()), true)));
+                    programs(client).apply(Map.of())));
         }
         work.checks()
                 .forEach(check ->
@@ -72,7 +74,7 @@ record UserWorkloads(UserWork work, Testbed testbed, String namespace, Map<Strin
 
     private CustomCheck check(CheckSpec check) {
         if (check.container().isPresent()) {
-            return new CommandCheck(program(check.container().get(), Map.of(), false), time);
+            return new CommandCheck(programs(check.container().get(), false).apply(Map.of()), time);
         }
         var query = check.query().orElseThrow();
         var api = query.service()
@@ -84,22 +86,43 @@ record UserWorkloads(UserWork work, Testbed testbed, String namespace, Map<Strin
         return new QueryCheck(() -> api.values(query.text()), query.atLeast(), query.atMost());
     }
 
-    private UserProgram program(ContainerSpec spec, Map<String, String> more, boolean interactive) {
+    /** A client's program, with the given variables in the place of its own. */
+    Function<Map<String, String>, UserProgram> programs(ContainerClientSpec client) {
+        var seconds = BigDecimal.valueOf(client.deadline().toMillis(), 3).stripTrailingZeros();
+        return programs(client.container(), true).compose(variables -> {
+            var all = new TreeMap<>(variables);
+            all.put("CHAOS_DEADLINE", seconds.toPlainString());
+            return all;
+        });
+    }
+
+    /** The function needs no Kubernetes API, so it can be used during a fault. */
+    private Function<Map<String, String>, UserProgram> programs(ContainerSpec spec, boolean interactive) {
         var containers = testbed.userContainers()
                 .orElseThrow(() -> spec.place()
                         .problem(
                                 "the testbed " + testbed.name() + " cannot run containers",
                                 "Use a k3s or kind testbed."));
-        var environment = new TreeMap<>(spec.environment(testbed.cluster(), namespace));
-        environment.putAll(more);
-        var program = containers.program(new UserContainers.ContainerRequest(
-                replaced.getOrDefault(spec.image(), spec.image()),
-                spec.command(),
-                environment,
-                spec.files(),
-                interactive,
-                namespace,
-                testbed.cluster().serviceAddress("kube-system", "kube-dns")));
+        var own = spec.environment(testbed.cluster(), namespace);
+        var nameServer = testbed.cluster().serviceAddress("kube-system", "kube-dns");
+        return variables -> {
+            var environment = new TreeMap<>(own);
+            environment.putAll(variables);
+            return program(
+                    spec,
+                    environment,
+                    containers.program(new UserContainers.ContainerRequest(
+                            replaced.getOrDefault(spec.image(), spec.image()),
+                            spec.command(),
+                            environment,
+                            spec.files(),
+                            interactive,
+                            namespace,
+                            nameServer)));
+        };
+    }
+
+    private static UserProgram program(ContainerSpec spec, Map<String, String> environment, UserProgram program) {
         return new UserProgram() {
             @Override
             public RunningProgram start(ProgramListener listener) {

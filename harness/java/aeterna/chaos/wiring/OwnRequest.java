@@ -72,7 +72,7 @@ public record OwnRequest(StackFile file, List<String> losses, Optional<There> th
     /**
      * The same stack in an existing cluster.
      *
-     * @throws Problem if the stack file has a {@code deploy} key, or containers that only a testbed can run
+     * @throws Problem if the stack file has a {@code deploy} key, or containers or promises that only a testbed can run
      */
     public OwnRequest in(There cluster) {
         file.source().ifPresent(source -> {
@@ -82,6 +82,7 @@ public record OwnRequest(StackFile file, List<String> losses, Optional<There> th
                             "Remove 'deploy'. With --context the stack must already be running.");
         });
         file.userWork().requireExistingClusterSupport();
+        file.objectives().consistency().requireExistingClusterSupport();
         return new OwnRequest(file, losses, Optional.of(cluster));
     }
 }

@@ -5,12 +5,14 @@ import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * One running instance of a container client: sends it requests, and matches its lines to them. The first violation of the protocol
@@ -20,6 +22,9 @@ final class ClientProcess implements AutoCloseable {
     static final String WRITE = "write";
     static final String READ = "read";
     static final String FIND = "find";
+    static final String GET = "get";
+    static final String SET = "set";
+    static final String CAS = "cas";
 
     /** How long a client may take for its first line. */
     static final Duration STARTUP = Duration.ofSeconds(60);
@@ -78,13 +83,14 @@ final class ClientProcess implements AutoCloseable {
     }
 
     /** Sends a request. No other one for that key may be pending. */
-    synchronized CompletableFuture<OperationLine> ask(String verb, String key) {
+    synchronized CompletableFuture<OperationLine> ask(String verb, String key, long... values) {
         if (failure != null) {
             return CompletableFuture.failedFuture(new IOException("the client " + failure));
         }
         var request = new PendingRequest(verb, key, time.nanos(), new CompletableFuture<>());
         pending.put(key, request);
-        program.send(verb + " " + key);
+        program.send(verb + " " + key
+                + Arrays.stream(values).mapToObj(value -> " " + value).collect(Collectors.joining()));
         return request.result();
     }
 
@@ -121,6 +127,12 @@ final class ClientProcess implements AutoCloseable {
                 : line.copies().isPresent()) {
             throw new IllegalArgumentException(
                     "'copies' is required for a successful find, and invalid for a read or write");
+        }
+        if (line.value().isPresent() != (line.ok() && request.verb().equals(GET))) {
+            throw new IllegalArgumentException("'value' is required for a successful get, and invalid otherwise");
+        }
+        if (line.swapped().isPresent() != (line.ok() && request.verb().equals(CAS))) {
+            throw new IllegalArgumentException("'swapped' is required for a successful cas, and invalid otherwise");
         }
         if (line.took().compareTo(RESOLUTION.plusNanos(now - request.sent())) > 0) {
             throw new IllegalArgumentException(

@@ -1,8 +1,11 @@
 package aeterna.chaos.workload;
 
+import aeterna.chaos.model.KeyOp;
 import aeterna.chaos.model.Op;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import tools.jackson.core.JacksonException;
@@ -16,9 +19,19 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param took the difference between its end and its start; the client's clock is used for nothing else
  * @param copies how often the key is stored; only in the result of a successful {@code find}
+ * @param value the value of the key; only in the result of a successful {@code get}
+ * @param swapped whether the key had the expected value; only in the result of a successful {@code cas}
  */
-record OperationLine(String key, Duration took, Op.Outcome outcome, String error, OptionalInt copies) {
-    private static final Set<String> FIELDS = Set.of("key", "start", "end", "outcome", "error", "copies");
+record OperationLine(
+        String key,
+        Duration took,
+        Op.Outcome outcome,
+        String error,
+        OptionalInt copies,
+        OptionalLong value,
+        Optional<Boolean> swapped) {
+    private static final Set<String> FIELDS =
+            Set.of("key", "start", "end", "outcome", "error", "copies", "value", "swapped");
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
@@ -53,12 +66,21 @@ record OperationLine(String key, Duration took, Op.Outcome outcome, String error
         require(outcome != Op.Outcome.OK || text.isEmpty(), "it has an 'error' although its outcome is ok");
         var copies = json.path("copies");
         require(!json.hasNonNull("copies") || (copies.isInt() && copies.asInt() >= 0), "'copies' must be 0 or more");
+        var value = json.path("value");
+        require(
+                !json.hasNonNull("value")
+                        || (value.isIntegralNumber() && value.canConvertToLong() && value.asLong() >= KeyOp.GARBLED),
+                "'value' must be an integer of -1 or more");
+        var swapped = json.path("swapped");
+        require(!json.hasNonNull("swapped") || swapped.isBoolean(), "'swapped' must be true or false");
         return new OperationLine(
                 json.get("key").asString(),
                 Duration.ofNanos((long) (seconds * 1e9)),
                 outcome,
                 outcome != Op.Outcome.OK && text.isEmpty() ? "the client gave no error message" : text,
-                copies.isInt() ? OptionalInt.of(copies.asInt()) : OptionalInt.empty());
+                copies.isInt() ? OptionalInt.of(copies.asInt()) : OptionalInt.empty(),
+                value.isNumber() ? OptionalLong.of(value.asLong()) : OptionalLong.empty(),
+                swapped.isBoolean() ? Optional.of(swapped.asBoolean()) : Optional.empty());
     }
 
     boolean ok() {

@@ -119,7 +119,7 @@ public final class DockerProvider implements Provider {
                 new ContainerResidue(dockerEngine, testbed, nodes, netops),
                 netops,
                 new RegistryMirror(dockerEngine, testbed, time),
-                new DockerUserContainers(dockerEngine, testbed, server.getId()));
+                new DockerUserContainers(dockerEngine, testbed, server.getId(), blueprints.get(0)));
     }
 
     private Netops netops(String testbed, VerifiedNodes nodes) {

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 
@@ -26,8 +27,10 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
  * Their output goes through Docker, so it does not depend on the Kubernetes API either.
  *
  * @param controlPlane the id of that node's container
+ * @param blueprint names and builds the netops image
  */
-record DockerUserContainers(DockerEngine dockerEngine, String testbed, String controlPlane) implements UserContainers {
+record DockerUserContainers(DockerEngine dockerEngine, String testbed, String controlPlane, Blueprint blueprint)
+        implements UserContainers {
     private static final int EXECUTABLE = 0b111_101_101;
     private static final int SHORT_ID = 12;
 
@@ -45,6 +48,13 @@ record DockerUserContainers(DockerEngine dockerEngine, String testbed, String co
             }
             return container;
         };
+    }
+
+    @Override
+    public UserProgram relay() {
+        blueprint.helpers().run();
+        return program(new ContainerRequest(
+                blueprint.netops(), List.of(Netops.PROGRAM, "relay"), Map.of(), List.of(), true, "", Optional.empty()));
     }
 
     @Override

@@ -29,7 +29,7 @@ final class Netops implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
 
     /** In the container's image. */
-    private static final String PROGRAM = "/aeterna-chaos-netops";
+    static final String PROGRAM = "/aeterna-chaos-netops";
 
     /** Where the program expects the host's control groups. */
     private static final String GROUPS = "/sys/fs/cgroup:/host-cgroup";

@@ -244,7 +244,7 @@ public final class OwnFaults implements StackFaults {
                 .apply(stack));
         var experiment = Experiment.that(file.name() + " keeps its promises: " + aimed.name())
                 .steadyWhen(checks.toArray(SteadyCheck[]::new))
-                .under(stack.clients())
+                .under(stack.clients(objectives))
                 .abortUnless(stack.demandedOfClients())
                 .promise(spec.map(file::promisesOf).orElseGet(file::allPromises).toArray(Promise[]::new))
                 .waive(objectives.waived().toArray(String[]::new))

@@ -111,6 +111,7 @@ final class FakeRedis implements AutoCloseable {
         return switch (command.get(0)) {
             case "SET" -> set(command.get(1), command.get(2));
             case "GET" -> keys.containsKey(command.get(1)) ? bulk(keys.get(command.get(1))) : "$-1\r\n";
+            case "EVAL" -> keys.replace(command.get(3), command.get(4), command.get(5)) ? ":1\r\n" : ":0\r\n";
             case "AUTH" -> "+OK\r\n";
             case "CLIENT" -> bulk("id=3 addr=10.42.0.1:51000 laddr=10.42.0.7:6379 fd=8 name=\n");
             case "INFO" -> bulk("# Replication\r\nrole:" + role + "\r\n");

@@ -27,6 +27,11 @@ public final class LeftContainers implements UserContainers {
     }
 
     @Override
+    public UserProgram relay() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
     public List<String> existing() {
         return names;
     }

@@ -70,6 +70,11 @@ class UserWorkloadsTest implements UserContainers {
     }
 
     @Override
+    public UserProgram relay() {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
     public List<String> existing() {
         throw new UnsupportedOperationException();
     }
@@ -122,12 +127,12 @@ class UserWorkloadsTest implements UserContainers {
         cluster.objects.put("Secret/db", "data: {password: aHVudGVyMg==}");
         var file = StackFile.read(
                 Yaml.parse("stack.yaml", """
-            stack: keystore
-            clients: {orders: {%1$s, command: client}}
-            load: {readers: {%1$s, command: load}}
-            checks: {intact: {%1$s, command: verify}}
-            promises: {recoveryTime: 30s, redundancyTime: 2m}
-            """.formatted("image: busybox, env: {PASSWORD: {secret: db, key: password}}")),
+                    stack: keystore
+                    clients: {orders: {%1$s, command: client}}
+                    load: {readers: {%1$s, command: load}}
+                    checks: {intact: {%1$s, command: verify}}
+                    promises: {recoveryTime: 30s, redundancyTime: 2m}
+                    """.formatted("image: busybox, env: {PASSWORD: {secret: db, key: password}}")),
                 Path.of("."));
         var entries = new ArrayList<Entry>();
         try (var clients = stack(file).clients().start(time, entries::add)) {

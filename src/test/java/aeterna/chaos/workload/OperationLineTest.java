@@ -8,7 +8,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,13 +26,21 @@ class OperationLineTest {
                 .filter(line -> line.startsWith("{"))
                 .map(line -> OperationLine.parse(line, ProgramOutput::shown));
 
-        assertThat(lines.map(OperationLine::outcome)).containsExactly(Op.Outcome.OK, Op.Outcome.UNKNOWN, Op.Outcome.OK);
+        assertThat(lines.map(OperationLine::outcome))
+                .containsExactly(Op.Outcome.OK, Op.Outcome.UNKNOWN, Op.Outcome.OK, Op.Outcome.OK, Op.Outcome.OK);
     }
 
     @Test
     void emptyOptionalFieldsAndACarriageReturnAreAccepted() {
         assertThat(parse("{'key':'k','start':1,'end':1.5,'outcome':'ok','error':'','copies':null}\r"))
-                .isEqualTo(new OperationLine("k", Duration.ofMillis(500), Op.Outcome.OK, "", OptionalInt.empty()));
+                .isEqualTo(new OperationLine(
+                        "k",
+                        Duration.ofMillis(500),
+                        Op.Outcome.OK,
+                        "",
+                        OptionalInt.empty(),
+                        OptionalLong.empty(),
+                        Optional.empty()));
     }
 
     @Test
@@ -44,6 +54,10 @@ class OperationLineTest {
     @ValueSource(
             strings = {
                 "connected",
+                "{'key':'k','start':1,'end':2,'outcome':'ok','value':'7'}",
+                "{'key':'k','start':1,'end':2,'outcome':'ok','value':1.5}",
+                "{'key':'k','start':1,'end':2,'outcome':'ok','value':-2}",
+                "{'key':'k','start':1,'end':2,'outcome':'ok','swapped':1}",
                 "[]",
                 "null",
                 "{'key':'k','start':1,'end':2,'outcome':'ok'} more",

@@ -1,0 +1,143 @@
+package aeterna.chaos.workload;
+
+import aeterna.chaos.client.RegisterReply;
+import aeterna.chaos.client.RegisterRequest;
+import aeterna.chaos.client.Reply;
+import aeterna.chaos.model.KeyOp;
+import aeterna.chaos.model.KeyOp.KeyFunction;
+import aeterna.chaos.model.Op;
+import aeterna.chaos.model.Problem;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/**
+ * Reads each key of a workload once more, after its processes have stopped. {@link LedgerReader} repeats the attempt. A value below the
+ * highest known one is read again for {@link LedgerReader#LAG}, because a lagging replica is not a loss. Thread-safe.
+ */
+final class FinalReads {
+    /** How long failing reads are repeated. */
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    private final RegisterProcess.ProcessContext context;
+    private final int process;
+    private final Map<String, Long> pending = new LinkedHashMap<>();
+    private final Map<String, KeyOp> tooLow = new LinkedHashMap<>();
+    private final Object attempt = new Object();
+    private RegisterConnector connector;
+    private OptionalLong began = OptionalLong.empty();
+    private long firstAnswer = Long.MAX_VALUE;
+    private boolean closed;
+
+    FinalReads(RegisterProcess.ProcessContext context, int process) {
+        this.context = context;
+        this.process = process;
+    }
+
+    /** Adds a key, whose final value should be at least that. */
+    synchronized void expect(String key, long least) {
+        pending.merge(key, least, Math::max);
+    }
+
+    synchronized boolean unfinished() {
+        return !pending.isEmpty();
+    }
+
+    /** @throws IOException if a read failed, and may be repeated */
+    void read() throws IOException, InterruptedException {
+        // An attempt that timed out may still be running, and a process sends one request at a time.
+        synchronized (attempt) {
+            var time = context.time();
+            for (var key : begin()) {
+                if (!unfinished()) {
+                    return;
+                }
+                var request = new RegisterRequest(KeyFunction.FINAL_READ, key, 0, 0);
+                var sent = time.nanos();
+                var reply = send(request);
+                ended(context.operation(process, "", request, sent, reply), reply.error());
+            }
+        }
+    }
+
+    private RegisterReply send(RegisterRequest request) throws InterruptedException {
+        try {
+            return RegisterSelfTest.await(connector(), request, context.client(), context.time());
+        } catch (InterruptedException stopped) {
+            disconnect();
+            throw stopped;
+        } catch (Problem broken) {
+            disconnect();
+            return RegisterReply.of(Reply.fail(broken.getMessage()));
+        }
+    }
+
+    private synchronized List<String> begin() {
+        began = OptionalLong.of(began.orElse(context.time().nanos()));
+        return List.copyOf(pending.keySet());
+    }
+
+    /** New connections, so that a repeated read may reach another pod. */
+    private synchronized RegisterConnector connector() throws InterruptedException {
+        if (closed) {
+            throw new InterruptedException();
+        }
+        if (connector == null) {
+            connector = context.client().connect(Op.Connection.NEW, context.time());
+        }
+        return connector;
+    }
+
+    private synchronized void ended(KeyOp read, String error) throws IOException {
+        if (!pending.containsKey(read.key())) {
+            return;
+        }
+        var waited = Duration.ofNanos(read.sent() - began.orElseThrow());
+        if (!read.ok()) {
+            if (waited.compareTo(PATIENCE) < 0) {
+                throw new IOException("the final read of " + context.client() + " failed: " + error);
+            }
+            context.recorder().record(read);
+            giveUp();
+            return;
+        }
+        firstAnswer = Math.min(firstAnswer, read.sent());
+        if (read.value() < pending.get(read.key())
+                && Duration.ofNanos(read.sent() - firstAnswer).compareTo(LedgerReader.LAG) < 0) {
+            tooLow.put(read.key(), read);
+        } else {
+            context.recorder().record(read);
+            tooLow.remove(read.key());
+            pending.remove(read.key());
+        }
+    }
+
+    /** A low value stands unless a later read replaced it. */
+    private synchronized void giveUp() {
+        tooLow.values().forEach(context.recorder()::record);
+        tooLow.clear();
+        pending.clear();
+    }
+
+    private void disconnect() {
+        RegisterConnector open;
+        synchronized (this) {
+            open = connector;
+            connector = null;
+        }
+        if (open != null) {
+            open.close();
+        }
+    }
+
+    void close() {
+        synchronized (this) {
+            closed = true;
+            giveUp();
+        }
+        disconnect();
+    }
+}
