@@ -1,0 +1,9 @@
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: settings
+data:
+  settings.yml: |
+    bootstrap:
+      dcs:
+        failsafe_mode: false

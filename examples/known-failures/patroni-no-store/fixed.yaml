@@ -1,0 +1,16 @@
+# The same in failsafe mode. HELD: the primary keeps its role while it reaches all other members.
+stack: patroni-no-store-fixed
+namespace: patroni
+deploy: [failsafe-on.yaml, ../patroni-async-failover/patroni.yaml]
+clients:
+  writer: {postgres: "primary:5432/postgres", secret: db}
+leaders:
+  db: {label: role=master}
+promises:
+  recoveryTime: 10s
+  redundancyTime: 2m
+  noDataLoss: [writer]
+observation: {baseline: 5s, quiet: 10s, timeout: 2m}
+experiments:
+  store-unreachable:
+    fault: {control-plane-outage: {}, duration: 40s}    # twice the lifetime of the leader lock

@@ -1,0 +1,16 @@
+# Patroni with Kubernetes as its store. BROKEN: the primary turns read-only while the API server is unreachable.
+stack: patroni-no-store
+namespace: patroni
+deploy: [failsafe-off.yaml, ../patroni-async-failover/patroni.yaml]
+clients:
+  writer: {postgres: "primary:5432/postgres", secret: db}
+leaders:
+  db: {label: role=master}
+promises:
+  recoveryTime: 10s
+  redundancyTime: 2m
+  noDataLoss: [writer]
+observation: {baseline: 5s, quiet: 10s, timeout: 2m}
+experiments:
+  store-unreachable:
+    fault: {control-plane-outage: {}, duration: 40s}    # twice the lifetime of the leader lock

@@ -1,0 +1,17 @@
+# The same with an append-only file. HELD: the master restarts with its data.
+stack: redis-empty-master-fixed
+namespace: redis
+deploy: [persistence-on.yaml, manifests]
+clients:
+  writer: {redis: "master:6379"}
+leaders:
+  redis: {client: writer}
+promises:
+  recoveryTime: 1m               # a failover starts after 30 s
+  redundancyTime: 2m
+  noDataLoss: [writer]
+observation: {baseline: 5s, quiet: 10s, timeout: 2m}
+experiments:
+  master-restarts:
+    fault: {kill-pod-abruptly: {leader: redis}}
+    promises: {recoveryTime: 30s}

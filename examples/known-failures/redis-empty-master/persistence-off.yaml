@@ -1,0 +1,8 @@
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: persistence
+data:
+  persistence.conf: |
+    save ""
+    appendonly no

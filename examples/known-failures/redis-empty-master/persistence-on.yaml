@@ -1,0 +1,9 @@
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: persistence
+data:
+  persistence.conf: |
+    save ""
+    appendonly yes
+    appendfsync always

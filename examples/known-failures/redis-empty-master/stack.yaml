@@ -1,0 +1,17 @@
+# Redis with Sentinel and without persistence. BROKEN: the master restarts empty, and its replicas copy it.
+stack: redis-empty-master
+namespace: redis
+deploy: [persistence-off.yaml, manifests]
+clients:
+  writer: {redis: "master:6379"}
+leaders:
+  redis: {client: writer}
+promises:
+  recoveryTime: 1m               # a failover starts after 30 s
+  redundancyTime: 2m
+  noDataLoss: [writer]
+observation: {baseline: 5s, quiet: 10s, timeout: 2m}
+experiments:
+  master-restarts:
+    fault: {kill-pod-abruptly: {leader: redis}}
+    promises: {recoveryTime: 30s}
