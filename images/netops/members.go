@@ -29,6 +29,14 @@ func (p process) podOf() string {
 	return ""
 }
 
+// leaving reports whether a process of the container is exiting. Version 1
+// control groups then show it in their root, while it still has its pod's
+// network namespace, so it would pass for a process of the node.
+func (p process) leaving(container string) bool {
+	group, versionOne := p.groups["freezer"]
+	return versionOne && !strings.Contains(group, container)
+}
+
 // memberOf is the container inside the pod that a process belongs to, by the
 // runtime's id; empty outside pods.
 func (p process) memberOf() string {
@@ -71,7 +79,7 @@ func (p place) members() ([]process, error) {
 	if err != nil {
 		return nil, err
 	}
-	return slices.DeleteFunc(all, func(one process) bool { return one.podOf() != p.Pod }), nil
+	return slices.DeleteFunc(all, func(one process) bool { return one.podOf() != p.Pod || one.leaving(p.Container) }), nil
 }
 
 // network opens the network namespace of a place.

@@ -55,3 +55,16 @@ func TestOnlyWhatDoesNotMoveIsHeld(t *testing.T) {
 		}
 	}
 }
+
+func TestAnExitingProcessDoesNotPassForTheNodes(t *testing.T) {
+	node := "/docker/" + someNode
+	for groups, leaving := range map[string]bool{
+		"6:freezer:/\n0::" + node:            true,
+		"6:freezer:" + node + "\n0::" + node: false,
+		"0::" + node:                         false,
+	} {
+		if got := (process{groups: groupsUnder(nil, groups)}).leaving(someNode); got != leaving {
+			t.Errorf("leaving is %v for %q", got, groups)
+		}
+	}
+}

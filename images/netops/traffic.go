@@ -258,7 +258,7 @@ func spaces(containers []string, visit func(at place, space netns.NsHandle) erro
 		looked := map[string]bool{}
 		for _, p := range processes[i] {
 			link, err := os.Readlink(fmt.Sprintf("/proc/%d/ns/net", p.pid))
-			if err != nil || looked[link] {
+			if err != nil || looked[link] || p.leaving(container) {
 				continue
 			}
 			space, err := networkNamespaceOf(p.pid)
