@@ -3,14 +3,14 @@ stack: patroni-async-failover-fixed
 namespace: patroni
 deploy: [synchronous.yaml, patroni.yaml]
 clients:
-  writer: {postgres: "primary:5432/postgres", secret: db}
+  writer: {postgres: "primary:5432/postgres", secret: db, every: 250ms}
 leaders:
   db: {label: role=master}
 promises:
   recoveryTime: 50s
   redundancyTime: 2m
   noDataLoss: [writer]
-observation: {baseline: 5s, quiet: 10s, timeout: 2m}
+observation: {window: 5s, errorBudget: 5%, baseline: 5s, quiet: 10s, timeout: 2m}
 experiments:
   primary-cut-off-then-hangs:
     fault:

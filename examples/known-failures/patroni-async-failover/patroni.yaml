@@ -69,9 +69,7 @@ data:
         ttl: 20
         loop_wait: 2
         retry_timeout: 7
-        postgresql:
-          use_pg_rewind: true
-          parameters: {password_encryption: md5}    # SCRAM is too costly for clients that connect ten times a second
+        postgresql: {use_pg_rewind: true, parameters: {password_encryption: md5}}    # SCRAM costs much CPU on each new connection
 ---
 apiVersion: v1
 kind: Secret

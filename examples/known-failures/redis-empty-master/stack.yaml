@@ -3,14 +3,14 @@ stack: redis-empty-master
 namespace: redis
 deploy: [persistence-off.yaml, manifests]
 clients:
-  writer: {redis: "master:6379"}
+  writer: {redis: "master:6379", every: 250ms}
 leaders:
   redis: {client: writer}
 promises:
   recoveryTime: 1m               # a failover starts after 30 s
   redundancyTime: 2m
   noDataLoss: [writer]
-observation: {baseline: 5s, quiet: 10s, timeout: 2m}
+observation: {window: 5s, errorBudget: 5%, baseline: 5s, quiet: 10s, timeout: 2m}
 experiments:
   master-restarts:
     fault: {kill-pod-abruptly: {leader: redis}}
