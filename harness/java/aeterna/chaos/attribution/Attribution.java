@@ -64,7 +64,12 @@ public record Attribution(Outage outage, List<Share> shares) {
     /** An outage, split; empty when it has nothing to do with an act. */
     public static Optional<Attribution> of(History history, Outage outage) {
         var act = history.injectedAt();
-        if (act.isEmpty() || outage.open() || outage.to() <= act.getAsLong() || cameWithHealing(history, outage)) {
+        // The stages belong to one fault. In a schedule, it is not known which step an outage is due to.
+        if (act.isEmpty()
+                || history.scheduled()
+                || outage.open()
+                || outage.to() <= act.getAsLong()
+                || cameWithHealing(history, outage)) {
             return Optional.empty();
         }
         var floor = history.first(Entry.FloorComputed.class)
@@ -95,7 +100,7 @@ public record Attribution(Outage outage, List<Share> shares) {
     public static boolean cameWithHealing(History history, Outage outage) {
         var healing = history.healedAt().orElse(Long.MAX_VALUE) - BLUR.toNanos();
         var act = history.injectedAt().orElse(Long.MAX_VALUE);
-        return healing - BLUR.toNanos() > act && outage.from() > healing;
+        return !history.scheduled() && healing - BLUR.toNanos() > act && outage.from() > healing;
     }
 
     private static String timers(Floor floor, Set<Stage> stages) {

@@ -83,9 +83,8 @@ final class Marks {
     /** The names of all pods that were hit, those on nodes that were hit among them. */
     static Set<String> victims(History history) {
         var act = history.injectedAt().orElseThrow();
-        var blastRadius = history.first(Entry.Injecting.class)
-                .map(injecting -> injecting.planned().hit())
-                .orElseGet(BlastRadius::none);
+        var blastRadius =
+                history.injection().map(injecting -> injecting.planned().hit()).orElseGet(BlastRadius::none);
         var victims = new HashSet<String>();
         blastRadius.pods().forEach(pod -> victims.add(name(pod)));
         history.all(Entry.PodSeen.class)

@@ -29,7 +29,7 @@ public record StarvedTime(List<Interval> intervals) {
 
     /** The waiting in that history; none if no fault was injected. */
     public static StarvedTime of(History history) {
-        var act = history.first(Entry.Injecting.class);
+        var act = history.injection();
         if (act.isEmpty()) {
             return new StarvedTime(List.of());
         }

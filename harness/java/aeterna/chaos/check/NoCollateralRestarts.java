@@ -1,6 +1,5 @@
 package aeterna.chaos.check;
 
-import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Entry.PodSeen;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
@@ -36,7 +35,7 @@ record NoCollateralRestarts(List<String> but) implements Promise {
 
     @Override
     public Finding judge(History history) {
-        var act = history.first(Entry.Injecting.class);
+        var act = history.injection();
         if (act.isEmpty()) {
             return Finding.of(this, Verdict.VOID, "no fault was injected");
         }

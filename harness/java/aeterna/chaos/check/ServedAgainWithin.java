@@ -74,8 +74,9 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Pro
     }
 
     private Finding measure(History history) {
-        var heldForTheLimit =
-                history.removalBegan().orElse(0) - history.injectedAt().orElseThrow() >= within.toNanos();
+        // In a schedule, an outage may begin just before a removal. Only its own length shows that it was too long.
+        var heldForTheLimit = !history.scheduled()
+                && history.removalBegan().orElse(0) - history.injectedAt().orElseThrow() >= within.toNanos();
         var worstOfEach = new LinkedHashMap<String, JudgedOutage>();
         for (var recovery : ServiceRecovery.of(history, this::concerns)) {
             recovery.outages()

@@ -5,6 +5,7 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.Outage;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.RunEvent;
+import aeterna.chaos.model.StepEvent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -44,27 +45,39 @@ record ServiceRecovery(List<Outage> outages, List<Outage> unbroken, Ending endin
         var timeline = new RecoveryTimeline(budgets);
         var recoveries = new ArrayList<ServiceRecovery>();
         var from = history.injectedAt().orElseThrow();
-        for (var act : history.all(RunEvent.ActedAgain.class).toList()) {
-            if (!timeline.failingBefore(from, act.at(), Client::settled)) {
-                recoveries.add(timeline.between(from, act.at(), Ending.RECOVERED));
-                from = act.at();
+        var ending = Ending.RECOVERED;
+        for (var event : events(history)) {
+            if (timeline.failingBefore(from, event.at(), Client::settled)) {
+                ending = event.removal() ? Ending.DOWN_AT_REMOVAL : ending;
+                continue;
             }
+            var early = event.removal()
+                    && ending == Ending.RECOVERED
+                    && timeline.failingBefore(from, event.at(), client -> settings.window());
+            recoveries.add(timeline.between(from, event.at(), early ? Ending.REMOVED_EARLY : ending));
+            from = event.at();
+            ending = Ending.RECOVERED;
         }
-        var last = timeline.failingAtEnd(from) ? Ending.NOT_RECOVERED : Ending.RECOVERED;
-        var removal = history.removalBegan();
-        if (removal.isPresent()) {
-            var removed = removal.getAsLong();
-            if (timeline.failingBefore(from, removed, Client::settled)) {
-                last = last == Ending.RECOVERED ? Ending.DOWN_AT_REMOVAL : last;
-            } else {
-                var early = timeline.failingBefore(from, removed, client -> settings.window());
-                recoveries.add(timeline.between(from, removed, early ? Ending.REMOVED_EARLY : Ending.RECOVERED));
-                last = timeline.failingAtEnd(removed) ? Ending.NOT_RECOVERED : Ending.RECOVERED;
-                from = removed;
-            }
-        }
-        recoveries.add(timeline.between(from, Long.MAX_VALUE, last));
+        recoveries.add(
+                timeline.between(from, Long.MAX_VALUE, timeline.failingAtEnd(from) ? Ending.NOT_RECOVERED : ending));
         return recoveries;
+    }
+
+    private record FaultEvent(long at, boolean removal) {}
+
+    /** The injections after the first one, and the removals, in order. */
+    private static List<FaultEvent> events(History history) {
+        var events = new ArrayList<FaultEvent>();
+        history.all(RunEvent.ActedAgain.class).forEach(act -> events.add(new FaultEvent(act.at(), false)));
+        history.all(StepEvent.class).forEach(event -> {
+            if (event instanceof StepEvent.StepRemoving || (event instanceof StepEvent.StepBegan && event.step() > 1)) {
+                events.add(new FaultEvent(event.at(), event instanceof StepEvent.StepRemoving));
+            }
+        });
+        if (!history.scheduled()) {
+            history.removalBegan().ifPresent(at -> events.add(new FaultEvent(at, true)));
+        }
+        return events;
     }
 
     /** The longest of its outages; zero if no client noticed anything. */

@@ -1,5 +1,6 @@
 package aeterna.chaos.check;
 
+import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
@@ -7,6 +8,7 @@ import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.RunEvent;
+import aeterna.chaos.model.StepEvent;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
@@ -104,22 +106,47 @@ record SingleLeader(String component) implements Promise {
         }
         var from = other.began().at();
         var until = Math.min(one.until(), other.until());
-        if (until - from > HAND_OVER.toNanos() && (hit(history, one) || hit(history, other))) {
-            from = Math.max(from, history.healedAt().orElse(from));
+        if (until - from <= HAND_OVER.toNanos()) {
+            return Duration.ZERO;
         }
-        return Duration.ofNanos(
-                until - from - gaps.within(RunEvent.WatchLost.roles(one.began().component()), from, until));
+        var watch = RunEvent.WatchLost.roles(one.began().component());
+        var longest = 0L;
+        for (var fault : held(history)) {
+            if (fault.from() < until && (hit(history, fault.hit(), one) || hit(history, fault.hit(), other))) {
+                if (fault.from() > from) {
+                    longest = Math.max(longest, fault.from() - from - gaps.within(watch, from, fault.from()));
+                }
+                from = Math.max(from, fault.until());
+            }
+        }
+        return Duration.ofNanos(Math.max(longest, until - from - gaps.within(watch, from, until)));
     }
 
-    private static boolean hit(History history, LeaderTerm term) {
+    private record HeldPeriod(long from, long until, BlastRadius hit) {}
+
+    /** When the fault, or each step of a schedule, was in place. */
+    private static List<HeldPeriod> held(History history) {
+        if (history.scheduled()) {
+            return history.all(StepEvent.StepBegan.class)
+                    .filter(StepEvent.StepBegan::held)
+                    .map(step -> new HeldPeriod(
+                            step.at(),
+                            history.removed(step).orElse(Long.MAX_VALUE / 2),
+                            step.planned().hit()))
+                    .toList();
+        }
+        return history.injection().stream()
+                .flatMap(act -> history.healedAt().stream()
+                        .mapToObj(healed -> new HeldPeriod(
+                                Long.MIN_VALUE, healed, act.planned().hit())))
+                .toList();
+    }
+
+    private static boolean hit(History history, BlastRadius hit, LeaderTerm term) {
         var name = "/" + term.began().pod();
-        return history.first(Entry.Injecting.class)
-                .map(act -> act.planned().hit())
-                .filter(hit -> hit.pods().stream().anyMatch(pod -> pod.endsWith(name))
-                        || history.all(Entry.PodSeen.class)
-                                .anyMatch(pod ->
-                                        pod.pod().endsWith(name) && hit.nodes().contains(pod.node())))
-                .isPresent();
+        return hit.pods().stream().anyMatch(pod -> pod.endsWith(name))
+                || history.all(Entry.PodSeen.class)
+                        .anyMatch(pod -> pod.pod().endsWith(name) && hit.nodes().contains(pod.node()));
     }
 
     @Override

@@ -98,8 +98,8 @@ public final class ControlPlaneOutage implements HeldFault {
             dark.add(VICTIM);
         }
         var observation = BlastRadiusCheck.compare(List.of(VICTIM), dark, evidence);
-        return observation.seen() == Observation.Extent.LANDED && closed < others.size()
-                ? new Observation(Observation.Extent.PARTLY, evidence)
+        return observation.ofTargets() == Observation.Extent.LANDED && closed < others.size()
+                ? observation.only(Observation.Extent.PARTLY, "some nodes still reach it")
                 : observation;
     }
 

@@ -70,7 +70,7 @@ public final class DegradeNetwork implements HeldFault {
         var matrix = Reachability.ofNodes(testbed);
         return new PreparedAct(
                 new Injected(blastRadius, List.of(new Undo.ClearTraffic(tag))),
-                () -> sight(testbed, matrix, near, far, means),
+                () -> sight(testbed, matrix, near, far, means, tag),
                 () -> testbed.traffic().degrade(tag, flows, how));
     }
 
@@ -82,7 +82,8 @@ public final class DegradeNetwork implements HeldFault {
     }
 
     /** By how long connections between the two take, tried from inside, and by packets that the kernels have counted. */
-    private Observation sight(Testbed testbed, Reachability matrix, NetworkSide near, NetworkSide far, String means) {
+    private Observation sight(
+            Testbed testbed, Reachability matrix, NetworkSide near, NetworkSide far, String means, String tag) {
         var between = new TreeSet<Reachability.Route>();
         for (var a : near.names()) {
             for (var b : far.names()) {
@@ -92,7 +93,9 @@ public final class DegradeNetwork implements HeldFault {
         }
         var contacts = matrix.look();
         var slowest = Reachability.slowest(contacts, between);
-        var counts = testbed.traffic().look();
+        var counts = testbed.traffic().look().stream()
+                .filter(count -> count.tag().equals(tag))
+                .toList();
         var acting = counts.stream()
                 .filter(count -> count.packets() > 0)
                 .filter(count -> how.kilobitsPerSecond() == 0 || count.shaped())
@@ -108,7 +111,7 @@ public final class DegradeNetwork implements HeldFault {
                         + " packets affected on " + BlastRadiusCheck.some(acting)
                         + "; the slowest connection between the two sides took "
                         + slowest.toMillis() + " ms");
-        if (observation.seen() != Extent.LANDED || how.latency().isZero() || lossy()) {
+        if (observation.ofTargets() != Extent.LANDED || how.latency().isZero() || lossy()) {
             return observation;
         }
         var least = how.latency().minus(how.jitter()).multipliedBy(2);
@@ -118,10 +121,8 @@ public final class DegradeNetwork implements HeldFault {
                 .collect(Collectors.toCollection(TreeSet::new));
         return fast.isEmpty() || least.compareTo(Duration.ofMillis(1)) < 0
                 ? observation
-                : new Observation(
-                        Extent.PARTLY,
-                        observation.what() + "; " + fast.size() + " of " + between.size()
-                                + " connections were not delayed");
+                : observation.only(
+                        Extent.PARTLY, fast.size() + " of " + between.size() + " connections were not delayed");
     }
 
     private boolean lossy() {

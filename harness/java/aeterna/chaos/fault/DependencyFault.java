@@ -79,7 +79,7 @@ final class DependencyFault implements HeldFault {
         if (seen.seen() == Extent.REMEDIED) {
             return new Observation(Extent.NOTHING, seen.what());
         }
-        if (seen.seen() != Extent.LANDED) {
+        if (seen.ofTargets() != Extent.LANDED) {
             return seen;
         }
         var unaffected = new TreeSet<>(selected(caller));
@@ -88,9 +88,9 @@ final class DependencyFault implements HeldFault {
         unaffected.removeIf(pod -> hit.contains(pod) && !replaced.contains(pod));
         return unaffected.isEmpty()
                 ? seen
-                : new Observation(
+                : seen.only(
                         Extent.PARTLY,
-                        seen.what() + "; not affected, because they joined a side after the injection: "
+                        "not affected, because they joined a side after the injection: "
                                 + BlastRadiusCheck.some(unaffected));
     }
 

@@ -114,10 +114,11 @@ public final class LoseVolume implements OneShotFault {
                 lost,
                 "deleted PersistentVolumeClaims: " + BlastRadiusCheck.some(lost));
         var words = volumes.what() + "; " + pods.what();
+        var ofTargets = volumes.ofTargets() == pods.ofTargets() ? volumes.ofTargets() : Extent.PARTLY;
         if (volumes.seen() == Extent.ELSEWHERE || pods.seen() == Extent.ELSEWHERE) {
-            return new Observation(Extent.ELSEWHERE, words);
+            return new Observation(Extent.ELSEWHERE, words, ofTargets);
         }
-        return new Observation(volumes.seen() == pods.seen() ? volumes.seen() : Extent.PARTLY, words);
+        return new Observation(ofTargets, words);
     }
 
     @Override

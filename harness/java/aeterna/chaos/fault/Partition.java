@@ -106,7 +106,7 @@ public final class Partition implements HeldFault {
                 inWords(wanted),
                 dark,
                 dark.size() + " of " + contacts.size() + " connections fail: " + BlastRadiusCheck.some(dark));
-        if (observation.seen() != Extent.LANDED) {
+        if (observation.ofTargets() != Extent.LANDED) {
             return observation;
         }
         var blocking = testbed.traffic().look().stream()
@@ -116,9 +116,7 @@ public final class Partition implements HeldFault {
         var places = new HashSet<>(flows.stream().map(Flow::at).toList());
         return blocking.equals(places)
                 ? observation
-                : new Observation(
-                        Extent.PARTLY,
-                        observation.what() + "; packets are dropped on " + TargetResolver.inWords(blocking));
+                : observation.only(Extent.PARTLY, "packets are dropped on " + TargetResolver.inWords(blocking));
     }
 
     private static SortedSet<String> inWords(Set<Reachability.Route> routes) {

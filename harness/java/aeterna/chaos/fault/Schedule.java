@@ -4,14 +4,32 @@ import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.parts.PreparedFault;
 import aeterna.chaos.fault.spec.StepSpec;
 import aeterna.chaos.model.Capability;
+import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Words;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
-/** Faults that start at their own times and may overlap. */
-public record Schedule(List<StepSpec> steps, FaultBuilder builder) implements OneShotFault {
+/**
+ * Faults that start at their own times, are removed one by one, and may overlap. The runner prepares and injects each step by itself.
+ *
+ * @param steps in the order of their times
+ */
+public record Schedule(List<StepSpec> steps, FaultBuilder builder) implements HeldFault {
+    public Schedule {
+        steps = List.copyOf(steps);
+    }
+
+    /** The planned time from the start to the last injection or removal, and at least a second. */
+    public Hold hold() {
+        return Hold.holdFor(steps.stream()
+                .map(step -> step.at().plus(step.duration().orElse(Duration.ZERO)))
+                .reduce(Duration.ofSeconds(1), (one, other) -> one.compareTo(other) > 0 ? one : other));
+    }
+
     @Override
     public Set<Capability> requires() {
         return steps.stream()
@@ -19,8 +37,23 @@ public record Schedule(List<StepSpec> steps, FaultBuilder builder) implements On
                 .collect(Collectors.toSet());
     }
 
+    /** A schedule has no single target, witness or rollback, so it cannot be part of another fault. */
     @Override
     public PreparedFault prepare(Testbed testbed, RandomGenerator chance) {
-        throw new Problem("a schedule cannot be injected yet", "Use together or in-sequence.");
+        throw new Problem("a schedule cannot be part of another fault", "Add the other faults to its steps.");
+    }
+
+    /** One step's fault in words. */
+    public String describe(StepSpec step) {
+        return builder.build(step.fault())
+                + (step.sameTarget() ? " (as picked earlier)" : "")
+                + step.duration().map(time -> " for " + Words.of(time)).orElse("");
+    }
+
+    @Override
+    public String toString() {
+        return steps.stream()
+                .map(step -> "at " + Words.of(step.at()) + " " + describe(step))
+                .collect(Collectors.joining("; "));
     }
 }

@@ -109,9 +109,18 @@ public final class Journal {
      * @throws Problem naming every step that failed
      */
     public List<JournalLine.Announced> heal(String testbed, Healer healer) {
+        return heal(open(testbed), healer);
+    }
+
+    /** Undoes one announced act and signs it off. The others stay in place. */
+    public void heal(JournalLine.Announced announced, Healer healer) {
+        heal(List.of(announced), healer);
+    }
+
+    private List<JournalLine.Announced> heal(List<JournalLine.Announced> open, Healer healer) {
         var healed = new ArrayList<JournalLine.Announced>();
         var failures = new ArrayList<RuntimeException>();
-        for (var announced : undo(open(testbed), healer, failures)) {
+        for (var announced : undo(open, healer, failures)) {
             try {
                 write(new JournalLine.SignedOff(announced.id(), clock.wallTime()));
                 healed.add(announced);

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /**
@@ -23,6 +24,15 @@ public record BlastRadius(SortedSet<String> pods, SortedSet<String> nodes, Sorte
         pods = Collections.unmodifiableSortedSet(new TreeSet<>(pods));
         nodes = Collections.unmodifiableSortedSet(new TreeSet<>(nodes));
         zones = Collections.unmodifiableSortedSet(new TreeSet<>(zones));
+    }
+
+    /** Everything that this or the other hits. */
+    public BlastRadius and(BlastRadius other) {
+        return of(union(pods, other.pods), union(nodes, other.nodes), union(zones, other.zones));
+    }
+
+    private static List<String> union(Collection<String> one, Collection<String> other) {
+        return Stream.concat(one.stream(), other.stream()).toList();
     }
 
     /** An empty blast radius. */

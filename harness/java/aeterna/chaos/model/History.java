@@ -74,6 +74,30 @@ public record History(List<Entry> entries) {
                 .toList();
     }
 
+    /** The start of the injection. For a schedule, it has what all the steps hit. */
+    public Optional<Entry.Injecting> injection() {
+        return first(Entry.Injecting.class)
+                .map(act -> new Entry.Injecting(
+                        act.at(),
+                        all(StepEvent.StepBegan.class)
+                                .map(StepEvent.StepBegan::planned)
+                                .reduce(Injected::and)
+                                .orElse(act.planned())));
+    }
+
+    /** Whether the fault was a schedule of which a step began. */
+    public boolean scheduled() {
+        return first(StepEvent.StepBegan.class).isPresent();
+    }
+
+    /** When a step's rollback was complete; empty if it has none, or was not rolled back. */
+    public OptionalLong removed(StepEvent.StepBegan step) {
+        return all(StepEvent.StepRemoved.class)
+                .filter(removed -> removed.step() == step.step())
+                .mapToLong(Entry::at)
+                .findFirst();
+    }
+
     /** When the injection started. */
     public OptionalLong injectedAt() {
         return moment(Entry.Injecting.class);

@@ -5,8 +5,23 @@ package aeterna.chaos.model;
  *
  * @param seen how much of the fault is in effect
  * @param what the evidence, for display
+ * @param ofTargets how much of it is in effect on its targets, whatever else is affected
  */
-public record Observation(Extent seen, String what) {
+public record Observation(Extent seen, String what, Extent ofTargets) {
+    public Observation {
+        ofTargets = ofTargets == null ? seen : ofTargets;
+    }
+
+    /** One in which only targets are affected, or which does not tell them from others. */
+    public Observation(Extent seen, String what) {
+        this(seen, what, seen);
+    }
+
+    /** The same, with more evidence that shows less of the fault on its targets. */
+    public Observation only(Extent less, String why) {
+        return new Observation(seen == Extent.ELSEWHERE ? seen : less, what + "; " + why, less);
+    }
+
     /** How much of a fault is in effect. */
     public enum Extent {
         /** Nothing is affected. */

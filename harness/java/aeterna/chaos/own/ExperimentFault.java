@@ -3,6 +3,7 @@ package aeterna.chaos.own;
 import aeterna.chaos.fault.Fault;
 import aeterna.chaos.fault.FaultBuilder;
 import aeterna.chaos.fault.HeldFault;
+import aeterna.chaos.fault.Schedule;
 import aeterna.chaos.fault.spec.FaultForm;
 import aeterna.chaos.fault.spec.FaultParameter;
 import aeterna.chaos.fault.spec.FaultSpec;
@@ -264,10 +265,13 @@ final class ExperimentFault {
         if (fixed.isPresent() && minimum.isPresent()) {
             throw minimum.get().problem("both 'duration' and 'minDuration' are set", "Keep one of them.");
         }
-        return fixed.or(() -> minimum).map(time -> {
-            if (spec.type() == FaultType.SCHEDULE) {
+        if (built(spec, value) instanceof Schedule schedule) {
+            fixed.or(() -> minimum).ifPresent(time -> {
                 throw time.problem("a schedule has no duration of its own", "Give each step its 'duration'.");
-            }
+            });
+            return Optional.of(schedule.hold());
+        }
+        return fixed.or(() -> minimum).map(time -> {
             if (!(built(spec, value) instanceof HeldFault)) {
                 throw time.problem(spec.type() + " is complete once injected, so it has no duration", "Remove it.");
             }

@@ -8,6 +8,7 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.PromiseLabels;
+import aeterna.chaos.model.StepEvent;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,12 +28,33 @@ final class FaultSection {
         page.raw("<dl class=\"story\">\n").entry("Fault", began.fault() + " (" + began.hold() + ")");
         page.entry(
                 "Targets",
-                history.first(Entry.Injecting.class)
-                        .map(act -> words(act.planned().hit()))
-                        .orElse("none: the injection did not start"));
-        page.entry("Injection", act(history));
-        page.entry("Witness", witness(history));
+                history.injection().map(act -> words(act.planned().hit())).orElse("none: the injection did not start"));
+        if (history.scheduled()) {
+            history.all(StepEvent.StepBegan.class)
+                    .forEach(step -> page.entry("Step " + step.step(), step(history, step)));
+            history.first(StepEvent.StepMissed.class).ifPresent(missed -> page.entry("Ended early", missed.because()));
+        } else {
+            page.entry("Injection", act(history));
+            page.entry("Witness", witness(history));
+        }
         page.entry("Floor (minimum recovery time)", floor(history)).raw("</dl>\n");
+    }
+
+    /** What a step hit, when, and the evidence that it took effect. */
+    private static String step(History history, StepEvent.StepBegan step) {
+        var zero = history.injectedAt().orElseThrow();
+        var removed = history.removed(step);
+        return step.fault() + ": " + words(step.planned().hit()) + ". Injected at "
+                + Words.of(Duration.ofNanos(step.at() - zero))
+                + (removed.isPresent() ? ", removed at " + Words.of(Duration.ofNanos(removed.getAsLong() - zero)) : "")
+                + ". Witness: "
+                + history.all(StepEvent.StepSighted.class)
+                        .filter(look -> look.step() == step.step()
+                                && look.at() >= step.at()
+                                && look.sighting().ofTargets() == Observation.Extent.LANDED)
+                        .findFirst()
+                        .map(look -> look.sighting().what())
+                        .orElse("not verified");
     }
 
     /** The duration of the injection and of the rollback. A slow injection is not an instantaneous failure. */
@@ -51,7 +73,7 @@ final class FaultSection {
                 : took + "; the rollback took " + Words.of(Duration.ofNanos(healed.getAsLong() - healing.getAsLong()));
     }
 
-    private static String words(BlastRadius blastRadius) {
+    static String words(BlastRadius blastRadius) {
         var parts = new ArrayList<String>();
         add(parts, "pod", blastRadius.pods());
         add(parts, "node", blastRadius.nodes());

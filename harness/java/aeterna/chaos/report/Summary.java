@@ -249,8 +249,7 @@ public record Summary(
         var history = series.representative();
         var began = history.began();
         var judged = history.judged();
-        var blastRadius =
-                history.first(Entry.Injecting.class).map(act -> act.planned().hit());
+        var blastRadius = history.injection().map(act -> act.planned().hit());
         var floor = history.first(Entry.FloorComputed.class).map(Entry.FloorComputed::floor);
         return new ScenarioSummary(
                 began.setting().scenario(),

@@ -2,8 +2,10 @@ package aeterna.chaos.report;
 
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.RunEvent;
+import aeterna.chaos.model.StepEvent;
 import aeterna.chaos.model.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -86,7 +88,7 @@ record TimelineEvent(long at, EventMark mark, String source, String subject, Str
             } else if (entry instanceof Entry.Served served) {
                 timelineEvents.add(runner(served.at(), "service is stable for all clients"));
             } else if (entry instanceof Entry.Healed healed) {
-                timelineEvents.add(runner(healed.at(), "fault removed"));
+                timelineEvents.add(runner(healed.at(), history.scheduled() ? "schedule ended" : "fault removed"));
             } else if (entry instanceof Entry.Redundant redundant) {
                 timelineEvents.add(runner(redundant.at(), "full redundancy restored: all steady-state checks pass"));
             } else if (entry instanceof Entry.Trouble trouble) {
@@ -97,6 +99,7 @@ record TimelineEvent(long at, EventMark mark, String source, String subject, Str
             }
         });
         history.all(RunEvent.class).flatMap(event -> of(event).stream()).forEach(timelineEvents::add);
+        timelineEvents.addAll(steps(history));
         timelineEvents.addAll(primaries(history));
         timelineEvents.addAll(checks(history));
         timelineEvents.sort(Comparator.comparingLong(TimelineEvent::at));
@@ -125,6 +128,38 @@ record TimelineEvent(long at, EventMark mark, String source, String subject, Str
             shown = new TimelineEvent(event.at(), EventMark.WARNING, "watch", resumed.watch(), "resumed");
         }
         return Optional.ofNullable(shown);
+    }
+
+    /** The steps of a schedule, and each change in what their witnesses saw. */
+    private static List<TimelineEvent> steps(History history) {
+        var events = new ArrayList<TimelineEvent>();
+        var last = new HashMap<Integer, Observation.Extent>();
+        history.all(StepEvent.class).forEach(event -> {
+            var step = "step " + event.step();
+            if (event instanceof StepEvent.StepBegan began) {
+                events.add(new TimelineEvent(
+                        event.at(),
+                        EventMark.ACT,
+                        "fault",
+                        step,
+                        began.fault() + ": "
+                                + FaultSection.words(began.planned().hit())));
+            } else if (event instanceof StepEvent.StepRemoved) {
+                events.add(new TimelineEvent(event.at(), EventMark.ACT, "fault", step, "removed"));
+            } else if (event instanceof StepEvent.StepMissed missed) {
+                events.add(new TimelineEvent(event.at(), EventMark.WARNING, "fault", step, missed.because()));
+            } else if (event instanceof StepEvent.StepSighted look
+                    && last.put(event.step(), look.sighting().ofTargets())
+                            != look.sighting().ofTargets()) {
+                events.add(new TimelineEvent(
+                        event.at(),
+                        EventMark.RUNNER,
+                        "witness",
+                        step,
+                        look.sighting().ofTargets() + ": " + look.sighting().what()));
+            }
+        });
+        return events;
     }
 
     /** The first result of each custom check, and each change of its verdict. */

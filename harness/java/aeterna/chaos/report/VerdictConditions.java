@@ -1,6 +1,5 @@
 package aeterna.chaos.report;
 
-import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Words;
@@ -29,7 +28,7 @@ final class VerdictConditions {
     /** Empty unless nodes were hit: node timers play no part when only pods fail. */
     private static Optional<String> timers(History history) {
         var conditions = history.began().setting().conditions();
-        var nodesHit = history.first(Entry.Injecting.class)
+        var nodesHit = history.injection()
                 .map(act -> act.planned().hit())
                 .filter(hit -> !hit.nodes().isEmpty() || !hit.zones().isEmpty())
                 .isPresent();

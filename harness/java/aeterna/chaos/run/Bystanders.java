@@ -17,7 +17,7 @@ final class Bystanders {
 
     /** One entry for each of them; empty when the act never began. */
     static List<Entry.Observed> of(History history, long now) {
-        var injecting = history.first(Entry.Injecting.class);
+        var injecting = history.injection();
         if (injecting.isEmpty()) {
             return List.of();
         }

@@ -8,6 +8,7 @@ import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.PromiseIds;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.RunEvent;
+import aeterna.chaos.model.StepEvent;
 import aeterna.chaos.model.Verdict;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,14 +23,22 @@ record Judgement(Verdict verdict, Reason reason, String because, List<Finding> f
         var voided = history.first(Entry.Voided.class);
         var stuck = history.first(RunEvent.FaultStuck.class)
                 .map(fault -> new Entry.Voided(fault.at(), "the fault did not complete", Reason.STUCK));
+        // The steps before a missed one took place, so what they broke stands. What was kept proves nothing about the
+        // schedule.
+        var missed = history.first(StepEvent.StepMissed.class)
+                .map(step -> new Entry.Voided(step.at(), step.because(), step.reason()));
         var starvation = CpuStarvation.of(history);
         var declared = experiment.promises().stream()
                 .map(promise -> {
                     var finding = judge(promise, history);
                     var unproven = promise.safety() ? voided : voided.or(() -> stuck);
-                    return unproven.isPresent()
-                            ? onlyFacts(promise, finding, unproven.get())
-                            : promise.safety() ? finding : starvation.weigh(finding);
+                    if (unproven.isPresent()) {
+                        return onlyFacts(promise, finding, unproven.get());
+                    }
+                    if (missed.isPresent() && finding.verdict() == Verdict.HELD) {
+                        return onlyFacts(promise, finding, missed.get());
+                    }
+                    return promise.safety() ? finding : starvation.weigh(finding);
                 })
                 .toList();
         var implicit = new ArrayList<>(ImplicitChecks.safety(history, declared));
@@ -43,7 +52,8 @@ record Judgement(Verdict verdict, Reason reason, String because, List<Finding> f
                 .filter(finding -> finding.verdict() == Verdict.BROKEN || finding.reason() == Reason.HARNESS_ERROR)
                 .forEach(findings::add);
         return decidedBy(Verdict.BROKEN, findings)
-                .or(() -> voided.map(why -> new Judgement(Verdict.VOID, reason(why), why.because(), findings)))
+                .or(() -> voided.or(() -> missed)
+                        .map(why -> new Judgement(Verdict.VOID, reason(why), why.because(), findings)))
                 .or(() -> decidedBy(Verdict.VOID, findings))
                 .orElseGet(() -> new Judgement(Verdict.HELD, Reason.NONE, "every promise was kept", findings));
     }

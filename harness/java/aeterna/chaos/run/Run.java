@@ -3,6 +3,7 @@ package aeterna.chaos.run;
 import aeterna.chaos.check.ServiceMeter;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.UserContainers;
+import aeterna.chaos.fault.Schedule;
 import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.journal.Journal;
 import aeterna.chaos.model.Entry;
@@ -48,6 +49,10 @@ final class Run {
     private final AbortConditions aborting;
     private final CheckWatch steadiness;
     private final RunningFault fault;
+
+    /** That fault, or the steps of its schedule. */
+    private final FaultInProgress injection;
+
     private final RunningClients clients;
     private final List<Observer.Watch> watches = new ArrayList<>();
     private final WaitDiagnosis inquiry;
@@ -92,7 +97,10 @@ final class Run {
         steps = new RunSteps(notes, time, progress, aborting, experiment.budget());
         guard = new RunGuard(testbed, time, notes, steps);
         steadiness = new CheckWatch(experiment.steadyWhen(), time, WATCH, notes::record);
-        fault = new RunningFault(experiment, testbed, time, journal, notes);
+        fault = new RunningFault(experiment, testbed, time, journal, notes, guard);
+        injection = experiment.fault() instanceof Schedule schedule
+                ? new RunningSchedule(schedule, experiment, testbed, time, journal, notes, guard)
+                : fault;
         clients = new RunningClients(experiment, time, notes, guard, health);
         inquiry = new WaitDiagnosis(runContext.unserved(), time, notes);
     }
@@ -117,7 +125,7 @@ final class Run {
     /** Takes the place of all other steps when nothing is to be touched: says what the fault would hit. */
     void preview() throws Exception {
         fault.demandCapable();
-        var planned = fault.prepare();
+        var planned = injection.preview();
         var hit = planned.hit();
         notes.record(new Entry.Previewed(time.nanos(), hit));
         throw new InconclusiveException(
@@ -187,6 +195,10 @@ final class Run {
         clients.start();
         if (!experiment.budgeted()) {
             steps.extendBudget(clients.observation().plus(clients.quiet()).multipliedBy(2));
+            if (experiment.fault() instanceof Schedule schedule) {
+                steps.extendBudget(
+                        RunningSchedule.PATIENCE.multipliedBy(schedule.steps().size()));
+            }
         }
     }
 
@@ -194,14 +206,14 @@ final class Run {
     void inject() throws Exception {
         aborting.demand();
         fault.demandOurs();
-        var hit = fault.prepare().hit();
+        var hit = injection.prepare().hit();
         notes.attempt("observer", RunNotes.LOOK, () -> {
             watches.forEach(watch -> watch.beforeFault(hit));
             return true;
         });
         guard.watchTestbed();
         overdue = clients.watchForOverdue(time.nanos());
-        fault.inject();
+        injection.inject();
         lastEvent = time.nanos();
         if (experiment.hold().kind() != Hold.Kind.ONE_SHOT) {
             steadiness.rest(WHILE_HELD);
@@ -216,12 +228,16 @@ final class Run {
 
     // 6
     void demandLanded() throws Exception {
-        fault.demandLanded(guard);
+        injection.demandLanded();
         landedAt = time.nanos();
     }
 
     // 7
     void hold() throws Exception {
+        if (injection instanceof RunningSchedule schedule) {
+            schedule.play();
+            return;
+        }
         var hold = experiment.hold();
         if (fault.stuck()) {
             return;
@@ -267,11 +283,11 @@ final class Run {
         steadiness.rest(Duration.ZERO);
         clients.endSurge();
         try {
-            fault.heal();
+            injection.heal();
         } catch (InterruptedException stopped) {
             // Half undone is still broken; the second time only its own limit may stop it.
             steps.interrupted("interrupted during the phase '" + Phase.HEAL.label() + "'", stopped);
-            fault.heal();
+            injection.heal();
         }
     }
 
@@ -281,9 +297,7 @@ final class Run {
         var healed = time.nanos();
         if (experiment.hold().kind() != Hold.Kind.ONE_SHOT) {
             lastEvent = healed;
-        }
-        if (experiment.hold().kind() != Hold.Kind.ONE_SHOT && !guard.until(experiment.timeout(), fault::gone)) {
-            throw new InconclusiveException(Reason.FAULT_MISSED, "the fault was still in effect after its rollback");
+            injection.demandGone();
         }
         if (guard.until(experiment.timeoutAfterHealing(notes.servedAgain()), () -> steadiness.steadySince(healed))) {
             notes.record(new Entry.Redundant(time.nanos()));

@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 
 /** The fault of one run, from the choice of its victims until it is undone. */
-final class RunningFault {
+final class RunningFault implements FaultInProgress {
     /** While a fault lands, the next look comes after this part of the time that went by. */
     private static final int LOOKS_IN_TURN = 5;
 
@@ -33,13 +33,16 @@ final class RunningFault {
     private final Timekeeper time;
     private final Journal journal;
     private final RunNotes notes;
+    private final RunGuard guard;
     private PreparedFault preparedFault;
     private boolean undoOwed;
     private boolean actHangs;
     private boolean stuck;
     private long sightedAt;
 
-    RunningFault(Experiment experiment, Testbed testbed, Timekeeper time, Journal journal, RunNotes notes) {
+    RunningFault(
+            Experiment experiment, Testbed testbed, Timekeeper time, Journal journal, RunNotes notes, RunGuard guard) {
+        this.guard = guard;
         this.experiment = experiment;
         this.testbed = testbed;
         this.time = time;
@@ -66,8 +69,13 @@ final class RunningFault {
         });
     }
 
-    /** Chooses the victims, touches nothing, and refuses more than may be hit. */
-    Injected prepare() throws Exception {
+    @Override
+    public Injected preview() throws Exception {
+        return prepare();
+    }
+
+    @Override
+    public Injected prepare() throws Exception {
         var setting = notes.history().began().setting();
         var chance = new Random(31 * setting.seed() + setting.scenario().hashCode());
         preparedFault =
@@ -83,14 +91,19 @@ final class RunningFault {
         }
     }
 
-    /** Does the damage, once the witness has seen that it is not there yet and the way back is on the disk. */
-    void inject() throws Exception {
-        var before = sight().orElseThrow(() -> new InconclusiveException(
+    /** Refuses an injection unless its witness saw that the damage is not there yet. */
+    static void demandUntouched(Optional<Observation> sighting, RunNotes notes) throws InconclusiveException {
+        var before = sighting.orElseThrow(() -> new InconclusiveException(
                 Reason.FAULT_MISSED, "the witness could not check the state before the fault" + notes.lastTrouble()));
         if (before.seen() != Extent.NOTHING) {
             throw new InconclusiveException(
                     Reason.FAULT_MISSED, "the fault's effect was present before the injection: " + before);
         }
+    }
+
+    @Override
+    public void inject() throws Exception {
+        demandUntouched(sight(), notes);
         announce();
         notes.record(new Entry.Injecting(time.nanos(), preparedFault.planned()));
         try {
@@ -124,7 +137,8 @@ final class RunningFault {
     }
 
     /** Waits until the witness sees that it landed, or that the stack never completes what was requested. */
-    void demandLanded(RunGuard guard) throws Exception {
+    @Override
+    public void demandLanded() throws Exception {
         var last = new AtomicReference<>(new Observation(Extent.NOTHING, "the witness never responded"));
         var began = time.nanos();
         var landed = stuck
@@ -191,8 +205,15 @@ final class RunningFault {
         return observation.isPresent();
     }
 
+    @Override
+    public void demandGone() throws Exception {
+        if (!guard.until(experiment.timeout(), this::gone)) {
+            throw new InconclusiveException(Reason.FAULT_MISSED, "the fault was still in effect after its rollback");
+        }
+    }
+
     /** Whether the witness sees that nothing is damaged any more. */
-    boolean gone() throws InterruptedException, InconclusiveException {
+    private boolean gone() throws InterruptedException, InconclusiveException {
         var observation = sight();
         if (observation.isPresent() && observation.get().seen() == Extent.DISPROVED) {
             throw new InconclusiveException(
@@ -202,8 +223,8 @@ final class RunningFault {
         return observation.filter(seen -> seen.seen().over()).isPresent();
     }
 
-    /** Undoes what was announced, if anything was. */
-    void heal() throws Exception {
+    @Override
+    public void heal() throws Exception {
         if (!undoOwed) {
             return;
         }

@@ -21,13 +21,13 @@ public final class BlastRadiusCheck {
     public static Observation compare(Collection<String> aimedAt, Collection<String> seen, String evidence) {
         var others = new TreeSet<>(seen);
         others.removeAll(aimedAt);
-        if (!others.isEmpty()) {
-            return new Observation(Extent.ELSEWHERE, some(others) + " affected but not targeted: " + evidence);
-        }
-        if (seen.isEmpty()) {
-            return new Observation(Extent.NOTHING, evidence);
-        }
-        return new Observation(seen.containsAll(aimedAt) ? Extent.LANDED : Extent.PARTLY, evidence);
+        var ofTargets = aimedAt.stream().noneMatch(seen::contains)
+                ? Extent.NOTHING
+                : seen.containsAll(aimedAt) ? Extent.LANDED : Extent.PARTLY;
+        return others.isEmpty()
+                ? new Observation(ofTargets, evidence)
+                : new Observation(
+                        Extent.ELSEWHERE, some(others) + " affected but not targeted: " + evidence, ofTargets);
     }
 
     /** The first few of many, in words. */

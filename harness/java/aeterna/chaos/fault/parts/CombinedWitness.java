@@ -50,6 +50,7 @@ public final class CombinedWitness implements Witness {
         var words = new ArrayList<String>();
         var extent = new ArrayList<Extent>();
         var staying = new ArrayList<Extent>();
+        var elsewhere = false;
         for (var combinedPart : combinedParts) {
             // What is over once done has landed for good: its victims come again while the others are still in place.
             var observation = done.containsKey(combinedPart)
@@ -60,26 +61,29 @@ public final class CombinedWitness implements Witness {
             }
             // Of those that landed the whole says so.
             words.add(observation.seen() == Extent.LANDED ? observation.what() : observation.toString());
-            extent.add(observation.seen());
+            extent.add(observation.ofTargets());
+            elsewhere |= observation.seen() == Extent.ELSEWHERE;
             if (combinedPart.stays()) {
-                staying.add(observation.seen());
+                staying.add(observation.ofTargets());
             }
         }
         var what = String.join("; ", words);
         if (extent.contains(Extent.DISPROVED)) {
             return new Observation(Extent.DISPROVED, what);
         }
-        if (extent.contains(Extent.ELSEWHERE)) {
-            return new Observation(Extent.ELSEWHERE, what);
-        }
+        var ofTargets = combined(extent, staying);
+        return new Observation(elsewhere ? Extent.ELSEWHERE : ofTargets, what, ofTargets);
+    }
+
+    private static Extent combined(List<Extent> extent, List<Extent> staying) {
         var remedied = staying.stream().allMatch(Extent.REMEDIED::equals);
         if (staying.stream().allMatch(Extent::over) && !remedied) {
-            return new Observation(Extent.NOTHING, what);
+            return Extent.NOTHING;
         }
         if (!extent.stream().allMatch(Extent::stayed)) {
             var requested = extent.stream().allMatch(one -> one.stayed() || one == Extent.REQUESTED);
-            return new Observation(requested ? Extent.REQUESTED : Extent.PARTLY, what);
+            return requested ? Extent.REQUESTED : Extent.PARTLY;
         }
-        return new Observation(remedied ? Extent.REMEDIED : Extent.LANDED, what);
+        return remedied ? Extent.REMEDIED : Extent.LANDED;
     }
 }

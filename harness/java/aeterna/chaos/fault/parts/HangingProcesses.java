@@ -164,16 +164,15 @@ public final class HangingProcesses {
                         looks.get(part.pod().node()).container(part.id()).processes() == 0)
                 .collect(Collectors.toUnmodifiableSet());
         var what = String.join("; ", evidence);
-        if (!others.isEmpty()) {
-            return new Observation(
-                    Extent.ELSEWHERE, BlastRadiusCheck.some(others) + " affected but not targeted: " + what);
-        }
-        if (gone.size() == parts.size()) {
-            return new Observation(Extent.REMEDIED, what);
-        }
-        return new Observation(
-                still == 0 ? Extent.NOTHING : still + gone.size() == parts.size() ? Extent.LANDED : Extent.PARTLY,
-                what);
+        var extent = gone.size() == parts.size()
+                ? Extent.REMEDIED
+                : still == 0 ? Extent.NOTHING : still + gone.size() == parts.size() ? Extent.LANDED : Extent.PARTLY;
+        return others.isEmpty()
+                ? new Observation(extent, what)
+                : new Observation(
+                        Extent.ELSEWHERE,
+                        BlastRadiusCheck.some(others) + " affected but not targeted: " + what,
+                        extent);
     }
 
     /** What lives on in the same container, in words; empty when nothing else is there. */

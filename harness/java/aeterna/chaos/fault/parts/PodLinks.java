@@ -12,6 +12,7 @@ import aeterna.chaos.model.Degradation;
 import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Observation.Extent;
+import aeterna.chaos.model.Place;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Undo;
 import aeterna.chaos.model.Words;
@@ -59,6 +60,9 @@ public final class PodLinks {
         watched = Stream.concat(sides.both().stream(), bystanders.stream()).toList();
         routes = PodRoutes.find(testbed, sides.both(), bystanders);
         sides.one().forEach(pod -> sides.other().forEach(peer -> targeted.addAll(demandOpen(pod, peer))));
+        if (targeted.isEmpty()) {
+            throw new Problem("another fault already separates the two sides", "Let that fault end first.");
+        }
         sides.bridges().forEach(bridge -> sides.both().forEach(pod -> demandOpen(bridge, pod)));
     }
 
@@ -91,12 +95,19 @@ public final class PodLinks {
 
     private List<Route> demandOpen(PodStatus one, PodStatus other) {
         var open = routes.between(one, other);
-        if (open.isEmpty()) {
+        if (open.isEmpty() && !cutByAnotherFault(one, other)) {
             throw new Problem(
                     one.id() + " and " + other.id() + " cannot connect to each other even without the fault",
                     "Check the targets. If a NetworkPolicy allows only some ports, declare them as containerPorts.");
         }
         return open;
+    }
+
+    /** In a schedule, an earlier partition may separate some of the pairs already. The other pairs show this fault's effect. */
+    private boolean cutByAnotherFault(PodStatus one, PodStatus other) {
+        var places = testbed.traffic().look().stream().map(TrafficCount::at).collect(Collectors.toSet());
+        return Stream.of(one, other)
+                .allMatch(pod -> places.contains(TargetResolver.place(pod)) || places.contains(Place.of(pod.node())));
     }
 
     /** The pods of both sides, and the rollback. */
@@ -184,11 +195,11 @@ public final class PodLinks {
                         + BlastRadiusCheck.some(names(hit)) + "); " + (others - (seen.size() - hit.size())) + " of "
                         + others + " other connections are not affected"
                         + (replaced.isEmpty() ? "" : "; replaced: " + BlastRadiusCheck.some(replaced)));
-        if (observation.seen() != Extent.LANDED) {
+        if (observation.ofTargets() != Extent.LANDED) {
             return observation;
         }
         if (!where(contacts, asIntended).containsAll(wanted)) {
-            return new Observation(Extent.PARTLY, observation.what() + "; some get no answer at all");
+            return observation.only(Extent.PARTLY, "some get no answer at all");
         }
         return confirmed(
                 observation,
@@ -206,10 +217,8 @@ public final class PodLinks {
                 .toList();
         return without.isEmpty()
                 ? observation
-                : new Observation(
-                        Extent.PARTLY,
-                        observation.what() + "; no traffic rules in "
-                                + BlastRadiusCheck.some(TargetResolver.ids(without)));
+                : observation.only(
+                        Extent.PARTLY, "no traffic rules in " + BlastRadiusCheck.some(TargetResolver.ids(without)));
     }
 
     private static Set<Route> where(Map<Route, Contact> contacts, Predicate<Contact> test) {

@@ -35,10 +35,7 @@ public final class PodsGoneWitness implements Witness {
     public Observation look() {
         var pods = testbed.cluster().pods();
         var harmed = bystanders.elsewhere(pods);
-        if (!harmed.isEmpty()) {
-            return new Observation(
-                    Extent.ELSEWHERE, String.join(" and ", harmed) + " terminated or restarted without being targeted");
-        }
+
         var now = pods.stream().collect(Collectors.toMap(PodStatus::uid, Function.identity()));
         var evidence = new ArrayList<String>();
         var traces = 0;
@@ -57,7 +54,11 @@ public final class PodsGoneWitness implements Witness {
                             : ", according to the API server only"));
         }
         var extent = gone == victims.size() ? Extent.LANDED : traces == 0 ? Extent.NOTHING : Extent.PARTLY;
-        return new Observation(extent, String.join("; ", evidence));
+        if (harmed.isEmpty()) {
+            return new Observation(extent, String.join("; ", evidence));
+        }
+        evidence.add(0, String.join(" and ", harmed) + " terminated or restarted without being targeted");
+        return new Observation(Extent.ELSEWHERE, String.join("; ", evidence), extent);
     }
 
     private static boolean dismissed(PodStatus victim, Map<String, PodStatus> now) {

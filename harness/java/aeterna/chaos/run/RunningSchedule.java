@@ -1,0 +1,392 @@
+package aeterna.chaos.run;
+
+import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.fault.Schedule;
+import aeterna.chaos.fault.StepTargets;
+import aeterna.chaos.fault.parts.StuckFault;
+import aeterna.chaos.journal.Healer;
+import aeterna.chaos.journal.Journal;
+import aeterna.chaos.model.BlastRadius;
+import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.Injected;
+import aeterna.chaos.model.Observation.Extent;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.RunEvent;
+import aeterna.chaos.model.StepEvent;
+import aeterna.chaos.model.Words;
+import aeterna.chaos.run.RunningStep.StepState;
+import aeterna.chaos.time.Timekeeper;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/**
+ * The schedule of one run. Injections and removals happen one at a time, in their planned order, and at least their planned time apart.
+ * A slow step therefore delays the rest, and never changes which steps overlap.
+ */
+final class RunningSchedule implements FaultInProgress {
+    /** The time that a step gets to find its target, and a step with a duration to take effect. */
+    static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    private static final Duration RETRY = Duration.ofSeconds(1);
+
+    private final Schedule schedule;
+    private final Experiment experiment;
+    private final Testbed testbed;
+    private final Timekeeper time;
+    private final Journal journal;
+    private final RunNotes notes;
+    private final RunGuard guard;
+    private final StepTargets targets;
+    private final List<RunningStep> started = new ArrayList<>();
+    private final Map<RunningStep, Journal.JournalLine.Announced> announced = new HashMap<>();
+
+    /** Injections that did not return. They may still take effect after their rollback. */
+    private final Set<RunningStep> hanging = ConcurrentHashMap.newKeySet();
+
+    private RunningStep first;
+    private long previousEvent;
+    private boolean stopped;
+
+    private record PlannedEvent(Duration at, boolean injection, int index) {}
+
+    RunningSchedule(
+            Schedule schedule,
+            Experiment experiment,
+            Testbed testbed,
+            Timekeeper time,
+            Journal journal,
+            RunNotes notes,
+            RunGuard guard) {
+        this.schedule = schedule;
+        this.experiment = experiment;
+        this.testbed = testbed;
+        this.time = time;
+        this.journal = journal;
+        this.notes = notes;
+        this.guard = guard;
+        targets = new StepTargets(
+                schedule, testbed, notes.history().began().setting().seed());
+    }
+
+    /** At the same time, removals come first: a step that ends when another starts does not overlap it. */
+    private List<PlannedEvent> events() {
+        var events = new ArrayList<PlannedEvent>();
+        for (var index = 0; index < schedule.steps().size(); index++) {
+            var step = schedule.steps().get(index);
+            events.add(new PlannedEvent(step.at(), true, index));
+            if (step.duration().isPresent()) {
+                events.add(new PlannedEvent(step.at().plus(step.duration().get()), false, index));
+            }
+        }
+        events.sort(Comparator.comparing(PlannedEvent::at).thenComparing(PlannedEvent::injection));
+        return events;
+    }
+
+    @Override
+    public Injected preview() throws Exception {
+        var all = new Injected(BlastRadius.none(), List.of());
+        var active = new HashMap<Integer, BlastRadius>();
+        for (var event : events()) {
+            if (event.injection()) {
+                var step = prepare(event.index());
+                demandWithinBound(active.values().stream().reduce(step.hit(), BlastRadius::and));
+                all = all.and(step.fault().planned());
+                active.put(event.index(), step.held() ? step.hit() : BlastRadius.none());
+            } else {
+                active.remove(event.index());
+            }
+        }
+        return all;
+    }
+
+    @Override
+    public Injected prepare() throws Exception {
+        guard.until(schedule.steps().get(0).at(), () -> false);
+        first = prepare(0);
+        demandWithinBound(first.hit());
+        return first.fault().planned();
+    }
+
+    private RunningStep prepare(int index) throws Exception {
+        var held = schedule.steps().get(index).duration().isPresent();
+        return time.within(
+                experiment.timeout(),
+                () -> new RunningStep(
+                        index + 1,
+                        held,
+                        targets.prepare(index),
+                        testbed.cluster().pods(),
+                        time,
+                        notes));
+    }
+
+    private void demandWithinBound(BlastRadius hit) throws InconclusiveException {
+        var exceeded = experiment.bound().exceededBy(hit);
+        if (exceeded.isPresent()) {
+            throw new InconclusiveException(
+                    Reason.REFUSED, "refused: the schedule would hit " + exceeded.get() + " at once");
+        }
+    }
+
+    @Override
+    public void inject() throws Exception {
+        RunningFault.demandUntouched(first.sight(), notes);
+        inject(first);
+    }
+
+    private void inject(RunningStep step) throws Exception {
+        var planned = step.fault().planned();
+        var words = schedule.describe(schedule.steps().get(step.number() - 1));
+        if (!planned.undo().isEmpty()) {
+            announced.put(step, journal.announce(testbed.name(), words, planned.undo()));
+        }
+        var alone = started.stream().noneMatch(RunningStep::active);
+        started.stream().filter(other -> !other.is(StepState.DONE)).forEach(other -> {
+            other.overlaps(step);
+            step.overlaps(other);
+        });
+        if (started.isEmpty()) {
+            notes.record(new Entry.Injecting(time.nanos(), planned));
+        }
+        started.add(step);
+        notes.record(new StepEvent.StepBegan(time.nanos(), step.number(), words, planned, step.held()));
+        try {
+            time.within(experiment.timeout(), () -> {
+                step.fault().inject(time);
+                return null;
+            });
+        } catch (StuckFault refused) {
+            stuck(step, alone, refused.getMessage());
+        } catch (Problem failed) {
+            miss(step.number(), Reason.FAULT_MISSED, "could not be injected: " + failed.getMessage());
+        } catch (TimeoutException hung) {
+            hanging.add(step);
+            miss(step.number(), Reason.FAULT_MISSED, "was still not injected after " + Words.of(experiment.timeout()));
+        } catch (InterruptedException leftBehind) {
+            hanging.add(step);
+            throw leftBehind;
+        }
+        previousEvent = time.nanos();
+        step.enter(StepState.LANDING);
+        if (!stopped) {
+            step.look();
+        }
+    }
+
+    /** A PodDisruptionBudget is right to block a drain while another step keeps a pod down. */
+    private void stuck(RunningStep step, boolean alone, String what) {
+        if (alone) {
+            notes.record(new RunEvent.FaultStuck(time.nanos(), "step " + step.number() + ": " + what));
+        }
+        miss(step.number(), Reason.NO_EVIDENCE, "did not complete: " + what);
+    }
+
+    /** Ends the schedule. The run goes on, so that the stack recovers and its writes are read back. */
+    private void miss(int step, Reason reason, String what) {
+        if (!stopped) {
+            notes.record(new StepEvent.StepMissed(time.nanos(), step, "step " + step + " " + what, reason));
+        }
+        stopped = true;
+    }
+
+    /** Nothing else has happened yet, so whatever else is affected is the first step's doing. */
+    @Override
+    public void demandLanded() throws Exception {
+        awaitHeldSteps();
+        if (first.last().seen() == Extent.ELSEWHERE) {
+            throw new InconclusiveException(
+                    Reason.FAULT_MISSED,
+                    "the fault hit the wrong target: " + first.last().what());
+        }
+    }
+
+    /** Carries out the injections and removals after the first injection. */
+    void play() throws Exception {
+        var events = events();
+        for (var i = 1; i < events.size() && !stopped; i++) {
+            var event = events.get(i);
+            var due = previousEvent + event.at().minus(events.get(i - 1).at()).toNanos();
+            watchUntil(Duration.ofNanos(due - time.nanos()), () -> time.nanos() >= due);
+            awaitHeldSteps();
+            if (stopped) {
+                return;
+            }
+            if (event.injection()) {
+                start(event.index());
+            } else {
+                remove(started.get(event.index()));
+            }
+        }
+        if (!stopped) {
+            notes.record(new Entry.InjectionDone(time.nanos()));
+        }
+    }
+
+    /** A later step could end a fault before its witness has seen it. */
+    private void awaitHeldSteps() throws Exception {
+        Supplier<Optional<RunningStep>> unverified = () -> started.stream()
+                .filter(step -> step.held() && step.is(StepState.LANDING))
+                .findFirst();
+        watchUntil(PATIENCE, () -> unverified.get().isEmpty());
+        unverified
+                .get()
+                .ifPresent(step -> miss(step.number(), Reason.FAULT_MISSED, "did not take effect: " + step.last()));
+    }
+
+    /** Keeps the steps in place and asks their witnesses, until the condition holds, the time is over, or a step is missed. */
+    private void watchUntil(Duration limit, BooleanSupplier enough) throws Exception {
+        guard.until(limit, () -> {
+            for (var step : started) {
+                if (!stopped && !enough.getAsBoolean() && step.due()) {
+                    look(step);
+                }
+            }
+            return stopped || enough.getAsBoolean();
+        });
+    }
+
+    private void look(RunningStep step) throws InterruptedException {
+        if (step.is(StepState.IN_PLACE)) {
+            notes.attempt("step " + step.number(), RunNotes.LOOK, () -> {
+                hanging.add(step);
+                try {
+                    step.fault().keepUp();
+                } finally {
+                    hanging.remove(step);
+                }
+                return true;
+            });
+        }
+        // Twice, because a busy host may answer late.
+        if (!step.look() && !step.look()) {
+            miss(step.number(), Reason.FAULT_MISSED, "was not seen to stay in place: " + step.last());
+        }
+    }
+
+    private void start(int index) throws Exception {
+        var deadline = time.nanos() + PATIENCE.toNanos();
+        while (!stopped) {
+            String obstacle;
+            RunningStep step = null;
+            try {
+                step = prepare(index);
+                obstacle = obstacle(step);
+            } catch (Problem missing) {
+                obstacle = missing.getMessage();
+            }
+            if (obstacle.isEmpty()) {
+                injectWithinBound(step);
+                return;
+            }
+            if (time.nanos() >= deadline) {
+                // Not fault-missed: the cause depends on how the stack responded, so the attempt must not be repeated.
+                miss(index + 1, Reason.NO_EVIDENCE, "had no target for " + Words.of(PATIENCE) + ": " + obstacle);
+            }
+            watchUntil(RETRY, () -> false);
+        }
+    }
+
+    /** Why the step's witness could not prove its effect; empty if it can. Other steps may affect some targets of a lasting fault. */
+    private String obstacle(RunningStep step) throws InterruptedException {
+        return step.sight()
+                .map(before ->
+                        before.ofTargets() == Extent.NOTHING || (step.held() && before.ofTargets() == Extent.PARTLY)
+                                ? ""
+                                : "its effect is present already: " + before.what())
+                .orElseGet(() -> "its witness could not check the state" + notes.lastTrouble());
+    }
+
+    private void injectWithinBound(RunningStep step) throws Exception {
+        try {
+            demandWithinBound(started.stream()
+                    .filter(RunningStep::active)
+                    .map(RunningStep::hit)
+                    .reduce(step.hit(), BlastRadius::and));
+        } catch (InconclusiveException refused) {
+            miss(step.number(), refused.reason(), "was " + refused.getMessage());
+            return;
+        }
+        inject(step);
+    }
+
+    private void remove(RunningStep step) throws Exception {
+        look(step);
+        if (stopped) {
+            return;
+        }
+        previousEvent = time.nanos();
+        notes.record(new StepEvent.StepRemoving(previousEvent, step.number()));
+        try {
+            time.within(experiment.timeout(), () -> {
+                journal.heal(announced.get(step), Healer.through(testbed));
+                return null;
+            });
+        } catch (Problem failed) {
+            // It stays in the journal, and is rolled back with the other steps, which may be what is in its way.
+            miss(step.number(), Reason.FAULT_MISSED, "could not be removed: " + failed.getMessage());
+            return;
+        }
+        removed(step);
+        step.look();
+    }
+
+    private void removed(RunningStep step) {
+        step.enter(StepState.ENDING);
+        notes.record(new StepEvent.StepRemoved(time.nanos(), step.number()));
+    }
+
+    @Override
+    public void heal() throws Exception {
+        var left = started.stream().filter(step -> step.held() && step.active()).toList();
+        left.forEach(step -> notes.record(new StepEvent.StepRemoving(time.nanos(), step.number())));
+        if (!announced.isEmpty()) {
+            time.within(experiment.timeout(), () -> journal.heal(testbed.name(), Healer.through(testbed)));
+        }
+        left.forEach(this::removed);
+        if (!started.isEmpty()) {
+            notes.record(new Entry.Healed(time.nanos()));
+        }
+        // The next run, or the watcher, rolls these back once more.
+        hanging.stream()
+                .filter(announced::containsKey)
+                .map(announced::get)
+                .forEach(open -> journal.announce(open.testbed(), open.fault(), open.undo()));
+    }
+
+    /** Also waits for steps without a duration that take their time, such as a roll-out. */
+    @Override
+    public void demandGone() throws Exception {
+        var missed = stopped;
+        guard.until(experiment.timeout(), () -> {
+            for (var step : started) {
+                if (step.due()) {
+                    step.look();
+                }
+            }
+            return started.stream().allMatch(step -> step.is(StepState.DONE) || (missed && step.is(StepState.LANDING)));
+        });
+        for (var step : started) {
+            if (step.is(StepState.ENDING)) {
+                throw new InconclusiveException(
+                        Reason.FAULT_MISSED,
+                        "step " + step.number() + " was still in effect after its rollback: " + step.last());
+            }
+            if (step.is(StepState.LANDING) && !missed && step.last().ofTargets() == Extent.REQUESTED) {
+                stuck(step, true, step.last().what());
+            } else if (step.is(StepState.LANDING)) {
+                miss(step.number(), Reason.FAULT_MISSED, "did not take effect: " + step.last());
+            }
+        }
+    }
+}

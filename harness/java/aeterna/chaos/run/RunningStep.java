@@ -1,0 +1,145 @@
+package aeterna.chaos.run;
+
+import aeterna.chaos.cluster.PodStatus;
+import aeterna.chaos.fault.parts.PreparedFault;
+import aeterna.chaos.model.BlastRadius;
+import aeterna.chaos.model.Observation;
+import aeterna.chaos.model.Observation.Extent;
+import aeterna.chaos.model.StepEvent;
+import aeterna.chaos.time.Timekeeper;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** One step of a schedule, from its preparation until its witness has nothing more to verify. */
+final class RunningStep {
+    /** Between two looks at whether a fault stays. Each goes through all processes of the machine. */
+    private static final Duration STAYS = Duration.ofSeconds(3);
+
+    /** While a fault takes effect or ends, the next look comes after this part of the time that went by. */
+    private static final int LOOKS_IN_TURN = 5;
+
+    /** What the step waits for. */
+    enum StepState {
+        /** Injected, and not yet verified. */
+        LANDING,
+        IN_PLACE,
+        /** Rolled back, and not yet seen to have ended. */
+        ENDING,
+        DONE
+    }
+
+    private final int number;
+    private final boolean held;
+    private final PreparedFault fault;
+    private final Set<String> nodes;
+    private final Timekeeper time;
+    private final RunNotes notes;
+
+    /** The steps that hit its pods or nodes while it was active. They may end its effect, or hide it from its witness. */
+    private final Set<Integer> disturbedBy = new TreeSet<>();
+
+    private StepState state = StepState.LANDING;
+    private long since;
+    private long lookedAt;
+    private Observation last = new Observation(Extent.NOTHING, "the witness never responded");
+
+    /** @param pods all pods of the cluster */
+    RunningStep(int number, boolean held, PreparedFault fault, List<PodStatus> pods, Timekeeper time, RunNotes notes) {
+        this.number = number;
+        this.held = held;
+        this.fault = fault;
+        this.time = time;
+        this.notes = notes;
+        nodes = new TreeSet<>(hit().nodes());
+        pods.stream().filter(pod -> hit().pods().contains(pod.id())).forEach(pod -> nodes.add(pod.node()));
+    }
+
+    int number() {
+        return number;
+    }
+
+    boolean held() {
+        return held;
+    }
+
+    PreparedFault fault() {
+        return fault;
+    }
+
+    BlastRadius hit() {
+        return fault.planned().hit();
+    }
+
+    boolean is(StepState wanted) {
+        return state == wanted;
+    }
+
+    boolean active() {
+        return is(StepState.LANDING) || is(StepState.IN_PLACE);
+    }
+
+    /** What the witness saw last. */
+    Observation last() {
+        return last;
+    }
+
+    void enter(StepState next) {
+        state = next;
+        since = time.nanos();
+    }
+
+    /** Notes another step that is active at the same time. */
+    void overlaps(RunningStep other) {
+        if (!Collections.disjoint(hit().pods(), other.hit().pods())
+                || !Collections.disjoint(nodes, other.hit().nodes())) {
+            disturbedBy.add(other.number);
+        }
+    }
+
+    /** Whether it is time for the next look. */
+    boolean due() {
+        var pause = is(StepState.IN_PLACE) ? STAYS : time.since(since).dividedBy(LOOKS_IN_TURN);
+        return !is(StepState.DONE)
+                && (time.since(lookedAt).compareTo(pause) >= 0 || (lookedAt < since && !is(StepState.IN_PLACE)));
+    }
+
+    /** What the witness sees now; empty if it had no answer. */
+    Optional<Observation> sight() throws InterruptedException {
+        var began = time.nanos();
+        var seen = notes.attempt("witness of step " + number, RunNotes.LOOK, fault.witness()::look);
+        lookedAt = time.nanos();
+        seen.ifPresent(observation -> {
+            last = observation;
+            notes.record(new StepEvent.StepSighted(began, lookedAt, number, observation));
+        });
+        return seen;
+    }
+
+    /**
+     * Looks once, and moves on to the next state if the witness allows it. Only the step's own targets count: other steps, and the
+     * stack's reactions to them, affect other pods and nodes.
+     *
+     * @return false if a fault that should be in place is not, or if that is unknown
+     */
+    boolean look() throws InterruptedException {
+        var seen = sight().map(Observation::ofTargets);
+        if (is(StepState.IN_PLACE)) {
+            return !disturbedBy.isEmpty() || seen.filter(Extent::stayed).isPresent();
+        }
+        if (is(StepState.LANDING) && seen.equals(Optional.of(Extent.LANDED))) {
+            enter(held ? StepState.IN_PLACE : StepState.DONE);
+        } else if (is(StepState.ENDING) && seen.filter(this::ended).isPresent()) {
+            enter(StepState.DONE);
+        }
+        return true;
+    }
+
+    /** After another step has replaced a target or changed its address, the witness may never see a clean state again. */
+    private boolean ended(Extent seen) {
+        return seen.over() || (!disturbedBy.isEmpty() && seen != Extent.LANDED);
+    }
+}
