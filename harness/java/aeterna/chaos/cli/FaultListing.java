@@ -4,6 +4,7 @@ import aeterna.chaos.fault.FaultKind;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.image.Images;
 import aeterna.chaos.model.Topology;
+import aeterna.chaos.own.ExperimentsFile;
 import aeterna.chaos.own.LocalBuilds;
 import aeterna.chaos.own.OwnManifests;
 import aeterna.chaos.own.OwnStack;
@@ -14,7 +15,9 @@ import aeterna.chaos.plan.FaultObstacles;
 import aeterna.chaos.plan.FaultSelection;
 import aeterna.chaos.plan.StackFaults;
 import aeterna.chaos.stack.Profile;
+import aeterna.chaos.time.DurationText;
 import aeterna.chaos.wiring.ExistingCluster;
+import aeterna.chaos.wiring.ExperimentsRequest;
 import aeterna.chaos.wiring.FlavourChoice;
 import aeterna.chaos.wiring.Harness;
 import aeterna.chaos.wiring.OwnRequest;
@@ -44,7 +47,8 @@ final class FaultListing {
         }
         out.println();
         out.println(
-                "./chaos run --faults NAME…  injects the named faults, or all of them. Add --stack FILE for a custom stack.");
+                "./chaos run --faults NAME…  injects the named faults, or all of them. Add --stack FILE for a custom"
+                        + " stack.");
     }
 
     /** The usual duration of each fault's experiment on the built-in stack, by name. */
@@ -52,6 +56,15 @@ final class FaultListing {
         var faults = faults(Optional.empty());
         var profile = Profile.read(cliContext.home().resolve("stack"), StackRequest.PROFILE);
         return faults.durations(new FaultSelection(List.of(), true).planned(faults, topology(profile)));
+    }
+
+    /** The experiments of a file, once it is known to be valid for the built-in stack. */
+    void ofBuiltInStack(ExperimentsFile file) {
+        var profile = Profile.read(cliContext.home().resolve("stack"), StackRequest.PROFILE);
+        var request = new StackRequest(
+                        profile, FlavourChoice.none(), DurationText.parse(StackRequest.STEADY_WITHIN), false)
+                .running(new ExperimentsRequest(file, List.of()));
+        harness().plan(request).faults().declared().forEach(fault -> out.println(fault.name()));
     }
 
     /** @param all whether to add the faults that run only on request, and those that the stack has no target for */
@@ -101,9 +114,11 @@ final class FaultListing {
     }
 
     private StackFaults faults(Optional<OwnRequest> own) {
-        return new Harness(cliContext.home(), TestbedDefaults.NAME, cliContext.programs(), cliContext.environment())
-                .plan(FlavourChoice.none(), own)
-                .faults();
+        return harness().plan(FlavourChoice.none(), own).faults();
+    }
+
+    private Harness harness() {
+        return new Harness(cliContext.home(), TestbedDefaults.NAME, cliContext.programs(), cliContext.environment());
     }
 
     private Topology topology(Profile profile) {

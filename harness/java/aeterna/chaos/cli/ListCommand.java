@@ -5,6 +5,7 @@ import aeterna.chaos.expect.PromisePage;
 import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Shard;
+import aeterna.chaos.own.ExperimentsFile;
 import aeterna.chaos.own.StackFile;
 import aeterna.chaos.stack.RealFlavours;
 import aeterna.chaos.time.DurationText;
@@ -56,6 +57,13 @@ final class ListCommand implements Runnable {
             description = "List a custom stack's default faults. With 'faults', list all that it can aim.")
     private Path own;
 
+    @Option(
+            names = "--experiments",
+            paramLabel = "FILE",
+            description = "Check the experiments in this file, and list them. With --stack, list them after the stack"
+                    + " file's.")
+    private Path experiments;
+
     @Mixin
     private ContextOption context;
 
@@ -63,7 +71,8 @@ final class ListCommand implements Runnable {
             names = "--shard",
             paramLabel = "I/N",
             description =
-                    "List the scenarios or faults that ./chaos run --shard I/N runs, and how long each shard usually takes.")
+                    "List the scenarios or faults that ./chaos run --shard I/N runs, and how long each shard usually"
+                            + " takes.")
     private String shard = "";
 
     @Option(names = "--group", paramLabel = "NAME", description = "With --shard: split only that group of scenarios.")
@@ -83,6 +92,10 @@ final class ListCommand implements Runnable {
                     "--group selects the scenarios that --shard splits",
                     "Use it as in ./chaos list --shard 1/4 --group gate.");
         }
+        if (experiments != null && (part.isPresent() || context.isGiven() || listing == Listing.FLAVORS)) {
+            throw new Problem(
+                    "--experiments cannot be combined with --shard, --context or flavors", "Omit one of them.");
+        }
         if (part.isPresent()) {
             shard(part.get(), listing);
             return;
@@ -95,8 +108,13 @@ final class ListCommand implements Runnable {
             faults.inExistingCluster(context.cluster(cliContext), context.stack(Optional.ofNullable(own), List.of()));
             return;
         }
+        var added = Optional.ofNullable(experiments).map(ExperimentsFile::read);
         if (own != null) {
-            faults.ofCustomStack(StackFile.read(own), listing == Listing.FAULTS);
+            faults.ofCustomStack(StackFile.read(own, added), listing == Listing.FAULTS);
+            return;
+        }
+        if (added.isPresent()) {
+            faults.ofBuiltInStack(added.get());
             return;
         }
         if (listing == Listing.FAULTS) {

@@ -1,5 +1,7 @@
 package aeterna.chaos.cli;
 
+import aeterna.chaos.own.ExperimentsFile;
+import aeterna.chaos.own.StackFile;
 import aeterna.chaos.wiring.StackRequest;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,8 +14,8 @@ final class OwnStackOption {
             names = "--stack",
             paramLabel = "FILE",
             defaultValue = "${sys:chaos.stack:-}",
-            description =
-                    "Use the custom stack that this file describes instead of the built-in stack (docs/custom-stack.md).")
+            description = "Use the custom stack that this file describes instead of the built-in stack"
+                    + " (docs/custom-stack.md).")
     private String file;
 
     /** Whether there is one. */
@@ -32,6 +34,11 @@ final class OwnStackOption {
      * @param faults the names of the faults to inject; empty for the default faults
      */
     Optional<StackRequest> request(StackOptions options, List<String> faults) {
-        return file().map(path -> options.own(path, faults));
+        return request(options, faults, Optional.empty());
+    }
+
+    /** The same, with the experiments of another file after its own. */
+    Optional<StackRequest> request(StackOptions options, List<String> faults, Optional<ExperimentsFile> added) {
+        return file().map(path -> options.own(StackFile.read(path, added), faults));
     }
 }

@@ -9,9 +9,11 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Shard;
 import aeterna.chaos.observe.StopWhen;
+import aeterna.chaos.own.ExperimentsFile;
 import aeterna.chaos.report.Report;
 import aeterna.chaos.report.ShardFile;
 import aeterna.chaos.time.DurationText;
+import aeterna.chaos.wiring.ExperimentsRequest;
 import aeterna.chaos.wiring.ReportRequest;
 import aeterna.chaos.wiring.RunRequest;
 import aeterna.chaos.wiring.RunResult;
@@ -19,6 +21,7 @@ import aeterna.chaos.wiring.ShardProgress;
 import aeterna.chaos.wiring.ShardRequest;
 import aeterna.chaos.wiring.StackRequest;
 import aeterna.chaos.wiring.TrialRequest;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,9 +42,10 @@ import picocli.CommandLine.Parameters;
         description = "Run scenarios or faults against the stack under load, and report the verdicts.",
         footer = {
             "",
-            "Creates the testbed and deploys the stack if necessary. The testbed keeps running; ./chaos down removes it.",
-            "Exit code: 0 all verdicts as expected, 1 an unexpected verdict or a regression (--gate), 2 usage or environment error,"
-                    + " 3 an experiment was VOID or unproven (--gate) and none was BROKEN."
+            "Creates the testbed and deploys the stack if necessary. The testbed keeps running; ./chaos down removes"
+                    + " it.",
+            "Exit code: 0 all verdicts as expected, 1 an unexpected verdict or a regression (--gate), 2 usage or"
+                    + " environment error, 3 an experiment was VOID or unproven (--gate) and none was BROKEN."
         })
 final class RunCommand implements Callable<Integer> {
     private final CliContext cliContext;
@@ -50,8 +54,9 @@ final class RunCommand implements Callable<Integer> {
             arity = "0..*",
             paramLabel = "NAME",
             description =
-                    "A scenario (Class, Class.method or 'Class.method[case]'; the suffix Scenario is optional) or a group, such as smoke."
-                            + " With --faults or --stack, a fault. Default: all scenarios, or the custom stack's default faults.")
+                    "A scenario (Class, Class.method or 'Class.method[case]'; the suffix Scenario is optional) or a"
+                            + " group, such as smoke. With --faults, --stack or --experiments, a fault. Default: all"
+                            + " scenarios, or the custom stack's default faults.")
     private List<String> names = List.of();
 
     @Mixin
@@ -62,6 +67,14 @@ final class RunCommand implements Callable<Integer> {
 
     @Mixin
     private OwnStackOption own;
+
+    @Option(
+            names = "--experiments",
+            paramLabel = "FILE",
+            description =
+                    "Run the experiments in this file (docs/experiments.md) on the built-in stack. With --stack, add"
+                            + " them to the stack file's.")
+    private Path experiments;
 
     @Mixin
     private ContextOption context;
@@ -127,8 +140,8 @@ final class RunCommand implements Callable<Integer> {
             paramLabel = "N|auto",
             defaultValue = "${sys:chaos.trials:-1}",
             description =
-                    "The number of trials of each experiment (default: ${DEFAULT-VALUE}). With auto, trials continue until a sequential"
-                            + " test decides or the trial budget ends.")
+                    "The number of trials of each experiment (default: ${DEFAULT-VALUE}). With auto, trials continue"
+                            + " until a sequential test decides or the trial budget ends.")
     private String trials;
 
     @Option(
@@ -144,8 +157,8 @@ final class RunCommand implements Callable<Integer> {
             defaultValue = "${sys:chaos.repeatVoid:-true}",
             fallbackValue = "true",
             description =
-                    "Repeat a VOID trial whose cause does not depend on the outcome (default: true). The report shows every attempt."
-                            + " An attempt that missed a limit is never repeated.")
+                    "Repeat a VOID trial whose cause does not depend on the outcome (default: true). The report shows"
+                            + " every attempt. An attempt that missed a limit is never repeated.")
     private boolean repeatVoid;
 
     @Option(
@@ -170,15 +183,15 @@ final class RunCommand implements Callable<Integer> {
             names = "--push-metrics",
             paramLabel = "URL",
             defaultValue = "${sys:chaos.pushMetrics:-}",
-            description =
-                    "After the run, send metrics.prom to this Pushgateway URL, such as http://host:9091/metrics/job/NAME."
-                            + " A failure to send changes no verdict.")
+            description = "After the run, send metrics.prom to this Pushgateway URL, such as"
+                    + " http://host:9091/metrics/job/NAME. A failure to send changes no verdict.")
     private String pushMetrics;
 
     @Option(
             names = "--faults",
             description =
-                    "Inject the named faults, or all that the stack can aim, in one experiment each (see ./chaos list faults).")
+                    "Inject the named faults, or all that the stack can aim, in one experiment each (see ./chaos list"
+                            + " faults).")
     private boolean faults;
 
     @Option(
@@ -282,6 +295,11 @@ final class RunCommand implements Callable<Integer> {
 
     /** The stack that the options select. Refuses options that contradict each other. */
     private StackRequest wanted() {
+        if (experiments != null && (group != null || (faults && !own.isGiven()))) {
+            throw new Problem(
+                    (group != null ? "--group" : "--faults") + " cannot select among the experiments of a file",
+                    "Omit it, and name the experiments.");
+        }
         if (group != null && (own.isGiven() || faults)) {
             throw new Problem(
                     "--group selects scenarios, but " + (faults ? "--faults" : "--stack") + " runs faults",
@@ -300,12 +318,18 @@ final class RunCommand implements Callable<Integer> {
         var part = Shard.parse(shard);
         if (part.isPresent() && context.isGiven()) {
             throw new Problem(
-                    "--shard cannot be used with --context: the shards would inject their faults into one cluster at the same time",
+                    "--shard cannot be used with --context: the shards would inject their faults into one cluster at"
+                            + " the same time",
                     "Omit --shard.");
         }
         var home = cliContext.home();
+        var added = Optional.ofNullable(experiments).map(ExperimentsFile::read);
         return context.of(
-                own.request(stack, names).orElseGet(() -> stack.request(home, testbed.flavours(home))),
+                own.request(stack, names, added).orElseGet(() -> {
+                    var builtIn = stack.request(home, testbed.flavours(home));
+                    return added.map(file -> builtIn.running(new ExperimentsRequest(file, names)))
+                            .orElse(builtIn);
+                }),
                 probeImage,
                 stopWhen,
                 cliContext.environment());
@@ -349,7 +373,7 @@ final class RunCommand implements Callable<Integer> {
 
     /** The experiments to split; none for a custom stack, whose selection depends on the testbed's capabilities. */
     private Map<String, Duration> experiments(RunRequest request, List<Catalogue.Case> scenarios) {
-        if (!faults || own.isGiven()) {
+        if ((!faults && experiments == null) || own.isGiven()) {
             return Catalogue.durations(scenarios);
         }
         var aimed = testbed.harness(cliContext).plan(request.stack()).faults();

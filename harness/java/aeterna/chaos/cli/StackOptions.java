@@ -1,5 +1,6 @@
 package aeterna.chaos.cli;
 
+import aeterna.chaos.own.StackFile;
 import aeterna.chaos.time.DurationText;
 import aeterna.chaos.wiring.FlavourChoice;
 import aeterna.chaos.wiring.StackRequest;
@@ -24,7 +25,8 @@ final class StackOptions {
     @Option(
             names = "--keep",
             description =
-                    "If the stack does not become steady, keep the new testbed and stack for inspection instead of removing them.")
+                    "If the stack does not become steady, keep the new testbed and stack for inspection instead of"
+                            + " removing them.")
     private boolean keep;
 
     /** The option that configures the stack so again. */
@@ -38,7 +40,7 @@ final class StackOptions {
     }
 
     /** @param faults the names of the faults to inject */
-    StackRequest own(Path file, List<String> faults) {
+    StackRequest own(StackFile file, List<String> faults) {
         return StackRequest.own(file, faults, DurationText.parse(steadyWithin), keep);
     }
 }

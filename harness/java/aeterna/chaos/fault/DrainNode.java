@@ -131,8 +131,8 @@ public final class DrainNode implements HeldFault {
                 cordoned,
                 "cordoned: " + BlastRadiusCheck.some(cordoned) + "; evictable pods still running: "
                         + BlastRadiusCheck.some(running));
-        return observation.seen() == Extent.LANDED && !running.isEmpty()
-                ? new Observation(Extent.PARTLY, observation.what())
+        return observation.ofTargets() == Extent.LANDED && !running.isEmpty()
+                ? observation.only(Extent.PARTLY, "the drain is not complete")
                 : observation;
     }
 

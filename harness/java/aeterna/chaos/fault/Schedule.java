@@ -14,11 +14,11 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * Faults that start at their own times, are removed one by one, and may overlap. The runner prepares and injects each step by itself.
+ * Faults that start at their own times, are removed one by one, and may overlap. 
  *
  * @param steps in the order of their times
  */
-public record Schedule(List<StepSpec> steps, FaultBuilder builder) implements HeldFault {
+public record Schedule(List<StepSpec> steps, FaultBuilder builder) implements SteppedFault {
     public Schedule {
         steps = List.copyOf(steps);
     }
@@ -43,7 +43,12 @@ public record Schedule(List<StepSpec> steps, FaultBuilder builder) implements He
         throw new Problem("a schedule cannot be part of another fault", "Add the other faults to its steps.");
     }
 
-    /** One step's fault in words. */
+    @Override
+public StepTargets targets(Testbed testbed, long seed) {
+return new StepTargets(this, testbed, seed);
+}
+
+@Override
     public String describe(StepSpec step) {
         return builder.build(step.fault())
                 + (step.sameTarget() ? " (as picked earlier)" : "")

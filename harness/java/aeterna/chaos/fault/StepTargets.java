@@ -31,7 +31,7 @@ public final class StepTargets {
     /** The pods that each step's first target picked, by the step's index. */
     private final Map<Integer, List<PodStatus>> picked = new ConcurrentHashMap<>();
 
-    public StepTargets(Schedule schedule, Testbed testbed, long seed) {
+    StepTargets(Schedule schedule, Testbed testbed, long seed) {
         this.schedule = schedule;
         this.testbed = testbed;
         this.seed = seed;

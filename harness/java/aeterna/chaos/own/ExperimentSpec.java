@@ -1,5 +1,7 @@
 package aeterna.chaos.own;
 
+import aeterna.chaos.fault.FaultBuilder;
+import aeterna.chaos.fault.Schedule;
 import aeterna.chaos.fault.spec.FaultSpec;
 import aeterna.chaos.fault.spec.FaultType;
 import aeterna.chaos.fault.spec.TargetPick;
@@ -48,6 +50,15 @@ public record ExperimentSpec(
     public ExperimentSpec {
         replacements = Map.copyOf(replacements);
         places = Map.copyOf(places);
+    }
+
+    /** An entry that has only a fault, and inherits everything else. */
+    public static ExperimentSpec inheriting(
+            String name, FaultSpec fault, StackFile.PromisedTimes times, ServiceObjectives objectives) {
+        var hold = FaultBuilder.unaimed().build(fault) instanceof Schedule schedule
+                ? Optional.of(schedule.hold())
+                : Optional.<Hold>empty();
+        return new ExperimentSpec(name, fault, hold, Optional.empty(), times, objectives, Map.of(), Map.of());
     }
 
     /** The target whose candidates are hit in turn, if there is one. */

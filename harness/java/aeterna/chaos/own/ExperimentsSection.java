@@ -8,6 +8,7 @@ import aeterna.chaos.yaml.Objections;
 import aeterna.chaos.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +25,7 @@ final class ExperimentsSection {
     private final Set<String> groups;
     private final Optional<PromisesSection> inherited;
     private final Objections objections;
+    private final Set<String> names = new HashSet<>();
     private final List<ExpectedVerdict> expected = new ArrayList<>();
     private final Map<String, Yaml> expectedAt = new HashMap<>();
 
@@ -42,7 +44,8 @@ final class ExperimentsSection {
         if (!section.isMapping() || section.map().isEmpty() || section.map().size() > MOST_EXPERIMENTS) {
             throw section.problem(
                     "'experiments' must be a mapping of 1 to " + MOST_EXPERIMENTS + " experiments, by name",
-                    "Write them like web-frozen: {fault: {freeze-pod: {workload: web}}}. Without the key, the default faults run.");
+                    "Write them like web-frozen: {fault: {freeze-pod: {workload: web}}}. Without the key, the default"
+                            + " faults run.");
         }
         var experiments = new ArrayList<ExperimentSpec>();
         section.map()
@@ -63,6 +66,9 @@ final class ExperimentsSection {
 
     private Optional<ExperimentSpec> experiment(Yaml key, Yaml value) {
         var name = StackFileParser.name(key, StackFileParser.MAX_NAME);
+        if (!names.add(name)) {
+            throw key.problem("the stack file already has an experiment '" + name + "'", "Rename one of them.");
+        }
         if (!FaultKind.currentName(name).equals(name)) {
             throw key.problem("the name '" + name + "' is reserved for packet-loss", "Choose another name.");
         }

@@ -208,6 +208,11 @@ public record StackFile(
      * @throws Problem with every error in the file
      */
     public static StackFile read(Path file) {
+        return read(file, Optional.empty());
+    }
+
+    /** The same, with the experiments of another file after its own. */
+    public static StackFile read(Path file, Optional<ExperimentsFile> added) {
         if (file.toFile().length() > MAX_BYTES) {
             throw new Problem(
                     file + " is larger than " + MAX_BYTES / 1024 + " KiB, the limit for a stack file",
@@ -226,9 +231,10 @@ public record StackFile(
                             "a stack file must be a single YAML document",
                             "Remove the '---' line, or use one file for each stack.");
         }
-        return read(
-                documents.get(0),
-                Optional.ofNullable(file.toAbsolutePath().getParent()).orElse(file));
+        return new StackFileParser(
+                        documents.get(0),
+                        Optional.ofNullable(file.toAbsolutePath().getParent()).orElse(file))
+                .parse(added);
     }
 
     /** Parses the value of a {@code deploy} key, with paths relative to the given directory. */
@@ -238,7 +244,7 @@ public record StackFile(
 
     /** @param directory the base of relative paths */
     static StackFile read(Yaml file, Path directory) {
-        return new StackFileParser(file, directory).parse();
+        return new StackFileParser(file, directory).parse(Optional.empty());
     }
 
     static Duration duration(Yaml value) {

@@ -12,9 +12,11 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Parses a stack file. It reports all errors together, and each mistake only once. */
 final class StackFileParser {
@@ -49,7 +51,7 @@ final class StackFileParser {
         file = Section.of(root, KEYS);
     }
 
-    StackFile parse() {
+    StackFile parse(Optional<ExperimentsFile> added) {
         var name = objections.reading(() -> name(file.get("stack"), MAX_NAME));
         var namespace =
                 file.has("namespace") ? objections.reading(() -> name(file.get("namespace"), MAX_NAMESPACE)) : name;
@@ -84,7 +86,9 @@ final class StackFileParser {
                 section.filter(read -> promises.isPresent() && objectives.isPresent()),
                 objections);
         var experiments = objections.reading(
-                () -> file.find("experiments").map(experimentsSection::read).orElse(List.of()));
+                () -> Stream.concat(file.find("experiments").stream(), added.map(ExperimentsFile::section).stream())
+                        .flatMap(entries -> experimentsSection.read(entries).stream())
+                        .toList());
         var expected = new ArrayList<>(experimentsSection.expected());
         objections.attempt(() -> file.find("expected")
                 .ifPresent(faults -> faults.map()

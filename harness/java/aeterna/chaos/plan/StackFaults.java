@@ -2,6 +2,7 @@ package aeterna.chaos.plan;
 
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.FaultKind;
+import aeterna.chaos.fault.spec.FaultSpec;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.stack.ComponentStack;
@@ -57,6 +58,12 @@ public interface StackFaults {
 
     /** The experiment that injects the fault into the deployed stack. */
     Experiment experiment(AimedFault fault, ComponentStack stack);
+
+    /** The experiment that {@code --experiments} makes of an entry that has only this fault. */
+    Experiment experiment(String name, FaultSpec fault, ComponentStack stack);
+
+    /** The groups and workloads of the deployed stack that are meant to survive faults. The stack must be steady. */
+    List<PodGroup> groups(ComponentStack stack);
 
     /** The experiment's name in histories, baselines and {@code summary.json}. */
     default String experimentName(AimedFault fault) {

@@ -3,7 +3,7 @@ package aeterna.chaos.run;
 import aeterna.chaos.check.ServiceMeter;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.UserContainers;
-import aeterna.chaos.fault.Schedule;
+import aeterna.chaos.fault.SteppedFault;
 import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.journal.Journal;
 import aeterna.chaos.model.Entry;
@@ -98,7 +98,7 @@ final class Run {
         guard = new RunGuard(testbed, time, notes, steps);
         steadiness = new CheckWatch(experiment.steadyWhen(), time, WATCH, notes::record);
         fault = new RunningFault(experiment, testbed, time, journal, notes, guard);
-        injection = experiment.fault() instanceof Schedule schedule
+        injection = experiment.fault() instanceof SteppedFault schedule
                 ? new RunningSchedule(schedule, experiment, testbed, time, journal, notes, guard)
                 : fault;
         clients = new RunningClients(experiment, time, notes, guard, health);
@@ -195,7 +195,7 @@ final class Run {
         clients.start();
         if (!experiment.budgeted()) {
             steps.extendBudget(clients.observation().plus(clients.quiet()).multipliedBy(2));
-            if (experiment.fault() instanceof Schedule schedule) {
+            if (experiment.fault() instanceof SteppedFault schedule) {
                 steps.extendBudget(
                         RunningSchedule.PATIENCE.multipliedBy(schedule.steps().size()));
             }

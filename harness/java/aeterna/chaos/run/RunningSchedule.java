@@ -1,7 +1,7 @@
 package aeterna.chaos.run;
 
 import aeterna.chaos.cluster.Testbed;
-import aeterna.chaos.fault.Schedule;
+import aeterna.chaos.fault.SteppedFault;
 import aeterna.chaos.fault.StepTargets;
 import aeterna.chaos.fault.parts.StuckFault;
 import aeterna.chaos.journal.Healer;
@@ -40,7 +40,7 @@ final class RunningSchedule implements FaultInProgress {
 
     private static final Duration RETRY = Duration.ofSeconds(1);
 
-    private final Schedule schedule;
+    private final SteppedFault schedule;
     private final Experiment experiment;
     private final Testbed testbed;
     private final Timekeeper time;
@@ -61,7 +61,7 @@ final class RunningSchedule implements FaultInProgress {
     private record PlannedEvent(Duration at, boolean injection, int index) {}
 
     RunningSchedule(
-            Schedule schedule,
+            SteppedFault schedule,
             Experiment experiment,
             Testbed testbed,
             Timekeeper time,

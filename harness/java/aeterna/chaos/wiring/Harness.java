@@ -76,7 +76,7 @@ public final class Harness implements AeternaHarness {
 
     /** The plan of the requested stack. */
     public StackPlan plan(StackRequest stack) {
-        return plan(stack.flavours(), stack.own());
+        return Stacks.plan(planContext, stack);
     }
 
     /** The plan of a custom stack, or of the built-in stack with those flavours if there is none. */

@@ -59,6 +59,7 @@ public record RunRequest(
     public FaultSelection faultSelection() {
         var names = stack.own()
                 .map(OwnRequest::losses)
+                .or(() -> stack.experiments().map(ExperimentsRequest::names))
                 .orElseGet(() -> faults.stream().map(FaultKind::toString).toList());
         return new FaultSelection(names, !faults.isEmpty());
     }

@@ -16,9 +16,21 @@ import java.util.Optional;
  * @param steadyWithin how long the stack may take to become steady; more than zero
  * @param keep whether to keep a new testbed and stack for inspection if the stack does not become steady
  * @param own the custom stack; empty for the built-in stack
+ * @param experiments the experiments to run on the built-in stack in place of its scenarios. A custom stack has them in its file
  */
 public record StackRequest(
-        Profile profile, FlavourChoice flavours, Duration steadyWithin, boolean keep, Optional<OwnRequest> own) {
+        Profile profile,
+        FlavourChoice flavours,
+        Duration steadyWithin,
+        boolean keep,
+        Optional<OwnRequest> own,
+        Optional<ExperimentsRequest> experiments) {
+    /** A stack without a separate file of experiments. */
+    public StackRequest(
+            Profile profile, FlavourChoice flavours, Duration steadyWithin, boolean keep, Optional<OwnRequest> own) {
+        this(profile, flavours, steadyWithin, keep, own, Optional.empty());
+    }
+
     /** The built-in stack. */
     public StackRequest(Profile profile, FlavourChoice flavours, Duration steadyWithin, boolean keep) {
         this(profile, flavours, steadyWithin, keep, Optional.empty());
@@ -26,7 +38,11 @@ public record StackRequest(
 
     /** The custom stack in that file, with the names of the faults to inject; none for its default faults. */
     public static StackRequest own(Path file, List<String> faults, Duration steadyWithin, boolean keep) {
-        var own = StackFile.read(file);
+        return own(StackFile.read(file), faults, steadyWithin, keep);
+    }
+
+    /** The same for a stack file that was read already. */
+    public static StackRequest own(StackFile own, List<String> faults, Duration steadyWithin, boolean keep) {
         return new StackRequest(
                 OwnStack.profile(own),
                 FlavourChoice.none(),
@@ -37,7 +53,7 @@ public record StackRequest(
 
     /** The same custom stack in an existing cluster. */
     public StackRequest in(OwnRequest.There cluster) {
-        return new StackRequest(profile, flavours, steadyWithin, keep, own.map(one -> one.in(cluster)));
+        return new StackRequest(profile, flavours, steadyWithin, keep, own.map(one -> one.in(cluster)), experiments);
     }
 
     /** The existing cluster in which the stack runs; empty for a testbed. */
@@ -47,7 +63,12 @@ public record StackRequest(
 
     /** A copy with another profile. */
     StackRequest with(Profile other) {
-        return new StackRequest(other, flavours, steadyWithin, keep, own);
+        return new StackRequest(other, flavours, steadyWithin, keep, own, experiments);
+    }
+
+    /** The built-in stack with those experiments. */
+    public StackRequest running(ExperimentsRequest declared) {
+        return new StackRequest(profile, flavours, steadyWithin, keep, own, Optional.of(declared));
     }
 
     /** The default profile of the built-in stack. */

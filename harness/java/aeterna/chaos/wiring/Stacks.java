@@ -34,6 +34,16 @@ public final class Stacks {
                 .orElseGet(() -> builtIn(context, flavours));
     }
 
+    static StackPlan plan(PlanContext context, StackRequest stack) {
+        return stack.own().isPresent()
+                ? plan(context, stack.flavours(), stack.own())
+                : new AeternaPlan(
+                        context,
+                        stack.flavours().resolver(),
+                        new ManifestAudit(AuditRules.all()),
+                        stack.experiments().map(ExperimentsRequest::file));
+    }
+
     static StackManifests builtInManifests(PlanContext context, Profile profile, FlavourChoice flavours) {
         return builtIn(context, flavours).manifests(profile);
     }

@@ -12,9 +12,11 @@ import aeterna.chaos.fault.FaultKind;
 import aeterna.chaos.fault.HeldFault;
 import aeterna.chaos.fault.OneShotFault;
 import aeterna.chaos.fault.Targets;
+import aeterna.chaos.fault.spec.FaultSpec;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.model.Zone;
 import aeterna.chaos.plan.AimedFault;
+import aeterna.chaos.plan.PodGroup;
 import aeterna.chaos.plan.StackFaults;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.stack.ComponentStack;
@@ -70,6 +72,16 @@ public final class AeternaFaults implements StackFaults {
                         kind::on,
                         stack -> aims(stack.settings().testbed(), (AeternaStack) stack)))
                 .toList();
+    }
+
+    @Override
+    public List<PodGroup> groups(ComponentStack stack) {
+        return AeternaExperiments.NONE.groups(stack);
+    }
+
+    @Override
+    public Experiment experiment(String name, FaultSpec fault, ComponentStack stack) {
+        return AeternaExperiments.NONE.experiment(name, fault, stack);
     }
 
     @Override

@@ -12,6 +12,7 @@ import aeterna.chaos.image.Images;
 import aeterna.chaos.model.Image;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Topology;
+import aeterna.chaos.own.ExperimentsFile;
 import aeterna.chaos.plan.FlavourResolver;
 import aeterna.chaos.plan.FlawList;
 import aeterna.chaos.plan.ManifestAudit;
@@ -63,9 +64,17 @@ public final class AeternaPlan implements StackPlan {
     private final PlanContext context;
     private final FlavourResolver flavours;
     private final ManifestAudit audit;
+    private final Optional<ExperimentsFile> experiments;
 
     /** Reads nothing yet. */
     public AeternaPlan(PlanContext context, FlavourResolver flavours, ManifestAudit audit) {
+        this(context, flavours, audit, Optional.empty());
+    }
+
+    /** @param experiments run in place of the scenarios and the catalogue's faults */
+    public AeternaPlan(
+            PlanContext context, FlavourResolver flavours, ManifestAudit audit, Optional<ExperimentsFile> experiments) {
+        this.experiments = experiments;
         this.context = context;
         this.flavours = flavours;
         this.audit = audit;
@@ -83,17 +92,27 @@ public final class AeternaPlan implements StackPlan {
 
     @Override
     public Optional<String> scenarioPackage() {
-        return Optional.of(SCENARIOS);
+        return Optional.of(SCENARIOS).filter(any -> experiments.isEmpty());
     }
 
     @Override
     public StackFaults faults() {
-        return new AeternaFaults();
+        return experiments
+                .<StackFaults>map(file -> new AeternaExperiments(
+                        read(file).experiments(), file.section().file()))
+                .orElseGet(AeternaFaults::new);
+    }
+
+    private static ExperimentsFile.BuiltInExperiments read(ExperimentsFile file) {
+        return file.forBuiltIn(AeternaExperiments.GROUPS, AeternaExperiments.LIMITS, AeternaExperiments::promises);
     }
 
     @Override
     public Expectations expectations() {
-        return Expectations.none();
+        return experiments
+                .map(file -> Expectations.ofStack(
+                        AeternaExperiments.PREFIX, read(file).expected()))
+                .orElseGet(Expectations::none);
     }
 
     @Override

@@ -9,6 +9,7 @@ import aeterna.chaos.model.Target;
 import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.own.StackWorkloads;
 import aeterna.chaos.plan.AimedFault;
+import aeterna.chaos.plan.TargetHealth;
 import aeterna.chaos.stack.Selection;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -75,7 +76,7 @@ record ByNameFaults(boolean existingCluster) {
                     "Check that its pods are running, or select them by label under 'experiments'"
                             + " (docs/experiments.md).");
         }
-        var checks = TargetHealth.of(stack, pods);
+        var checks = TargetHealth.of(stack, stack.controllers(), pods);
         return new AimedFault(
                 fault.name(),
                 fault.byDefault(),

@@ -3,12 +3,9 @@ package aeterna.chaos.own.plan;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.Fault;
 import aeterna.chaos.fault.FaultKind;
-import aeterna.chaos.fault.HeldFault;
-import aeterna.chaos.fault.OneShotFault;
 import aeterna.chaos.fault.Targets;
-import aeterna.chaos.model.BlastRadiusLimit;
+import aeterna.chaos.fault.spec.FaultSpec;
 import aeterna.chaos.model.Capability;
-import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Target;
@@ -20,11 +17,15 @@ import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.own.StackFile;
 import aeterna.chaos.own.StackWorkloads;
 import aeterna.chaos.plan.AimedFault;
+import aeterna.chaos.plan.DeclaredExperiments;
 import aeterna.chaos.plan.FaultSelection;
+import aeterna.chaos.plan.LeaderGroup;
+import aeterna.chaos.plan.PodGroup;
+import aeterna.chaos.plan.RoleTargets;
 import aeterna.chaos.plan.StackFaults;
+import aeterna.chaos.plan.TargetHealth;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.stack.ComponentStack;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -37,9 +38,6 @@ import java.util.stream.Stream;
 
 /** Aims faults at the workloads and leaders of a custom stack. Each experiment checks the stack file's promises. */
 public final class OwnFaults implements StackFaults {
-    /** The minimum fault duration. Kubernetes does not notice a node that is unreachable for less. */
-    private static final Duration DURATION = Duration.ofSeconds(30);
-
     private static final List<FaultKind> DEFAULT_PER_STACK = List.of(
             FaultKind.DRAIN_NODE,
             FaultKind.POWER_OFF_NODE,
@@ -62,7 +60,11 @@ public final class OwnFaults implements StackFaults {
         this.file = file;
         this.manifests = manifests;
         this.existingCluster = existingCluster;
-        declared = new DeclaredExperiments(file, existingCluster);
+        declared = new DeclaredExperiments(
+                file.experiments(),
+                file.location(),
+                Optional.of(file.namespace()).filter(any -> existingCluster),
+                OwnFaults::roles);
         byName = new ByNameFaults(existingCluster);
     }
 
@@ -99,7 +101,7 @@ public final class OwnFaults implements StackFaults {
         var checked = selected.stream()
                 .map(fault -> fault.onlyByName() ? ByNameFaults.resolve(fault, (OwnStack) stack.get()) : fault)
                 .toList();
-        return file.experiments().isEmpty() ? checked : declared.resolve(checked, (OwnStack) stack.get());
+        return file.experiments().isEmpty() ? checked : declared.resolve(checked, stack.get());
     }
 
     @Override
@@ -233,9 +235,35 @@ public final class OwnFaults implements StackFaults {
     }
 
     @Override
-    public Experiment experiment(AimedFault aimed, ComponentStack deployed) {
+    public List<PodGroup> groups(ComponentStack stack) {
+        return roles(stack).groups();
+    }
+
+    private static RoleTargets roles(ComponentStack deployed) {
         var stack = (OwnStack) deployed;
-        var spec = file.experiment(aimed.kind());
+        return new RoleTargets(
+                stack,
+                stack.controllers(),
+                stack.file().leaders().stream()
+                        .map(group -> new LeaderGroup(
+                                group.name(),
+                                stack.leader(group.name()),
+                                group.members().map(LeaderSpec::labels)))
+                        .toList());
+    }
+
+    @Override
+    public Experiment experiment(String name, FaultSpec fault, ComponentStack stack) {
+        var spec = ExperimentSpec.inheriting(name, fault, file.promises(), file.objectives());
+        return experiment(Optional.of(spec), declared.aimed(spec, stack), (OwnStack) stack);
+    }
+
+    @Override
+    public Experiment experiment(AimedFault aimed, ComponentStack stack) {
+        return experiment(file.experiment(aimed.kind()), aimed, (OwnStack) stack);
+    }
+
+    private Experiment experiment(Optional<ExperimentSpec> spec, AimedFault aimed, OwnStack stack) {
         var objectives = spec.map(ExperimentSpec::objectives).orElse(file.objectives());
         var checks = new ArrayList<>(List.of(stack.everythingReady()));
         checks.addAll(aimed.declaration()
@@ -246,15 +274,7 @@ public final class OwnFaults implements StackFaults {
                 .steadyWhen(checks.toArray(SteadyCheck[]::new))
                 .under(stack.clients(objectives))
                 .abortUnless(stack.demandedOfClients())
-                .promise(spec.map(file::promisesOf).orElseGet(file::allPromises).toArray(Promise[]::new))
-                .waive(objectives.waived().toArray(String[]::new))
-                .judgedBy(objectives.judging())
-                .timeout(objectives.timeout())
-                .bound(spec.flatMap(ExperimentSpec::blastRadius).orElse(BlastRadiusLimit.USUAL));
-        var fault = aimed.on(stack);
-        return fault instanceof HeldFault held
-                ? experiment.inject(new HeldFault.Held(
-                        held, spec.flatMap(ExperimentSpec::hold).orElseGet(() -> Hold.untilServed(DURATION))))
-                : experiment.inject((OneShotFault) fault);
+                .promise(spec.map(file::promisesOf).orElseGet(file::allPromises).toArray(Promise[]::new));
+        return DeclaredExperiments.injecting(experiment, aimed.on(stack), spec, objectives);
     }
 }

@@ -1,5 +1,6 @@
 package aeterna.chaos.own.plan;
 
+import aeterna.chaos.plan.TargetHealth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,4 +1,4 @@
-package aeterna.chaos.own.plan;
+package aeterna.chaos.plan;
 
 import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.PodStatus;
@@ -18,7 +18,7 @@ import java.util.function.Function;
  * Checks that the owners of an experiment's targets have all their pods. The stack's own checks would not miss a pod of a DaemonSet or a
  * custom resource, or one in another namespace, so a pod that never came back would count as fully redundant.
  */
-final class TargetHealth implements SteadyCheck {
+public final class TargetHealth implements SteadyCheck {
     private static final Set<String> WITH_ROLLOUT = Set.of("Deployment", "StatefulSet");
 
     private final Cluster cluster;
@@ -40,8 +40,11 @@ final class TargetHealth implements SteadyCheck {
     /**
      * Counts the Ready pods now, before any fault, and at least the targets. The result creates the check for a later experiment's stack,
      * because a repair may replace the testbed. It creates none if the stack's own checks cover all the targets.
+     *
+     * @param checked the workloads that those checks cover
      */
-    static Function<ComponentStack, List<SteadyCheck>> of(OwnStack now, Collection<PodStatus> targets) {
+    public static Function<ComponentStack, List<SteadyCheck>> of(
+            ComponentStack now, List<String> checked, Collection<PodStatus> targets) {
         var wanted = new LinkedHashMap<PodOwner, Long>();
         targets.stream()
                 .map(PodOwner::of)
@@ -49,7 +52,7 @@ final class TargetHealth implements SteadyCheck {
                 .filter(owner -> !owner.kind().equals("Job"))
                 .filter(owner -> !owner.namespace().equals(now.namespace())
                         || !WITH_ROLLOUT.contains(owner.kind())
-                        || !now.controllers().contains(owner.name()))
+                        || !checked.contains(owner.name()))
                 .forEach(owner -> {
                     var targeted = targets.stream()
                             .filter(pod -> PodOwner.of(pod).equals(owner))
@@ -66,9 +69,10 @@ final class TargetHealth implements SteadyCheck {
     }
 
     /** The check for a default fault, which hits a custom resource's pods as leaders, or if the stack has no workload of its own. */
-    static Function<ComponentStack, List<SteadyCheck>> ofOperatorPods(OwnStack now) {
+    public static Function<ComponentStack, List<SteadyCheck>> ofOperatorPods(OwnStack now) {
         return of(
                 now,
+                now.controllers(),
                 now.settings().testbed().cluster().pods(now.namespace(), Map.of()).stream()
                         .filter(pod -> pod.ready() && !pod.terminating() && pod.replaced())
                         .filter(pod -> now.controllers().isEmpty()

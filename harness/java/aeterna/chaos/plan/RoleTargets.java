@@ -1,4 +1,4 @@
-package aeterna.chaos.own.plan;
+package aeterna.chaos.plan;
 
 import aeterna.chaos.cluster.PodStatus;
 import aeterna.chaos.cluster.Testbed;
@@ -8,24 +8,81 @@ import aeterna.chaos.fault.spec.TargetSpec;
 import aeterna.chaos.fault.spec.TargetSpec.TargetLevel;
 import aeterna.chaos.fault.spec.TargetSpec.TargetRole;
 import aeterna.chaos.model.BlastRadius;
+import aeterna.chaos.model.Mark;
 import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Node;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Target;
 import aeterna.chaos.model.Zone;
 import aeterna.chaos.own.LeaderSpec;
-import aeterna.chaos.own.OwnStack;
+import aeterna.chaos.stack.ComponentStack;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/** Finds the targets of a stack file's experiments in the deployed stack. Each call looks at the cluster again. */
-record RoleTargets(OwnStack stack) {
+/** Finds the targets of experiments in a deployed stack. Each call looks at the cluster again. */
+public final class RoleTargets {
+    private final ComponentStack stack;
+    private final List<String> checked;
+    private final List<LeaderGroup> leaderGroups;
+
+    /** The workload of each group's last known leader, so that its members are found during an election too. */
+    private final Map<String, String> workloadOfGroup = new ConcurrentHashMap<>();
+
+    /** @param checked the workloads whose pods the stack's own health checks count */
+    public RoleTargets(ComponentStack stack, List<String> checked, List<LeaderGroup> leaderGroups) {
+        this.stack = stack;
+        this.checked = List.copyOf(checked);
+        this.leaderGroups = List.copyOf(leaderGroups);
+    }
+
+    /** Health checks of the workloads behind those targets, as far as the stack has none. */
+    Function<ComponentStack, List<SteadyCheck>> health(Stream<TargetSpec> targets) {
+        return TargetHealth.of(
+                stack, checked, targets.flatMap(target -> pods(target).stream()).toList());
+    }
+
+    /** The groups that have a leader, followed by the other workloads of the stack's namespace. */
+    public List<PodGroup> groups() {
+        var groups = new ArrayList<PodGroup>();
+        leaderGroups.forEach(group -> groups.add(group(TargetRole.MEMBERS, group.name())));
+        var led = groups.stream().flatMap(group -> group.workloads().stream()).toList();
+        ready(stack.namespace(), Map.of()).stream()
+                .filter(pod -> pod.replaced() && !pod.labels().containsKey(Mark.RUN))
+                .map(PodStatus::controller)
+                .distinct()
+                .filter(name -> !led.contains(name))
+                .forEach(name -> groups.add(group(TargetRole.WORKLOAD, name)));
+        return groups;
+    }
+
+    private PodGroup group(TargetRole role, String name) {
+        var members = new TargetSpec(role, name, Optional.empty(), TargetLevel.POD, TargetPick.ALL);
+        var pods = pods(members);
+        var volume = pods.stream()
+                .limit(1)
+                .flatMap(pod -> testbed().cluster().parts(pod.namespace(), pod.name()).stream())
+                .flatMap(parts -> parts.claims().keySet().stream())
+                .sorted()
+                .findFirst();
+        return new PodGroup(
+                name,
+                role == TargetRole.MEMBERS,
+                members,
+                pods.size(),
+                pods.size() == 2 ? 1 : (pods.size() - 1) / 2,
+                volume,
+                pods.stream().map(PodStatus::controller).distinct().toList());
+    }
+
     private Testbed testbed() {
         return stack.settings().testbed();
     }
@@ -111,26 +168,46 @@ record RoleTargets(OwnStack stack) {
     }
 
     private List<PodStatus> ofGroup(TargetSpec spec) {
-        var leading = stack.leader(spec.name()).resolve(new SplittableRandom(0)).pods();
+        var group = leaderGroups.stream()
+                .filter(one -> one.name().equals(spec.name()))
+                .findFirst()
+                .orElseThrow(() -> new Problem(
+                        "unknown group '" + spec.name() + "'",
+                        Nearest.remedy(
+                                spec.name(),
+                                leaderGroups.stream().map(LeaderGroup::name).toList())));
+        try {
+            return aroundLeader(spec.role(), group);
+        } catch (Problem noLeader) {
+            if (spec.role() != TargetRole.MEMBERS || !workloadOfGroup.containsKey(group.name())) {
+                throw noLeader;
+            }
+            return ready(stack.namespace(), Map.of()).stream()
+                    .filter(pod -> member(group, pod))
+                    .toList();
+        }
+    }
+
+    private boolean member(LeaderGroup group, PodStatus pod) {
+        return group.members()
+                .map(labels -> pod.labels().entrySet().containsAll(labels.entrySet()))
+                .orElseGet(() -> !pod.owner().isEmpty() && pod.controller().equals(workloadOfGroup.get(group.name())));
+    }
+
+    private List<PodStatus> aroundLeader(TargetRole role, LeaderGroup group) {
+        var leading = group.leader().resolve(new SplittableRandom(0)).pods();
         var all = ready(stack.namespace(), Map.of());
         var leader = all.stream()
                 .filter(pod -> leading.contains(pod.id()))
                 .findFirst()
                 .orElseThrow(() -> new Problem(
-                        "the leader of " + spec.name() + " is no longer Ready",
+                        "the leader of " + group.name() + " is no longer Ready",
                         "Run the experiment again when the stack is steady."));
-        var labels = stack.file().leaders().stream()
-                .filter(group -> group.name().equals(spec.name()))
-                .findFirst()
-                .flatMap(LeaderSpec::members)
-                .map(LeaderSpec::labels);
+        workloadOfGroup.put(group.name(), leader.controller());
         return all.stream()
                 .filter(pod -> pod.equals(leader)
-                        ? spec.role() != TargetRole.FOLLOWERS
-                        : spec.role() != TargetRole.LEADER
-                                && labels.map(wanted -> pod.labels().entrySet().containsAll(wanted.entrySet()))
-                                        .orElseGet(() -> !leader.owner().isEmpty()
-                                                && pod.controller().equals(leader.controller())))
+                        ? role != TargetRole.FOLLOWERS
+                        : role != TargetRole.LEADER && member(group, pod))
                 .toList();
     }
 

@@ -1,19 +1,23 @@
-package aeterna.chaos.own.plan;
+package aeterna.chaos.plan;
 
 import aeterna.chaos.fault.Fault;
 import aeterna.chaos.fault.FaultBuilder;
 import aeterna.chaos.fault.FaultKind;
+import aeterna.chaos.fault.HeldFault;
+import aeterna.chaos.fault.OneShotFault;
 import aeterna.chaos.fault.spec.FaultType;
 import aeterna.chaos.fault.spec.TargetSpec;
+import aeterna.chaos.model.BlastRadiusLimit;
+import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.own.ExperimentSpec;
 import aeterna.chaos.own.OwnManifests;
-import aeterna.chaos.own.OwnStack;
-import aeterna.chaos.own.StackFile;
-import aeterna.chaos.plan.AimedFault;
+import aeterna.chaos.own.ServiceObjectives;
+import aeterna.chaos.run.Experiment;
 import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.yaml.Objections;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,11 +25,47 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Turns the {@code experiments} of a stack file into faults that a run can select and inject. */
-record DeclaredExperiments(StackFile file, boolean existingCluster) {
+/**
+ * Turns experiments that are given as data into faults that a run can select and inject.
+ *
+ * @param location the name of their file, for messages
+ * @param existingNamespace the stack's namespace in an existing cluster; empty on a testbed
+ * @param roles finds targets in the deployed stack
+ */
+public record DeclaredExperiments(
+        List<ExperimentSpec> specs,
+        String location,
+        Optional<String> existingNamespace,
+        Function<ComponentStack, RoleTargets> roles) {
+    /** The default minimum duration of a fault. Kubernetes does not notice a node that is unreachable for less. */
+    private static final Duration DURATION = Duration.ofSeconds(30);
+
+    /** The experiment with that name. */
+    public Optional<ExperimentSpec> named(String name) {
+        return specs.stream().filter(spec -> spec.name().equals(name)).findFirst();
+    }
+
+    /** The experiment with the fault, and with the duration, blast radius and observation settings of its entry, if it has one. */
+    public static Experiment injecting(
+            Experiment base, Fault fault, Optional<ExperimentSpec> spec, ServiceObjectives objectives) {
+        var experiment = base.waive(objectives.waived().toArray(String[]::new))
+                .judgedBy(objectives.judging())
+                .timeout(objectives.timeout())
+                .bound(spec.flatMap(ExperimentSpec::blastRadius).orElse(BlastRadiusLimit.USUAL));
+        return fault instanceof HeldFault held
+                ? experiment.inject(new HeldFault.Held(
+                        held, spec.flatMap(ExperimentSpec::hold).orElseGet(() -> Hold.untilServed(DURATION))))
+                : experiment.inject((OneShotFault) fault);
+    }
+
+    /** The fault of an experiment that need not be among these, aimed at the deployed stack; its first turn if it has several. */
+    public AimedFault aimed(ExperimentSpec spec, ComponentStack stack) {
+        return turns(spec, spec.name(), roles.apply(stack)).get(0);
+    }
+
     /** One fault for each entry, in file order. */
-    List<AimedFault> faults() {
-        return file.experiments().stream()
+    public List<AimedFault> faults() {
+        return specs.stream()
                 .map(spec -> aimed(spec, spec.name(), stack -> List.of(), stack -> new FaultBuilder(stack::of)))
                 .toList();
     }
@@ -43,31 +83,30 @@ record DeclaredExperiments(StackFile file, boolean existingCluster) {
                 stack -> FaultKind.Aims.none(),
                 Optional.of(new AimedFault.Declaration(
                         spec.existingClusterFault().orElse(spec.fault().type().toString()),
-                        existingCluster ? spec.obstacleInExistingCluster(file.namespace()) : Optional.empty(),
+                        existingNamespace.flatMap(spec::obstacleInExistingCluster),
                         checks,
-                        stack ->
-                                builder.apply(new RoleTargets((OwnStack) stack)).build(spec.fault()))));
+                        stack -> builder.apply(roles.apply(stack)).build(spec.fault()))));
     }
 
     /** The experiments, followed by the other faults. Those run only on request, unless an experiment has taken their name. */
-    List<AimedFault> before(List<AimedFault> others) {
-        if (file.experiments().isEmpty()) {
+    public List<AimedFault> before(List<AimedFault> others) {
+        if (specs.isEmpty()) {
             return others;
         }
         return Stream.concat(
                         faults().stream(),
                         others.stream()
-                                .filter(fault -> file.experiment(fault.kind()).isEmpty())
+                                .filter(fault -> named(fault.kind()).isEmpty())
                                 .map(fault -> new AimedFault(
                                         fault.name(), false, fault.fault(), fault.aims(), fault.declaration())))
                 .toList();
     }
 
     /** Refuses workloads that the manifests do not have. */
-    void checkAgainst(OwnManifests manifests) {
+    public void checkAgainst(OwnManifests manifests) {
         var objections = new Objections();
-        file.experiments().forEach(spec -> spec.checkWorkloads(manifests, objections));
-        objections.raise(file.location(), "does not match its manifests", "Fix the stack file or the manifests.");
+        specs.forEach(spec -> spec.checkWorkloads(manifests, objections));
+        objections.raise(location, "does not match its manifests", "Fix the stack file or the manifests.");
     }
 
     /**
@@ -75,23 +114,19 @@ record DeclaredExperiments(StackFile file, boolean existingCluster) {
      *
      * @throws Problem with every target that the stack does not have
      */
-    List<AimedFault> resolve(List<AimedFault> selected, OwnStack stack) {
-        var targets = new RoleTargets(stack);
+    public List<AimedFault> resolve(List<AimedFault> selected, ComponentStack stack) {
+        var targets = roles.apply(stack);
         var objections = new Objections();
         selected.stream()
-                .flatMap(fault -> file.experiment(fault.kind()).stream())
+                .flatMap(fault -> named(fault.kind()).stream())
                 .distinct()
                 .forEach(spec -> spec.fault()
                         .allTargets()
                         .forEach(target -> objections.attempt(() -> demandPresent(spec, target, targets))));
-        objections.raise(file.location(), "has targets that the stack lacks", "No fault was injected.");
+        objections.raise(location, "has targets that the stack lacks", "No fault was injected.");
         var resolved = new ArrayList<AimedFault>();
         for (var fault : selected) {
-            file
-                    .experiment(fault.kind())
-                    .map(spec -> turns(spec, fault.name(), targets))
-                    .orElse(List.of(fault))
-                    .stream()
+            named(fault.kind()).map(spec -> turns(spec, fault.name(), targets)).orElse(List.of(fault)).stream()
                     .filter(turn ->
                             resolved.stream().noneMatch(other -> other.name().equals(turn.name())))
                     .forEach(resolved::add);
@@ -112,11 +147,7 @@ record DeclaredExperiments(StackFile file, boolean existingCluster) {
 
     /** @param wanted the experiment's name, or that of one turn */
     private List<AimedFault> turns(ExperimentSpec spec, String wanted, RoleTargets now) {
-        var pods = spec.fault()
-                .allTargets()
-                .flatMap(target -> now.pods(target).stream())
-                .toList();
-        var checks = TargetHealth.of(now.stack(), pods);
+        var checks = now.health(spec.fault().allTargets());
         var turns = spec.inTurn()
                 .map(each -> {
                     var original = now.candidates(each);

@@ -1,0 +1,15 @@
+package aeterna.chaos.wiring;
+
+import aeterna.chaos.own.ExperimentsFile;
+import java.util.List;
+
+/**
+ * The experiments of a file, for the built-in stack.
+ *
+ * @param names those to run; empty for all
+ */
+public record ExperimentsRequest(ExperimentsFile file, List<String> names) {
+    public ExperimentsRequest {
+        names = List.copyOf(names);
+    }
+}
