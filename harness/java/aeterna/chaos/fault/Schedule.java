@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * Faults that start at their own times, are removed one by one, and may overlap. 
+ * Faults that start at their own times, are removed one by one, and may overlap.
  *
  * @param steps in the order of their times
  */
@@ -44,11 +44,11 @@ public record Schedule(List<StepSpec> steps, FaultBuilder builder) implements St
     }
 
     @Override
-public StepTargets targets(Testbed testbed, long seed) {
-return new StepTargets(this, testbed, seed);
-}
+    public StepTargets targets(Testbed testbed, long seed) {
+        return new StepTargets(this, testbed, seed);
+    }
 
-@Override
+    @Override
     public String describe(StepSpec step) {
         return builder.build(step.fault())
                 + (step.sameTarget() ? " (as picked earlier)" : "")

@@ -1,8 +1,9 @@
 package aeterna.chaos.fault;
 
-import java.util.List;
-import aeterna.chaos.fault.spec.StepSpec;
 import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.fault.spec.StepSpec;
+import java.util.List;
+
 /** A fault that consists of timed steps. The runner prepares, injects and removes each step by itself. */
 public interface SteppedFault extends HeldFault {
     /** The steps, in the order of their times. */

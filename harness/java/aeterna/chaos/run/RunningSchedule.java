@@ -1,8 +1,8 @@
 package aeterna.chaos.run;
 
 import aeterna.chaos.cluster.Testbed;
-import aeterna.chaos.fault.SteppedFault;
 import aeterna.chaos.fault.StepTargets;
+import aeterna.chaos.fault.SteppedFault;
 import aeterna.chaos.fault.parts.StuckFault;
 import aeterna.chaos.journal.Healer;
 import aeterna.chaos.journal.Journal;
@@ -75,8 +75,7 @@ final class RunningSchedule implements FaultInProgress {
         this.journal = journal;
         this.notes = notes;
         this.guard = guard;
-        targets = new StepTargets(
-                schedule, testbed, notes.history().began().setting().seed());
+        targets = schedule.targets(testbed, notes.history().began().setting().seed());
     }
 
     /** At the same time, removals come first: a step that ends when another starts does not overlap it. */
@@ -270,7 +269,13 @@ final class RunningSchedule implements FaultInProgress {
         }
         // Twice, because a busy host may answer late.
         if (!step.look() && !step.look()) {
-            miss(step.number(), Reason.FAULT_MISSED, "was not seen to stay in place: " + step.last());
+            miss(
+                    step.number(),
+                    Reason.FAULT_MISSED,
+                    (step.last().seen() == Extent.DISPROVED
+                                    ? "did not take effect: "
+                                    : "was not seen to stay in place: ")
+                            + step.last());
         }
     }
 
@@ -371,20 +376,23 @@ final class RunningSchedule implements FaultInProgress {
         guard.until(experiment.timeout(), () -> {
             for (var step : started) {
                 if (step.due()) {
-                    step.look();
+                    look(step);
                 }
             }
-            return started.stream().allMatch(step -> step.is(StepState.DONE) || (missed && step.is(StepState.LANDING)));
+            return started.stream()
+                    .allMatch(step -> step.is(StepState.DONE)
+                            || step.last().seen() == Extent.DISPROVED
+                            || (missed && step.is(StepState.LANDING)));
         });
         for (var step : started) {
-            if (step.is(StepState.ENDING)) {
+            if (step.is(StepState.ENDING) && step.last().seen() != Extent.DISPROVED) {
                 throw new InconclusiveException(
                         Reason.FAULT_MISSED,
                         "step " + step.number() + " was still in effect after its rollback: " + step.last());
             }
             if (step.is(StepState.LANDING) && !missed && step.last().ofTargets() == Extent.REQUESTED) {
                 stuck(step, true, step.last().what());
-            } else if (step.is(StepState.LANDING)) {
+            } else if (!step.is(StepState.DONE)) {
                 miss(step.number(), Reason.FAULT_MISSED, "did not take effect: " + step.last());
             }
         }

@@ -6,6 +6,7 @@ import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Observation.Extent;
 import aeterna.chaos.model.StepEvent;
+import aeterna.chaos.model.Undo;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
 import java.util.Collections;
@@ -123,10 +124,13 @@ final class RunningStep {
      * Looks once, and moves on to the next state if the witness allows it. Only the step's own targets count: other steps, and the
      * stack's reactions to them, affect other pods and nodes.
      *
-     * @return false if a fault that should be in place is not, or if that is unknown
+     * @return false if the fault is disproved, or should be in place and is not seen to be
      */
     boolean look() throws InterruptedException {
         var seen = sight().map(Observation::ofTargets);
+        if (last.seen() == Extent.DISPROVED) {
+            return false;
+        }
         if (is(StepState.IN_PLACE)) {
             return !disturbedBy.isEmpty() || seen.filter(Extent::stayed).isPresent();
         }
@@ -138,8 +142,9 @@ final class RunningStep {
         return true;
     }
 
-    /** After another step has replaced a target or changed its address, the witness may never see a clean state again. */
+    /** After another step has changed the address of a pod, its old connections fail for good, although the traffic rules are gone. */
     private boolean ended(Extent seen) {
-        return seen.over() || (!disturbedBy.isEmpty() && seen != Extent.LANDED);
+        var network = fault.planned().undo().stream().allMatch(Undo.ClearTraffic.class::isInstance);
+        return seen.over() || (network && !disturbedBy.isEmpty() && seen == Extent.PARTLY);
     }
 }

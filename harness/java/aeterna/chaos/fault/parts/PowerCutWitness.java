@@ -67,16 +67,15 @@ public final class PowerCutWitness {
             return new Observation(
                     power.seen(),
                     power.what() + "; the synced canary is there and the unsynced one is gone on "
-                            + named(disk -> true));
+                            + named(disk -> true),
+                    power.ofTargets());
         }
         var working = named(disk -> !shutDown.contains(disk));
         if (!working.isEmpty()) {
-            return new Observation(Extent.PARTLY, power.what() + "; volumes that were not shut down: " + working);
+            return power.only(Extent.PARTLY, "volumes that were not shut down: " + working);
         }
-        if (power.seen().over()) {
-            return new Observation(
-                    Extent.PARTLY,
-                    power.what() + "; no canary was read from " + named(disk -> !canaries.containsKey(disk)));
+        if (power.ofTargets().over()) {
+            return power.only(Extent.PARTLY, "no canary was read from " + named(disk -> !canaries.containsKey(disk)));
         }
         return new Observation(
                 power.seen(),
@@ -84,7 +83,8 @@ public final class PowerCutWitness {
                         + (spared.isEmpty()
                                 ? ""
                                 : "; durability is not tested for these emptyDir or hostPath mounts: "
-                                        + String.join(", ", spared)));
+                                        + String.join(", ", spared)),
+                power.ofTargets());
     }
 
     private String named(Predicate<Disk> which) {

@@ -1,7 +1,5 @@
 package aeterna.chaos.history;
 
-import aeterna.chaos.model.Reason;
-import aeterna.chaos.model.StepEvent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,8 +19,10 @@ import aeterna.chaos.model.Outage;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Probed;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.ServiceLevels;
+import aeterna.chaos.model.StepEvent;
 import aeterna.chaos.model.Undo;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Wait;
@@ -113,11 +113,16 @@ class HistoryFileTest {
                 .add(new RunEvent.Prepared(1, Activity.DEPLOY, Duration.ofSeconds(90)))
                 .add(new RunEvent.WatchLost(11, RunEvent.WatchLost.PODS, "connection reset"))
                 .add(new RunEvent.WatchResumed(11, RunEvent.WatchLost.PODS))
-.add(new StepEvent.StepBegan(11, 1, "freeze a pod", Histories.injecting(11).planned(), true))
-.add(new StepEvent.StepSighted(10, 11, 1, new Observation(Observation.Extent.ELSEWHERE, "two pods", Observation.Extent.LANDED)))
-.add(new StepEvent.StepRemoving(11, 1))
-.add(new StepEvent.StepRemoved(11, 1))
-.add(new StepEvent.StepMissed(11, 2, "step 2 had no target", Reason.NO_EVIDENCE))
+                .add(new StepEvent.StepBegan(
+                        11, 1, "freeze a pod", Histories.injecting(11).planned(), true))
+                .add(new StepEvent.StepSighted(
+                        10,
+                        11,
+                        1,
+                        new Observation(Observation.Extent.ELSEWHERE, "two pods", Observation.Extent.LANDED)))
+                .add(new StepEvent.StepRemoving(11, 1))
+                .add(new StepEvent.StepRemoved(11, 1))
+                .add(new StepEvent.StepMissed(11, 2, "step 2 had no target", Reason.NO_EVIDENCE))
                 .add(new RunEvent.CheckEvaluated(10, 11, "books", Verdict.HELD, "the query returned 0"))
                 .add(new RunEvent.ServiceMeasured(
                         12, new ServiceLevels(0, 1, 11, seconds, true, seconds, 40, 2, latency, latency, latency)))

@@ -1,30 +1,30 @@
 package aeterna.chaos.run;
 
-import java.util.ArrayList;
-import aeterna.chaos.model.BlastRadius;
-import aeterna.chaos.model.BlastRadiusLimit;
-import java.time.Duration;
-import aeterna.chaos.own.ExperimentsFile;
-import aeterna.chaos.fault.FaultBuilder;
-import java.nio.file.Files;
-import aeterna.chaos.fault.HeldFault;
-import java.util.List;
-import aeterna.chaos.model.Phase;
-import aeterna.chaos.model.Problem;
-import aeterna.chaos.check.Promises;
-import aeterna.chaos.model.Reason;
-import java.util.Set;
-import aeterna.chaos.own.StackFile;
-import aeterna.chaos.model.StepEvent;
-import aeterna.chaos.model.Target;
-import aeterna.chaos.fault.spec.TargetSpec.TargetLevel;
-import aeterna.chaos.fault.spec.TargetSpec.TargetRole;
-import aeterna.chaos.fault.spec.TargetSpec;
-import aeterna.chaos.model.Verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import aeterna.chaos.check.Promises;
 import aeterna.chaos.fakes.AddressedTestbed;
 import aeterna.chaos.fakes.FakeWorld;
+import aeterna.chaos.fault.FaultBuilder;
+import aeterna.chaos.fault.HeldFault;
+import aeterna.chaos.fault.spec.TargetSpec;
+import aeterna.chaos.fault.spec.TargetSpec.TargetLevel;
+import aeterna.chaos.fault.spec.TargetSpec.TargetRole;
+import aeterna.chaos.model.BlastRadius;
+import aeterna.chaos.model.BlastRadiusLimit;
+import aeterna.chaos.model.Phase;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.StepEvent;
+import aeterna.chaos.model.Target;
+import aeterna.chaos.model.Verdict;
+import aeterna.chaos.own.ExperimentsFile;
+import aeterna.chaos.own.StackFile;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,16 +46,32 @@ class ScheduleTest extends RunnerRig {
             }
             var numbers = List.of(name.split("-"));
             return spec.level() == TargetLevel.POD
-                    ? BlastRadius.of(numbers.stream().map(number -> "aeterna/app-" + number).toList(), List.of(), List.of())
-                    : BlastRadius.of(List.of(), numbers.stream().map(number -> "node-" + number).toList(), List.of());
+                    ? BlastRadius.of(
+                            numbers.stream()
+                                    .map(number -> "aeterna/app-" + number)
+                                    .toList(),
+                            List.of(),
+                            List.of())
+                    : BlastRadius.of(
+                            List.of(),
+                            numbers.stream().map(number -> "node-" + number).toList(),
+                            List.of());
         };
     }
 
     private Experiment schedule(String... steps) throws Exception {
-        var file = Files.writeString(folder.resolve("experiments.yaml"), "experiments: {one: {fault: {schedule: {steps: [{" + String.join("}, {", steps) + "}]}}}}");
+        var file = Files.writeString(
+                folder.resolve("experiments.yaml"),
+                "experiments: {one: {fault: {schedule: {steps: [{" + String.join("}, {", steps) + "}]}}}}");
         var limits = new StackFile.PromisedTimes(Duration.ofSeconds(30), Duration.ofMinutes(1), List.of());
-        var spec = ExperimentsFile.read(file).forBuiltIn(Set.of("db"), limits, any -> List.of()).experiments().get(0);
-        return rig.experiment().inject(new HeldFault.Held((HeldFault) new FaultBuilder(this::target).build(spec.fault()), spec.hold().orElseThrow()));
+        var spec = ExperimentsFile.read(file)
+                .forBuiltIn(Set.of("db"), limits, any -> List.of())
+                .experiments()
+                .get(0);
+        return rig.experiment()
+                .inject(new HeldFault.Held(
+                        (HeldFault) new FaultBuilder(this::target).build(spec.fault()),
+                        spec.hold().orElseThrow()));
     }
 
     @Override
@@ -84,25 +100,36 @@ class ScheduleTest extends RunnerRig {
     /** Such as {@code +1@0} for the injection of step 1 at 0 s, and {@code -1@20} for its removal. */
     private static List<String> events(Result result) {
         var zero = result.history().injectedAt().orElseThrow();
-        return result.history().all(StepEvent.class)
+        return result.history()
+                .all(StepEvent.class)
                 .filter(event -> event instanceof StepEvent.StepBegan || event instanceof StepEvent.StepRemoved)
-                .map(event -> (event instanceof StepEvent.StepBegan ? "+" : "-") + event.step() + "@" + Duration.ofNanos(event.at() - zero).toSeconds())
+                .map(event -> (event instanceof StepEvent.StepBegan ? "+" : "-") + event.step() + "@"
+                        + Duration.ofNanos(event.at() - zero).toSeconds())
                 .toList();
     }
 
     private static String hit(Result result, int step) {
-        var hit = result.history().all(StepEvent.StepBegan.class).toList().get(step - 1).planned().hit();
+        var hit = result.history()
+                .all(StepEvent.StepBegan.class)
+                .toList()
+                .get(step - 1)
+                .planned()
+                .hit();
         return String.join(" ", hit.pods()).replace("aeterna/", "") + String.join(" ", hit.nodes());
     }
 
     private static void assertEnds(Result result, Verdict verdict, Reason reason) {
-        assertThat(List.of(result.verdict(), result.history().judged().reason())).as(result.because()).containsExactly(verdict, reason);
+        assertThat(List.of(result.verdict(), result.history().judged().reason()))
+                .as(result.because())
+                .containsExactly(verdict, reason);
     }
 
     @Test
     void stepsOverlapAndEachIsJournaledAndRemovedByItself() throws Exception {
         var open = new ArrayList<Integer>();
-        List.of(2, 7, 12, 17).forEach(seconds -> at(seconds, () -> open.add(rig.journal.open().size())));
+        List.of(2, 7, 12, 17)
+                .forEach(
+                        seconds -> at(seconds, () -> open.add(rig.journal.open().size())));
 
         var result = run(schedule(
                 "at: 0s, duration: 20s, fault: {freeze-pod: {workload: 1}}",
@@ -112,7 +139,8 @@ class ScheduleTest extends RunnerRig {
         assertEnds(result, Verdict.HELD, Reason.NONE);
         assertThat(events(result)).containsExactly("+1@0", "+2@5", "+3@10", "-2@15", "-1@20");
         assertThat(open).containsExactly(1, 2, 2, 1);
-        assertThat(result.history().injection().orElseThrow().planned().hit().pods()).hasSize(3);
+        assertThat(result.history().injection().orElseThrow().planned().hit().pods())
+                .hasSize(3);
     }
 
     @ParameterizedTest
@@ -139,9 +167,10 @@ class ScheduleTest extends RunnerRig {
     void aLaterStepThatMissesItsTargetIsNeverHeld(FakeWorld.Sabotage sabotage) throws Exception {
         at(2, () -> world.sabotage = sabotage);
 
-        var result = rig.runner(AddressedTestbed.of(world.testbed())).run(schedule(
-                "at: 0s, duration: 20s, fault: {freeze-pod: {workload: 1}}",
-                "at: 5s, duration: 5s, fault: {power-off-node: {workload: 3}}"));
+        var result = rig.runner(AddressedTestbed.of(world.testbed()))
+                .run(schedule(
+                        "at: 0s, duration: 20s, fault: {freeze-pod: {workload: 1}}",
+                        "at: 5s, duration: 5s, fault: {power-off-node: {workload: 3}}"));
 
         assertEnds(result, Verdict.VOID, Reason.FAULT_MISSED);
         assertThat(result.findings()).allMatch(finding -> finding.verdict() == Verdict.VOID);
@@ -151,7 +180,9 @@ class ScheduleTest extends RunnerRig {
     void aStepThatEndsByItselfIsAMissWhateverHappensElsewhere() throws Exception {
         at(8, world::endEarly);
 
-        var result = run(schedule("at: 0s, duration: 20s, fault: {isolate-node: {workload: 2}}", "at: 5s, fault: {kill-pod-abruptly: {workload: 3}}"));
+        var result = run(schedule(
+                "at: 0s, duration: 20s, fault: {isolate-node: {workload: 2}}",
+                "at: 5s, fault: {kill-pod-abruptly: {workload: 3}}"));
 
         assertEnds(result, Verdict.VOID, Reason.FAULT_MISSED);
     }
@@ -161,7 +192,9 @@ class ScheduleTest extends RunnerRig {
         at(1, () -> leader = "");
         at(30, () -> leader = "2");
 
-        var result = run(schedule("at: 0s, duration: 10s, fault: {freeze-pod: {leader: db}}", "at: 5s, fault: {kill-pod-abruptly: {leader: db}}"));
+        var result = run(schedule(
+                "at: 0s, duration: 10s, fault: {freeze-pod: {leader: db}}",
+                "at: 5s, fault: {kill-pod-abruptly: {leader: db}}"));
 
         assertEnds(result, Verdict.HELD, Reason.NONE);
         assertThat(String.join(" ", events(result))).matches("\\+1@0 \\+2@3[01] -1@3[56]");
@@ -170,7 +203,9 @@ class ScheduleTest extends RunnerRig {
 
     @Test
     void aStepWithoutATargetIsVoidAndNotRepeatedAndALostWriteStillCounts() throws Exception {
-        var experiment = schedule("at: 0s, duration: 10s, fault: {freeze-pod: {workload: 1}}", "at: 5s, fault: {kill-pod-abruptly: {leader: db}}");
+        var experiment = schedule(
+                "at: 0s, duration: 10s, fault: {freeze-pod: {workload: 1}}",
+                "at: 5s, fault: {kill-pod-abruptly: {leader: db}}");
         leader = "";
 
         var unproven = run(experiment);
@@ -196,11 +231,14 @@ class ScheduleTest extends RunnerRig {
     @ParameterizedTest
     @CsvSource({"5, VOID, REFUSED", "10, HELD, NONE"})
     void theBlastRadiusCountsWhatIsHitAtOnce(int second, Verdict verdict, Reason reason) throws Exception {
-        var result = run(schedule("at: 0s, duration: 10s, fault: {freeze-node: {workload: 2}}", "at: " + second + "s, duration: 10s, fault: {freeze-node: {workload: 3}}")
+        var result = run(schedule(
+                        "at: 0s, duration: 10s, fault: {freeze-node: {workload: 2}}",
+                        "at: " + second + "s, duration: 10s, fault: {freeze-node: {workload: 3}}")
                 .bound(new BlastRadiusLimit(0, 1, 0)));
 
         assertEnds(result, verdict, reason);
-        assertThat(result.history().injection().orElseThrow().planned().hit().nodes()).hasSize(verdict == Verdict.HELD ? 2 : 1);
+        assertThat(result.history().injection().orElseThrow().planned().hit().nodes())
+                .hasSize(verdict == Verdict.HELD ? 2 : 1);
     }
 
     /** The limit is 30 s. The first step is in place from 0 to 50 s, and the second from 60 to 110 s. */
@@ -214,11 +252,14 @@ class ScheduleTest extends RunnerRig {
         "1, 5, 100, 111, VOID, ENDED_BY_HEALING",
         "55, 70, 70, 90, BROKEN, LATE"
     })
-    void recoveryIsMeasuredFromEachInjectionAndRemoval(int from, int until, int againFrom, int againUntil, Verdict verdict, Reason reason) throws Exception {
+    void recoveryIsMeasuredFromEachInjectionAndRemoval(
+            int from, int until, int againFrom, int againUntil, Verdict verdict, Reason reason) throws Exception {
         outage(from, until);
         outage(againFrom, againUntil);
 
-        var result = run(schedule("at: 0s, duration: 50s, fault: {freeze-pod: {workload: 1}}", "at: 60s, duration: 50s, fault: {freeze-pod: {workload: 2}}"));
+        var result = run(schedule(
+                "at: 0s, duration: 50s, fault: {freeze-pod: {workload: 1}}",
+                "at: 60s, duration: 50s, fault: {freeze-pod: {workload: 2}}"));
 
         assertEnds(result, verdict, reason);
     }
@@ -228,7 +269,9 @@ class ScheduleTest extends RunnerRig {
     void recoveryAfterHealingCountsFromTheEndOfTheSchedule(int until, Verdict verdict) throws Exception {
         outage(1, until);
 
-        var result = run(schedule("at: 0s, duration: 10s, fault: {freeze-pod: {workload: 1}}", "at: 40s, fault: {kill-pod-abruptly: {workload: 2}}")
+        var result = run(schedule(
+                        "at: 0s, duration: 10s, fault: {freeze-pod: {workload: 1}}",
+                        "at: 40s, fault: {kill-pod-abruptly: {workload: 2}}")
                 .promise(Promises.servedAfterHealingWithin(Duration.ofSeconds(5))));
 
         assertThat(result.verdict()).as(result.because()).isEqualTo(verdict);

@@ -1,6 +1,5 @@
 package aeterna.chaos.own.plan;
 
-import aeterna.chaos.plan.TargetHealth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +14,7 @@ import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.own.StackFile;
 import aeterna.chaos.plan.AimedFault;
 import aeterna.chaos.plan.FaultSelection;
+import aeterna.chaos.plan.TargetHealth;
 import aeterna.chaos.stack.StackSettings;
 import java.io.IOException;
 import java.nio.file.Files;
