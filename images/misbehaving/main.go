@@ -1,5 +1,5 @@
 // Command misbehaving is a web service with planted defects. "store" keeps the data and decides how every request ends; "web URL" is a
-// replica in front of it.
+// replica in front of it. "member" is a different service: one of three replicas of a ledger.
 package main
 
 import (
@@ -23,8 +23,16 @@ func main() {
 			log.Fatal(err)
 		}
 		log.Fatal(http.ListenAndServe(":8080", replica(target)))
+	case len(os.Args) == 3 && os.Args[1] == "member" && (os.Args[2] == "fallback" || os.Args[2] == "strict"):
+		member := newMember(time.Now, os.Args[2] == "fallback")
+		election, err := newElection(member)
+		if err != nil {
+			log.Fatal(err)
+		}
+		go election.run()
+		log.Fatal(http.ListenAndServe(":8080", member.handler()))
 	default:
-		log.Fatal("usage: misbehaving store | misbehaving web STORE_URL")
+		log.Fatal("usage: misbehaving store | misbehaving web STORE_URL | misbehaving member fallback|strict")
 	}
 }
 
