@@ -54,6 +54,7 @@ public final class Main {
                 new ImagesCommand(cliContext),
                 new UpCommand(cliContext),
                 new RunCommand(cliContext),
+                new ExploreCommand(cliContext),
                 new ListCommand(cliContext),
                 new InitCommand(cliContext),
                 new ReportCommand(cliContext, cliContext.reports()),

@@ -245,6 +245,12 @@ public final class Session implements AeternaSession {
         setup.redeploy(other);
     }
 
+    /** Removes the stack with its data, and deploys it again. */
+    void reinstall() {
+        end.refuseWhenEnding();
+        stack = setup.reinstall(stack);
+    }
+
     /** The current testbed. */
     public Testbed testbed() {
         return setup.testbed();

@@ -8,8 +8,10 @@ import aeterna.chaos.model.Activity;
 import aeterna.chaos.model.Image;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
+import aeterna.chaos.model.Words;
 import aeterna.chaos.plan.StackPlan;
 import aeterna.chaos.stack.ComponentStack;
+import aeterna.chaos.stack.Inventory;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.wiring.testbed.CreatedResources;
@@ -18,6 +20,7 @@ import aeterna.chaos.wiring.testbed.MovedPorts;
 import aeterna.chaos.wiring.testbed.PreparationTimes;
 import aeterna.chaos.wiring.testbed.TestbedRepair;
 import aeterna.chaos.wiring.testbed.TestbedStart;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -181,6 +184,25 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         provider.down(request.name());
         testbed = provider.up(request, progress);
         return deployOn(testbed);
+    }
+
+    /** Deploys the stack again with empty volumes. A stack that the harness did not deploy is left as it is. */
+    ComponentStack reinstall(ComponentStack stack) {
+        if (wanted.own().filter(own -> own.file().source().isEmpty()).isPresent()) {
+            return stack;
+        }
+        times.begin(Activity.REPAIR);
+        try {
+            try (var step = progress.begin("stack: removing it with its data", Duration.ofSeconds(40))) {
+                step.at(0, 1, "deleting namespace " + plan.namespace());
+                new Inventory(testbed, plan.namespace(), clock).removeStack();
+            }
+            return deployOn(testbed);
+        } catch (RuntimeException failed) {
+            tell.accept("the stack could not be reinstalled: " + Words.of(failed) + "; replacing the testbed "
+                    + request.name());
+            return replace();
+        }
     }
 
     /** The stack on this testbed, not deployed yet. */

@@ -1,0 +1,246 @@
+package aeterna.chaos.cli;
+
+import aeterna.chaos.explore.FindingFiles;
+import aeterna.chaos.explore.Moves;
+import aeterna.chaos.explore.ScheduleGenerator;
+import aeterna.chaos.explore.ScheduleSearch;
+import aeterna.chaos.explore.SearchLimits;
+import aeterna.chaos.explore.SearchResult;
+import aeterna.chaos.explore.SearchScope;
+import aeterna.chaos.explore.Tolerance;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Verdict;
+import aeterna.chaos.run.Runner;
+import aeterna.chaos.time.DurationText;
+import aeterna.chaos.wiring.Exploration;
+import aeterna.chaos.wiring.ReportRequest;
+import aeterna.chaos.wiring.RunRequest;
+import aeterna.chaos.wiring.Session;
+import aeterna.chaos.wiring.TrialRequest;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Searches for overlapping faults that break a promise. */
+@Command(
+        name = "explore",
+        description = "Run random schedules of overlapping faults, and shrink those that break a promise.",
+        footer = {
+            "",
+            "Creates the testbed and deploys the stack if necessary. After a safety violation, the stack is"
+                    + " reinstalled with empty volumes.",
+            "Each finding is saved as an experiment that ./chaos run --experiments FILE replays (docs/explore.md).",
+            "Exit code: 0 nothing broke, 1 a finding, 2 usage or environment error, 3 no more schedules were HELD than"
+                    + " VOID."
+        })
+final class ExploreCommand implements Callable<Integer> {
+    private static final int PREVIEWED = 10;
+
+    private final CliContext cliContext;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
+            names = "--for",
+            paramLabel = "TIME",
+            description = "Start no schedule after this time, such as 8h. Required, except with --dry-run.")
+    private String time;
+
+    @Option(
+            names = "--seed",
+            paramLabel = "N",
+            description = "The seed of the schedules and of their targets (default: a random seed).")
+    private Long seed;
+
+    @Option(
+            names = "--faults",
+            paramLabel = "FAULT",
+            split = ",",
+            description = "Inject only these faults, even if they are expected to be BROKEN.")
+    private List<String> only = List.of();
+
+    @Option(names = "--without", paramLabel = "FAULT", split = ",", description = "Do not inject these faults.")
+    private List<String> without = List.of();
+
+    @Option(
+            names = "--max-pods",
+            paramLabel = "GROUP=N",
+            description = "How many pods of a group or workload one schedule may take down: a number, or all"
+                    + " (default: a minority, or 1 of 2). Repeatable.")
+    private Map<String, String> maxPods = Map.of();
+
+    @Option(
+            names = "--max-nodes",
+            paramLabel = "N",
+            defaultValue = "1",
+            description = "How many nodes or zones one schedule may take down (default: ${DEFAULT-VALUE}).")
+    private int maxNodes;
+
+    @Option(
+            names = "--shrink-for",
+            paramLabel = "TIME",
+            defaultValue = "15m",
+            description = "How long to shrink one finding (default: ${DEFAULT-VALUE}).")
+    private String shrinkFor;
+
+    @Option(
+            names = "--replays",
+            paramLabel = "N",
+            defaultValue = "3",
+            description = "How often to replay a finding after shrinking it (default: ${DEFAULT-VALUE}).")
+    private int replays;
+
+    @Option(
+            names = "--max-findings",
+            paramLabel = "N",
+            description = "Stop after this many findings (default: search until the time is over).")
+    private Integer maxFindings;
+
+    @Option(
+            names = "--dry-run",
+            description = "Print the first " + PREVIEWED
+                    + " schedules for the stack on the running testbed, without injecting them.")
+    private boolean dryRun;
+
+    @Mixin
+    private NewTestbedOptions testbed;
+
+    @Mixin
+    private StackOptions stack;
+
+    @Mixin
+    private OwnStackOption own;
+
+    @Mixin
+    private Prerequisites prerequisites;
+
+    @Mixin
+    private ReportsOption reports;
+
+    ExploreCommand(CliContext cliContext) {
+        this.cliContext = cliContext;
+    }
+
+    @Override
+    public Integer call() {
+        if (time == null && !dryRun) {
+            throw new Problem("the search has no time budget", "Add --for with a duration, such as --for 8h.");
+        }
+        var limits = new SearchLimits(
+                time == null ? Duration.ZERO : DurationText.parse(time),
+                DurationText.parse(shrinkFor),
+                replays,
+                maxFindings == null ? OptionalInt.empty() : OptionalInt.of(maxFindings));
+        var scope = new SearchScope(
+                only.stream().map(Moves::type).collect(Collectors.toSet()),
+                without.stream().map(Moves::type).collect(Collectors.toSet()),
+                Tolerance.parse(maxPods, maxNodes));
+        var request = request();
+        prerequisites.complete(cliContext);
+        var out = cliContext.console().out();
+        var session = Session.open(request, cliContext.programs(), cliContext.environment());
+        var files = new FindingFiles(session.folder().path().resolve("findings"), runCommand(request));
+        SearchResult result;
+        try (SessionEnd end = session::finish) {
+            var exploration = new Exploration(session, request);
+            var generator = exploration.generator(scope, out::println);
+            out.println("seed: " + request.trials().seed().orElseThrow());
+            if (dryRun) {
+                return preview(generator, exploration);
+            }
+            result = new ScheduleSearch(exploration, limits, session.time(), out::println, files::save)
+                    .run(generator::next);
+            if (result.stopped().isPresent()) {
+                // After a signal, the process ends with the session.
+                return conclude(result, files);
+            }
+        }
+        return conclude(result, files);
+    }
+
+    /** Writes the report. If that fails too, the earlier error is the one that is shown. */
+    private interface SessionEnd extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    RunRequest request() {
+        var home = cliContext.home();
+        var wanted = own.request(stack, List.of()).orElseGet(() -> stack.request(home, testbed.flavours(home)));
+        var chosen = seed == null ? new SecureRandom().nextInt(1, Integer.MAX_VALUE) : seed;
+        return new RunRequest(
+                home,
+                testbed.request(cliContext, wanted.profile()),
+                testbed.mode(),
+                wanted,
+                // A new schedule is worth more than a second attempt at a VOID one.
+                new TrialRequest(OptionalLong.of(chosen), 1, false, Optional.empty(), dryRun),
+                ReportRequest.of(reports.or(cliContext.reports()), "", ""),
+                List.of(),
+                List.of());
+    }
+
+    /** The {@code run} command with the same stack, testbed and seed. */
+    List<String> runCommand(RunRequest request) {
+        var words = new ArrayList<>(List.of(System.getProperty("chaos.command", "./chaos"), "run"));
+        Stream.of("own", "stack", "testbed")
+                .flatMap(mixin -> spec.mixins().get(mixin).options().stream())
+                .filter(option -> option.arity().max() > 0)
+                .forEach(option ->
+                        option.originalStringValues().forEach(value -> words.add(option.longestName() + "=" + value)));
+        words.add("--seed=" + request.trials().seed().orElseThrow());
+        return words;
+    }
+
+    private int preview(ScheduleGenerator generator, Exploration exploration) {
+        var out = cliContext.console().out();
+        var code = ExitCode.OK;
+        for (var number = 1; number <= PREVIEWED; number++) {
+            var schedule = generator.next();
+            out.println("schedule-" + number + ":");
+            schedule.lines().forEach(line -> out.println("  " + line));
+            var because = exploration.run("schedule-" + number, schedule).because();
+            if (!Runner.previewed(because)) {
+                out.println("  cannot run: " + because);
+                code = ExitCode.PROBLEM;
+            }
+        }
+        return code;
+    }
+
+    /** Prints the result, and returns the exit code. */
+    int conclude(SearchResult result, FindingFiles files) {
+        var out = cliContext.console().out();
+        out.println(result);
+        for (var finding : result.findings()) {
+            out.println(finding.name() + ":");
+            finding.facts().forEach(fact -> out.println("  " + fact));
+            finding.schedule().lines().forEach(line -> out.println("  " + line));
+            out.println("  replay: " + files.replay(finding));
+        }
+        result.stopped().ifPresent(cliContext.console()::say);
+        if (result.verdict() == Verdict.BROKEN) {
+            return ExitCode.FOUND;
+        }
+        if (result.verdict() == Verdict.HELD) {
+            return ExitCode.OK;
+        }
+        out.println("nothing was proven: "
+                + (result.stopped().isPresent() ? "the search ended early" : "too many schedules were VOID"));
+        return ExitCode.UNPROVEN;
+    }
+}

@@ -1,0 +1,93 @@
+package aeterna.chaos.explore;
+
+import aeterna.chaos.explore.ScheduleAttempt.Violation;
+import aeterna.chaos.model.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+
+/** One finding of a search: a broken promise, and the smallest known schedule that breaks it. It changes as the search goes on. */
+public final class Discovery {
+    private final int number;
+    private final String foundBy;
+    private final MoveSchedule original;
+    private final Shrinker shrinker;
+    private final List<String> promises;
+    private final List<Verdict> replays = new ArrayList<>();
+    private int repeats;
+
+    /** @param violations the one to shrink for, then those that came with it: one cause often breaks several promises */
+    Discovery(int number, String foundBy, MoveSchedule schedule, List<Violation> violations) {
+        this.number = number;
+        this.foundBy = foundBy;
+        original = schedule;
+        shrinker = new Shrinker(schedule, violations.get(0));
+        promises = violations.stream().map(Violation::promise).toList();
+    }
+
+    /** The name of its experiment and its file. */
+    public String name() {
+        return "finding-" + number;
+    }
+
+    /** The smallest schedule that has broken the promise. */
+    public MoveSchedule schedule() {
+        return shrinker.smallest();
+    }
+
+    /** How that schedule broke the promise. */
+    public Violation violation() {
+        return shrinker.violation();
+    }
+
+    Shrinker shrinker() {
+        return shrinker;
+    }
+
+    /** Whether a violation is this finding again: the same promise, and a schedule with all of these faults on the same roles. */
+    boolean explains(MoveSchedule other, Violation broken) {
+        return covers(broken) && other.moves().containsAll(schedule().moves());
+    }
+
+    boolean covers(Violation broken) {
+        return promises.contains(broken.promise());
+    }
+
+    void repeated() {
+        repeats++;
+    }
+
+    void replayed(Verdict verdict) {
+        replays.add(verdict);
+    }
+
+    long replays(Verdict verdict) {
+        return replays.stream().filter(verdict::equals).count();
+    }
+
+    /** The replays that count: those that were not VOID. */
+    long judgedReplays() {
+        return replays.size() - replays(Verdict.VOID);
+    }
+
+    /** What is known about it, one fact on each line. */
+    public List<String> facts() {
+        var facts = new ArrayList<String>();
+        facts.add(violation().promise() + " is BROKEN: " + violation().because());
+        var steps = schedule().steps().size();
+        facts.add("found by " + foundBy + "; "
+                + (steps < original.steps().size()
+                        ? "shrunk from " + original.steps().size() + " faults to " + steps
+                        : steps + (steps == 1 ? " fault" : " faults"))
+                + (steps == 1 ? "" : shrinker.minimal() ? "; none could be removed" : "; fewer may be enough"));
+        var unjudged = replays(Verdict.VOID);
+        facts.add(
+                replays.isEmpty()
+                        ? "not replayed"
+                        : "broke in " + replays(Verdict.BROKEN) + " of " + judgedReplays() + " replays"
+                                + (unjudged == 0 ? "" : " (" + unjudged + " more VOID)"));
+        if (repeats > 0) {
+            facts.add("also broke " + repeats + (repeats == 1 ? " other run" : " other runs") + " with these faults");
+        }
+        return facts;
+    }
+}

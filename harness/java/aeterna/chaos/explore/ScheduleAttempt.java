@@ -1,0 +1,113 @@
+package aeterna.chaos.explore;
+
+import aeterna.chaos.check.ImplicitChecks;
+import aeterna.chaos.model.Finding;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.Ledger;
+import aeterna.chaos.model.Op;
+import aeterna.chaos.model.Outage;
+import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.Verdict;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What the search keeps of one run of a schedule. The history stays on disk.
+ *
+ * @param because the reason for the verdict
+ * @param injected whether the schedule started
+ * @param healedEarly whether it is VOID only because a fault was removed before the stack had recovered from it
+ * @param held the ids of the promises that were HELD
+ * @param violations the promises that were BROKEN, safety promises first
+ */
+public record ScheduleAttempt(
+        Verdict verdict,
+        String because,
+        boolean injected,
+        boolean healedEarly,
+        Set<String> held,
+        List<Violation> violations) {
+    /**
+     * A broken promise.
+     *
+     * @param promise its id
+     * @param after the time from the start of the schedule to the violation, if the history shows it
+     */
+    public record Violation(String promise, boolean safety, String because, Optional<Duration> after) {}
+
+    public ScheduleAttempt {
+        held = Set.copyOf(held);
+        violations = violations.stream()
+                .sorted(Comparator.comparing(violation -> !violation.safety()))
+                .toList();
+    }
+
+    /** @param promises those that the experiment declared */
+    public static ScheduleAttempt of(History history, List<Promise> promises) {
+        var safety = Stream.concat(promises.stream(), ImplicitChecks.safety(history, List.of()).stream())
+                .filter(Promise::safety)
+                .map(Promise::id)
+                .collect(Collectors.toSet());
+        return new ScheduleAttempt(
+                history.judged().verdict(),
+                history.judged().because(),
+                history.injectedAt().isPresent(),
+                history.judged().reason() == Reason.ENDED_BY_HEALING
+                        && history.judged().verdict() == Verdict.VOID
+                        && findings(history, Verdict.VOID)
+                                .allMatch(finding -> finding.reason() == Reason.ENDED_BY_HEALING),
+                findings(history, Verdict.HELD).map(Finding::id).collect(Collectors.toSet()),
+                findings(history, Verdict.BROKEN)
+                        .map(finding -> new Violation(
+                                finding.id(),
+                                safety.contains(finding.id()),
+                                finding.because(),
+                                after(finding, history)))
+                        .toList());
+    }
+
+    private static Stream<Finding> findings(History history, Verdict verdict) {
+        return history.all(Finding.class).filter(finding -> finding.verdict() == verdict);
+    }
+
+    /** The start of the first outage, or the last of the lost writes: whatever lost them came no earlier. */
+    private static Optional<Duration> after(Finding finding, History history) {
+        var moment = finding.outages().stream().map(Outage::from).min(Comparator.naturalOrder());
+        if (finding.reason() == Reason.DATA_LOST) {
+            var lost = Ledger.of(history).lost();
+            moment = history.all(Op.class)
+                    .filter(op -> op.acknowledged() && lost.contains(op.key()))
+                    .map(Op::ended)
+                    .max(Comparator.naturalOrder());
+        }
+        return moment.filter(at -> history.injectedAt().isPresent())
+                .map(at ->
+                        Duration.ofNanos(Math.max(0, at - history.injectedAt().orElseThrow())));
+    }
+
+    /** The violation of that promise, if it was BROKEN. */
+    Optional<Violation> violation(String promise) {
+        return violations.stream()
+                .filter(violation -> violation.promise().equals(promise))
+                .findFirst();
+    }
+
+    /** The verdict on one promise. An implicit check is listed only if it is BROKEN, so only a HELD run proves that it was kept. */
+    Verdict on(String promise) {
+        if (violation(promise).isPresent()) {
+            return Verdict.BROKEN;
+        }
+        return held.contains(promise) || verdict == Verdict.HELD ? Verdict.HELD : Verdict.VOID;
+    }
+
+    /** Whether a safety promise broke. The stack's data may then be damaged, although its health checks pass. */
+    public boolean unsafe() {
+        return violations.stream().anyMatch(Violation::safety);
+    }
+}
