@@ -22,7 +22,6 @@ import java.util.stream.Collectors;
  * @param maxBytes the memory limit for the search of one key
  */
 record LinearizableRegister(String client, long steps, long maxBytes) implements KeyPromise {
-    private static final long STEPS = 1_000_000_000;
     /** Each key also gets steps of its own, so that one hard key does not hide a plain violation in a later one. */
     private static final long STEPS_PER_OPERATION = 1000;
 
@@ -31,7 +30,7 @@ record LinearizableRegister(String client, long steps, long maxBytes) implements
     private static final int LISTED = 8;
 
     LinearizableRegister(String client) {
-        this(client, STEPS, RegisterSearch.MAX_BYTES);
+        this(client, RegisterSearch.MAX_STEPS, RegisterSearch.MAX_BYTES);
     }
 
     @Override

@@ -59,7 +59,7 @@ record StaleReadsAtMost(String client, Duration most) implements KeyPromise {
                 .collect(Collectors.toSet());
         return reads.unproven()
                 .or(() -> reads.clients().stream()
-                        .flatMap(each -> byInstance(reads, each).stream())
+                        .flatMap(each -> byInstance(each).stream())
                         .flatMap(instance -> unmeasured(reads, instance, missedKeys).stream())
                         .findFirst())
                 .map(unproven -> worst.isEmpty()
@@ -79,7 +79,7 @@ record StaleReadsAtMost(String client, Duration most) implements KeyPromise {
                 .withProof(reads.proof(anomaly));
     }
 
-    private static List<List<KeyOp>> byInstance(SequenceReads reads, KeyOps client) {
+    private static List<List<KeyOp>> byInstance(KeyOps client) {
         var answered = client.ops().stream()
                 .filter(op -> op.ok() && op.function() == KeyFunction.READ)
                 .sorted(Comparator.comparingLong(KeyOp::sent))

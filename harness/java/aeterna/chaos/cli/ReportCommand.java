@@ -3,6 +3,7 @@ package aeterna.chaos.cli;
 import aeterna.chaos.console.Console;
 import aeterna.chaos.expect.Tally;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.report.ElleExport;
 import aeterna.chaos.report.Report;
 import aeterna.chaos.report.Reports;
 import aeterna.chaos.report.ShardSet;
@@ -47,9 +48,17 @@ final class ReportCommand implements Callable<Integer> {
     @Option(
             names = "--gate",
             description =
-                    "With --merge: compare the merged run with the baseline. Implied by --baseline, by --max-slowdown, or"
-                            + " if a shard ran with --gate.")
+                    "With --merge: compare the merged run with the baseline. Implied by --baseline, by --max-slowdown,"
+                            + " or if a shard ran with --gate.")
     private boolean gated;
+
+    @Option(
+            names = "--export-elle",
+            paramLabel = "DIR",
+            description =
+                    "Also write the reads and registers to a new or empty directory, as one JSON history per key for"
+                            + " elle-cli --model cas-register.")
+    private Path elle;
 
     @Mixin
     private GateOptions gate;
@@ -107,6 +116,10 @@ final class ReportCommand implements Callable<Integer> {
         console.out().print(VerdictTable.of(report.histories()));
         console.out().println();
         console.out().println("report: " + report.folder().page().toUri());
+        if (elle != null) {
+            console.out()
+                    .println("histories for elle-cli: " + ElleExport.write(report.histories(), elle) + " in " + elle);
+        }
     }
 
     private int completeness(List<String> incomplete) {

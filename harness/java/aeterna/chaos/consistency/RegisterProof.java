@@ -8,6 +8,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reduces a register's history that is not linearizable to a few operations that prove it.
@@ -24,6 +27,7 @@ import java.util.function.BiPredicate;
 public final class RegisterProof {
     private final StepBudget budget;
     private List<KeyOp> proof;
+    private List<KeyOp> dropped = List.of();
 
     private RegisterProof(List<KeyOp> illegal, StepBudget budget) {
         this.budget = budget;
@@ -51,7 +55,7 @@ public final class RegisterProof {
         while (changed) {
             changed = reduction.pass(1, true) || reduction.pass(1, false);
         }
-        return reduction.proof;
+        return reduction.withSources();
     }
 
     /** From the end, because dropping an observer frees the write before it. */
@@ -71,19 +75,25 @@ public final class RegisterProof {
                 .toList();
         var candidate = new ArrayList<>(proof.subList(0, from));
         candidate.addAll(proof.subList(until, proof.size()));
-        candidate.addAll(from, dropWrites ? observable(writes, candidate) : writes);
-        budget.spend(proof.size());
+        var needed = writes.stream()
+                .collect(Collectors.partitioningBy(dropWrites ? observable(candidate, proof) : write -> true));
+        candidate.addAll(from, needed.get(true));
+        var left = Stream.concat(dropped.stream(), needed.get(false).stream()).toList();
+        budget.spend(proof.size() + left.size());
+        // The proof must stand alone: it keeps the writes that hide the dropped ones.
         if (candidate.equals(proof)
+                || left.stream().anyMatch(observable(candidate, candidate))
                 || new RegisterSearch(candidate, budget, RegisterSearch.MAX_BYTES).run() != Linearizability.ILLEGAL) {
             return false;
         }
         proof = List.copyOf(candidate);
+        dropped = left;
         return true;
     }
 
-    /** The writes whose value one of the others may have found in the register. */
-    private List<KeyOp> observable(List<KeyOp> writes, List<KeyOp> others) {
-        var acknowledged = proof.stream()
+    /** Tests whether one of the observers may have found a write's value in the register, despite the overwriting operations. */
+    private Predicate<KeyOp> observable(List<KeyOp> observers, List<KeyOp> overwriting) {
+        var acknowledged = overwriting.stream()
                 .filter(op -> op.ok() && !op.reads())
                 .sorted(Comparator.comparingLong(KeyOp::ended))
                 .toList();
@@ -96,20 +106,44 @@ public final class RegisterProof {
             latestStart[index + 1] =
                     Math.max(latestStart[index], acknowledged.get(index).sent());
         }
-        var observers =
-                others.stream().filter(op -> op.function() != KeyFunction.WRITE).toList();
-        BiPredicate<KeyOp, KeyOp> overwritten = (write, observer) ->
-                write.ok() && write.ended() < latestStart[SortedLongs.countBelow(ends, ends.length, observer.sent())];
-        return writes.stream()
-                .filter(write -> budget.exhausted()
-                        || observers.stream().anyMatch(other -> fits(write, other) && !overwritten.test(write, other)))
+        var mismatches = observers.stream()
+                .filter(op -> op.outcome() == KeyOutcome.MISMATCH)
+                .toList();
+        var byValue = observers.stream()
+                .filter(RegisterProof::needsValue)
+                .collect(Collectors.groupingBy(RegisterProof::compared));
+        BiPredicate<KeyOp, KeyOp> inTime = (write, observer) -> {
+            budget.spend(1);
+            return (observer.outcome() == KeyOutcome.UNKNOWN || write.sent() <= observer.ended())
+                    && !(write.ok()
+                            && write.ended() < latestStart[SortedLongs.countBelow(ends, ends.length, observer.sent())]);
+        };
+        return write -> budget.exhausted()
+                || byValue.getOrDefault(write.value(), List.of()).stream().anyMatch(op -> inTime.test(write, op))
+                || mismatches.stream().anyMatch(op -> inTime.test(write, op) && op.expected() != write.value());
+    }
+
+    /** The proof, and for the reader's sake the last write of each value that it reads too late. */
+    private List<KeyOp> withSources() {
+        var written = proof.stream().filter(KeyOp::mayWrite).map(KeyOp::value).collect(Collectors.toSet());
+        var byValue = dropped.stream().collect(Collectors.groupingBy(KeyOp::value));
+        var sources = proof.stream()
+                .filter(op -> needsValue(op) && !written.contains(compared(op)))
+                .flatMap(op -> byValue.getOrDefault(compared(op), List.of()).stream()
+                        .filter(write -> write.sent() <= op.ended())
+                        .max(Comparator.comparingLong(KeyOp::ended))
+                        .stream())
+                .distinct();
+        return Stream.concat(sources, proof.stream())
+                .sorted(Comparator.comparingLong(KeyOp::sent))
                 .toList();
     }
 
-    private boolean fits(KeyOp write, KeyOp observer) {
-        budget.spend(1);
-        var compared = observer.reads() ? observer.value() : observer.expected();
-        return (compared == write.value()) != (observer.outcome() == KeyOutcome.MISMATCH)
-                && (observer.outcome() == KeyOutcome.UNKNOWN || write.sent() <= observer.ended());
+    private static boolean needsValue(KeyOp op) {
+        return op.function() != KeyFunction.WRITE && op.outcome() != KeyOutcome.MISMATCH;
+    }
+
+    private static long compared(KeyOp op) {
+        return op.reads() ? op.value() : op.expected();
     }
 }

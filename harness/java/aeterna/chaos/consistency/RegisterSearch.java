@@ -33,6 +33,9 @@ public final class RegisterSearch {
         OUT_OF_MEMORY
     }
 
+    /** The usual step limit. */
+    public static final long MAX_STEPS = 1_000_000_000;
+
     /** The memory limit of a search. While its table doubles, it briefly needs half as much again. */
     public static final long MAX_BYTES = 128L << 20;
 

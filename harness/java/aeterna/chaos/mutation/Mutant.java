@@ -25,6 +25,7 @@ public record Mutant(String name, Ruling right, Function<SimulatedRuns, Ruling> 
         return Stream.of(
                         AvailabilityMutants.all(),
                         SafetyMutants.all(),
+                        ConsistencyMutants.all(),
                         EvidenceMutants.all(),
                         GateMutants.all(),
                         ContainerMutants.all(),

@@ -13,6 +13,7 @@ import aeterna.chaos.fault.HeldFault;
 import aeterna.chaos.fault.OneShotFault;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Hold;
+import aeterna.chaos.model.KeyOp;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.Recorder;
 import aeterna.chaos.model.RunEvent;
@@ -149,6 +150,13 @@ public final class Simulation {
             sees(end, at -> new RunEvent.CpuWaited(at - second, at, Map.of(), waited));
         }
         return this;
+    }
+
+    /** Adds a client that checks the values of keys. */
+    SimulatedKeys keys(KeyOp.KeyWorkload workload) {
+        var keys = new SimulatedKeys(fault, workload);
+        others.add(keys);
+        return keys;
     }
 
     /** A background load that exits with code 0 that many seconds after it starts. */

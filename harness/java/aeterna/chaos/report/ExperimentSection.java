@@ -67,6 +67,7 @@ final class ExperimentSection {
                     .raw("\n");
         }
         promises(history);
+        new ProofFigure(page).write(history);
         new FaultSection(page).write(history);
         recovery.stages(history);
         if (series.decisive().equals(history)) {
@@ -124,8 +125,8 @@ final class ExperimentSection {
         page.raw("<script type=\"text/plain\" id=\"t" + number + "\">")
                 .raw(timeline.get().packed())
                 .raw("</script>\n")
-                .raw(
-                        "<noscript><p>The timeline requires JavaScript. The tables contain the same data.</p></noscript>\n");
+                .raw("<noscript><p>The timeline requires JavaScript. The tables contain the same"
+                        + " data.</p></noscript>\n");
     }
 
     /** Such as {@code The timeline shows 4 of 31 pods, which changed state or were leaders. Unchanged pods: 27.} */
