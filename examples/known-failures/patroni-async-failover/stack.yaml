@@ -3,14 +3,14 @@ stack: patroni-async-failover
 namespace: patroni
 deploy: [asynchronous.yaml, patroni.yaml]
 clients:
-  writer: {postgres: "primary:5432/postgres", secret: db, every: 250ms}
+  writer: {postgres: "primary:5432/postgres", secret: db, every: 250ms, deadline: 5s}
 leaders:
   db: {label: role=master}
 promises:
   recoveryTime: 50s
   redundancyTime: 2m
   noDataLoss: [writer]
-observation: {window: 5s, errorBudget: 5%, baseline: 5s, quiet: 10s, timeout: 2m}
+observation: {window: 5s, errorBudget: 5%, baseline: 5s, quiet: 10s, slowMargin: 1s, timeout: 2m}    # suits a small machine
 experiments:
   primary-cut-off-then-hangs:
     fault:

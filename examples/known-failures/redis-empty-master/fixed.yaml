@@ -3,14 +3,14 @@ stack: redis-empty-master-fixed
 namespace: redis
 deploy: [persistence-on.yaml, manifests]
 clients:
-  writer: {redis: "master:6379", every: 250ms}
+  writer: {redis: "master:6379", every: 250ms, deadline: 5s}
 leaders:
   redis: {client: writer}
 promises:
   recoveryTime: 1m               # a failover starts after 30 s
   redundancyTime: 2m
   noDataLoss: [writer]
-observation: {window: 5s, errorBudget: 5%, baseline: 5s, quiet: 10s, timeout: 2m}
+observation: {window: 5s, errorBudget: 5%, baseline: 5s, quiet: 10s, slowMargin: 1s, timeout: 2m}    # suits a small machine
 experiments:
   master-restarts:
     fault: {kill-pod-abruptly: {leader: redis}}
