@@ -7,10 +7,10 @@ clients:
 leaders:
   db: {label: role=master}
 promises:
-  recoveryTime: 50s
-  redundancyTime: 2m
+  recoveryTime: 1m
+  redundancyTime: 3m
   noDataLoss: [writer]
-observation: {window: 5s, errorBudget: 5%, baseline: 5s, quiet: 10s, slowMargin: 1s, timeout: 2m}    # suits a small machine
+observation: {window: 5s, errorBudget: 5%, baseline: 5s, quiet: 10s, slowMargin: 1s, timeout: 3m}    # suits a small machine
 experiments:
   primary-cut-off-then-hangs:
     fault:

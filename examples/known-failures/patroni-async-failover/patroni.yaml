@@ -36,6 +36,7 @@ spec:
             httpGet: {path: /readiness, port: 8008}
             periodSeconds: 2
             timeoutSeconds: 3
+            successThreshold: 4              # a former primary must drop its label before it gets traffic again
           volumeMounts:
             - {name: data, mountPath: /var/lib/postgresql/data}
             - {name: config, mountPath: /etc/patroni}

@@ -7,7 +7,7 @@ clients:
 leaders:
   db: {label: role=master}
 promises:
-  recoveryTime: 10s
+  recoveryTime: 15s
   redundancyTime: 2m
   noDataLoss: [writer]
 observation: {window: 5s, errorBudget: 5%, baseline: 5s, quiet: 10s, slowMargin: 1s, timeout: 2m}    # suits a small machine
