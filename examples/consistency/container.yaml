@@ -26,5 +26,5 @@ experiments:
     expected: "BROKEN (staleReads): the replica answers for as long as it is cut off"
   primary-loses-volume:
     fault: {lose-volume: {leader: cache}}
-    promises: {staleReads: none}
+    promises: {recoveryTime: 90s, staleReads: none}
     expected: "BROKEN (linearizable): the primary comes back empty"

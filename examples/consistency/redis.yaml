@@ -23,4 +23,5 @@ experiments:
     fault: {kill-pod-abruptly: {leader: cache}}
   primary-loses-volume:
     fault: {lose-volume: {leader: cache}}
+    promises: {recoveryTime: 90s}
     expected: "BROKEN (linearizable, staleReads, monotonicReads, noSeenValueLost): the empty primary wipes its replicas"
