@@ -4,7 +4,9 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import aeterna.chaos.client.Endpoint;
+import aeterna.chaos.cluster.PodStatus;
 import aeterna.chaos.cluster.StoreInstances;
+import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.KeyOp.KeyWorkload;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Problem;
@@ -13,6 +15,7 @@ import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
 /**
@@ -48,7 +51,7 @@ public final class InstanceReads implements Workload {
                     running.onClose(routes::close);
                     var keys = new SequenceKeys(LedgerKeys.of(toString(), time.wallTime()), running.finalReads());
                     var readers = new InstanceReaders(instances, routes, running, keys);
-                    requireReadable(readers, time);
+                    requireReadable(readers, time, recorder);
                     running.onClose(instances.watch(readers)::close);
 
                     // A read right after an acknowledgement is the most likely to be stale. Without one, the readers go
@@ -69,7 +72,8 @@ public final class InstanceReads implements Workload {
                 });
     }
 
-    private void requireReadable(InstanceReaders readers, Timekeeper time) throws InterruptedException {
+    private void requireReadable(InstanceReaders readers, Timekeeper time, Recorder recorder)
+            throws InterruptedException {
         var ready = instances.now().stream()
                 .filter(pod ->
                         pod.ready() && !pod.terminating() && !pod.address().isEmpty())
@@ -79,6 +83,8 @@ public final class InstanceReads implements Workload {
                     "the client '" + client + "' has no Ready instance to read from",
                     "Check the labels of its instances.");
         }
+        var names = ready.stream().map(PodStatus::name).sorted().collect(Collectors.joining(", "));
+        recorder.record(new Entry.Observed(time.nanos(), "consistency", client.toString(), "reads from " + names));
         for (var pod : ready) {
             readers.seen(pod);
             new RegisterSelfTest(client, time).requireAnswered(readers.connector(pod.name()), pod.name());
