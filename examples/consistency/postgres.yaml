@@ -22,5 +22,6 @@ experiments:
     expected: "BROKEN (staleReads): a standby answers however far it is behind"
   asynchronous-commits:
     fault: {kill-pod-abruptly: {leader: db}}
-    promises: {linearizable: [db, asynchronous]}
-    expected: "BROKEN (linearizable.asynchronous): commits that were only in memory are lost"
+    # A synchronous commit of the other client would flush the asynchronous ones too.
+    promises: {linearizable: [asynchronous], staleReads: none, monotonicReads: none, noSeenValueLost: none}
+    expected: "BROKEN (linearizable): commits that were only in memory are lost"
