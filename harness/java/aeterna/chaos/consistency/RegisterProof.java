@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -106,21 +107,45 @@ public final class RegisterProof {
             latestStart[index + 1] =
                     Math.max(latestStart[index], acknowledged.get(index).sent());
         }
-        var mismatches = observers.stream()
-                .filter(op -> op.outcome() == KeyOutcome.MISMATCH)
-                .toList();
+        BiPredicate<KeyOp, Long> overwritten =
+                (write, by) -> write.ok() && write.ended() < latestStart[SortedLongs.countBelow(ends, ends.length, by)];
+        var mismatches = finder(
+                observers.stream()
+                        .filter(op -> op.outcome() == KeyOutcome.MISMATCH)
+                        .toList(),
+                overwritten);
         var byValue = observers.stream()
                 .filter(RegisterProof::needsValue)
-                .collect(Collectors.groupingBy(RegisterProof::compared));
-        BiPredicate<KeyOp, KeyOp> inTime = (write, observer) -> {
-            budget.spend(1);
-            return (observer.outcome() == KeyOutcome.UNKNOWN || write.sent() <= observer.ended())
-                    && !(write.ok()
-                            && write.ended() < latestStart[SortedLongs.countBelow(ends, ends.length, observer.sent())]);
-        };
+                .collect(Collectors.groupingBy(
+                        RegisterProof::compared,
+                        Collectors.collectingAndThen(Collectors.toList(), same -> finder(same, overwritten))));
         return write -> budget.exhausted()
-                || byValue.getOrDefault(write.value(), List.of()).stream().anyMatch(op -> inTime.test(write, op))
-                || mismatches.stream().anyMatch(op -> inTime.test(write, op) && op.expected() != write.value());
+                || byValue.getOrDefault(write.value(), any -> false).test(write)
+                || mismatches.test(write);
+    }
+
+    /** Tests whether one of these observers was in flight after a write was sent and before it was overwritten. */
+    private Predicate<KeyOp> finder(List<KeyOp> observers, BiPredicate<KeyOp, Long> overwritten) {
+        ToLongFunction<KeyOp> end = op -> op.outcome() == KeyOutcome.UNKNOWN ? Long.MAX_VALUE : op.ended();
+        var sorted = observers.stream().sorted(Comparator.comparingLong(end)).toList();
+        var ends = sorted.stream().mapToLong(end).toArray();
+        // The earliest start from each index on tells when the scan can stop.
+        var earliest = sorted.stream().mapToLong(KeyOp::sent).toArray();
+        for (var index = earliest.length - 2; index >= 0; index--) {
+            earliest[index] = Math.min(earliest[index], earliest[index + 1]);
+        }
+        return write -> {
+            var index = SortedLongs.countBelow(ends, ends.length, write.sent());
+            for (; index < ends.length && !overwritten.test(write, earliest[index]); index++) {
+                budget.spend(1);
+                var observer = sorted.get(index);
+                if (!overwritten.test(write, observer.sent())
+                        && (needsValue(observer) || observer.expected() != write.value())) {
+                    return true;
+                }
+            }
+            return false;
+        };
     }
 
     /** The proof, and for the reader's sake the last write of each value that it reads too late. */

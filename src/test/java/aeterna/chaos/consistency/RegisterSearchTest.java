@@ -97,6 +97,22 @@ class RegisterSearchTest {
         assertThat(sizes.stream().sorted().toList().get(sizes.size() / 2)).isLessThanOrEqualTo(4);
     }
 
+    @Test
+    void aLongHistoryIsReducedWithinASmallBudget() {
+        var history = new ArrayList<KeyOp>();
+        for (var value = 1; value <= 2000; value++) {
+            var write = op(KeyFunction.WRITE, value, 10L * value, 10L * value + 1, KeyOutcome.OK);
+            history.add(write);
+            history.add(op(KeyFunction.CAS, value, write.ended() + 1, write.ended() + 2, KeyOutcome.MISMATCH));
+        }
+        var stale = op(KeyFunction.READ, 1999, 30_000, 30_001, KeyOutcome.OK);
+        history.add(stale);
+
+        assertThat(RegisterProof.of(history, stale, new StepBudget(500_000)))
+                .extracting(KeyOp::action)
+                .containsExactly("write 1999", "write 2000", "read 1999");
+    }
+
     private static KeyOp op(KeyFunction function, long value, long sent, long ended, KeyOutcome outcome) {
         return new KeyOp("db", KeyWorkload.REGISTER, (int) value, "k", function, 0, value, sent, ended, outcome, "");
     }
