@@ -162,6 +162,7 @@ final class ExploreCommand implements Callable<Integer> {
             if (dryRun) {
                 return preview(generator, exploration);
             }
+            out.println("findings will be saved in " + files.directory());
             result = new ScheduleSearch(exploration, limits, session.time(), out::println, files::save)
                     .run(generator::next);
             if (result.stopped().isPresent()) {

@@ -130,6 +130,8 @@ public final class ScheduleSearch {
             var finding = new Discovery(findings.size() + 1, name, schedule, unexplained);
             findings.add(finding);
             waiting.add(finding);
+            tell.accept(
+                    name + " is " + finding.name() + ": " + finding.violation().promise());
             save.accept(finding);
         }
     }

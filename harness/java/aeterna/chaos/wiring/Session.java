@@ -247,8 +247,7 @@ public final class Session implements AeternaSession {
 
     /** Removes the stack with its data, and deploys it again. */
     void reinstall() {
-        end.refuseWhenEnding();
-        stack = setup.reinstall(stack);
+        stack = end.interruptibly(() -> setup.reinstall(stack));
     }
 
     /** The current testbed. */

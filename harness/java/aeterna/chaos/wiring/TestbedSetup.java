@@ -199,6 +199,10 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
             }
             return deployOn(testbed);
         } catch (RuntimeException failed) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new Problem(
+                        "interrupted while the stack was being reinstalled", "The next run deploys it.", failed);
+            }
             tell.accept("the stack could not be reinstalled: " + Words.of(failed) + "; replacing the testbed "
                     + request.name());
             return replace();

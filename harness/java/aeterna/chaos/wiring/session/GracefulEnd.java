@@ -7,6 +7,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Handles Ctrl-C and SIGTERM during a run: the current experiment rolls its fault back, no other starts, and the report is written.
@@ -21,6 +22,7 @@ public final class GracefulEnd implements AutoCloseable {
     private final Thread hook = new Thread(this::end, "end-run");
     private final CountDownLatch over = new CountDownLatch(1);
     private Runner running;
+    private Thread preparing;
     private boolean ending;
 
     private GracefulEnd(PrintStream err) {
@@ -39,6 +41,21 @@ public final class GracefulEnd implements AutoCloseable {
         refuseWhenEnding();
         running = next;
         return next;
+    }
+
+    /** Does long work between two experiments. A signal interrupts it, so that there is time left for the report. */
+    public <T> T interruptibly(Supplier<T> work) {
+        synchronized (this) {
+            refuseWhenEnding();
+            preparing = Thread.currentThread();
+        }
+        try {
+            return work.get();
+        } finally {
+            synchronized (this) {
+                preparing = null;
+            }
+        }
     }
 
     /** Throws a {@link Problem} if the process is shutting down. */
@@ -61,6 +78,9 @@ public final class GracefulEnd implements AutoCloseable {
         synchronized (this) {
             ending = true;
             last = running;
+            if (preparing != null) {
+                preparing.interrupt();
+            }
         }
         err.println("chaos: interrupted: rolling back the fault and saving the history, which takes at most "
                 + DurationText.of(HEALED));
@@ -70,8 +90,8 @@ public final class GracefulEnd implements AutoCloseable {
                 return;
             }
             if (!over.await(REPORTED.toMillis(), TimeUnit.MILLISECONDS)) {
-                err.println(
-                        "chaos: the fault was rolled back, but the report was not written. Run `./chaos report` to write it.");
+                err.println("chaos: the fault was rolled back, but the report was not written. Run `./chaos report` to"
+                        + " write it.");
             }
         } catch (InterruptedException impossible) {
             Thread.currentThread().interrupt();

@@ -87,6 +87,16 @@ class TestbedSetupTest {
     }
 
     @Test
+    void aStackInAnExistingClusterIsNeverReinstalled() {
+        var cluster = new FakeCluster();
+        provider.testbed = Optional.of(new ForeignTestbed(cluster));
+        setup.up(false);
+        assertThatThrownBy(() -> setup.reinstall(null)).isInstanceOf(Problem.class);
+        assertThat(provider.acts).containsExactly("reserve for WORK", "up fake");
+        assertThat(cluster.acts).isEmpty();
+    }
+
+    @Test
     void theReservationEndsAlsoWhenTheTestbedCannotBeMade() {
         provider.engineGone = true;
         assertThatThrownBy(() -> setup.up(false)).hasMessage("the engine is gone");

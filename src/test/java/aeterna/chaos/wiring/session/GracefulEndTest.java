@@ -15,6 +15,20 @@ class GracefulEndTest {
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
     @Test
+    void aSignalInterruptsWorkBetweenTwoExperiments() throws Exception {
+        try (var end = GracefulEnd.onSignal(new PrintStream(err, true, StandardCharsets.UTF_8))) {
+            var signal = end.interruptibly(() -> {
+                var sent = CompletableFuture.runAsync(end::end);
+                assertThatThrownBy(() -> Thread.currentThread().join(60_000)).isInstanceOf(InterruptedException.class);
+                return sent;
+            });
+            assertThatThrownBy(() -> end.interruptibly(() -> "more")).isInstanceOf(Problem.class);
+            end.close();
+            signal.get(10, TimeUnit.SECONDS);
+        }
+    }
+
+    @Test
     void afterASignalNoScenarioBeginsAndTheReportIsAwaited() throws Exception {
         try (var end = GracefulEnd.onSignal(new PrintStream(err, true, StandardCharsets.UTF_8))) {
             end.refuseWhenEnding();
