@@ -324,12 +324,10 @@ final class RunCommand implements Callable<Integer> {
         }
         var home = cliContext.home();
         var added = Optional.ofNullable(experiments).map(ExperimentsFile::read);
+        var tested = own.request(stack, names, added).orElseGet(() -> stack.request(home, testbed.flavours(home)));
         return context.of(
-                own.request(stack, names, added).orElseGet(() -> {
-                    var builtIn = stack.request(home, testbed.flavours(home));
-                    return added.map(file -> builtIn.running(new ExperimentsRequest(file, names)))
-                            .orElse(builtIn);
-                }),
+                added.map(file -> tested.running(new ExperimentsRequest(file, names)))
+                        .orElse(tested),
                 probeImage,
                 stopWhen,
                 cliContext.environment());

@@ -16,6 +16,7 @@ import java.util.List;
  * @param stopConditions whether the run in an existing cluster had {@code --stop-when}; the values may hold credentials and are not kept
  * @param deployed the ids of the components of Aeterna's stack that were deployed; empty if unknown, and for a custom stack
  * @param leftOut the ids of those that were not, because no selected scenario uses them
+ * @param experimentsFile the value of {@code --experiments}; empty if there was none
  */
 public record ExperimentConditions(
         String nodeTimers,
@@ -27,7 +28,8 @@ public record ExperimentConditions(
         String probeImage,
         Boolean stopConditions,
         List<String> deployed,
-        List<String> leftOut) {
+        List<String> leftOut,
+        String experimentsFile) {
     /** Those of a history of format 1 or 2. */
     public static final ExperimentConditions UNKNOWN =
             new ExperimentConditions("", Duration.ZERO, Duration.ZERO, List.of(), "", "");
@@ -38,6 +40,7 @@ public record ExperimentConditions(
         stopConditions = Boolean.TRUE.equals(stopConditions);
         deployed = deployed == null ? List.of() : List.copyOf(deployed);
         leftOut = leftOut == null ? List.of() : List.copyOf(leftOut);
+        experimentsFile = experimentsFile == null ? "" : experimentsFile;
     }
 
     /** Those that do not name components. */
@@ -60,7 +63,8 @@ public record ExperimentConditions(
                 probeImage,
                 stopConditions,
                 List.of(),
-                List.of());
+                List.of(),
+                "");
     }
 
     /** Those without a probe image and stop conditions. */
@@ -86,6 +90,23 @@ public record ExperimentConditions(
                 probeImage,
                 stopConditions,
                 present,
-                absent);
+                absent,
+                experimentsFile);
+    }
+
+    /** The same for a run of the experiments in that file. */
+    public ExperimentConditions withExperiments(String file) {
+        return new ExperimentConditions(
+                nodeTimers,
+                laterDetection,
+                laterEviction,
+                substitutes,
+                stackFile,
+                context,
+                probeImage,
+                stopConditions,
+                deployed,
+                leftOut,
+                file);
     }
 }

@@ -95,7 +95,7 @@ final class VerdictLine {
         var conditions = setting.conditions();
         var custom = !conditions.stackFile().isEmpty();
         var command = launcher() + " run " + experiment(setting) + option("stack", conditions.stackFile(), "")
-                + " --seed " + setting.seed();
+                + option("experiments", conditions.experimentsFile(), "") + " --seed " + setting.seed();
         if (!conditions.context().isEmpty()) {
             // Pasting the command must not inject a fault without the conditions that guarded the first run.
             return command
@@ -118,6 +118,10 @@ final class VerdictLine {
         var scenario = setting.scenario();
         // A custom stack's name is its profile, and the first part of the names of its experiments.
         var stack = setting.profile() + ".";
+        if (setting.conditions().stackFile().isEmpty()
+                && !setting.conditions().experimentsFile().isEmpty()) {
+            return quoted(scenario.substring(scenario.indexOf('.') + 1));
+        }
         if (!setting.conditions().stackFile().isEmpty() && scenario.startsWith(stack)) {
             return quoted(scenario.substring(stack.length()));
         }

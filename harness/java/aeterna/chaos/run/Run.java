@@ -235,7 +235,7 @@ final class Run {
     // 7
     void hold() throws Exception {
         if (injection instanceof RunningSchedule schedule) {
-            schedule.play();
+            schedule.play(hit -> watches.forEach(watch -> watch.beforeFault(hit)));
             return;
         }
         var hold = experiment.hold();

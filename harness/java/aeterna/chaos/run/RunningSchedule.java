@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -210,8 +211,12 @@ final class RunningSchedule implements FaultInProgress {
         }
     }
 
-    /** Carries out the injections and removals after the first injection. */
-    void play() throws Exception {
+    /**
+     * Carries out the injections and removals after the first injection.
+     *
+     * @param beforeStep is told what each injection is about to hit
+     */
+    void play(Consumer<BlastRadius> beforeStep) throws Exception {
         var events = events();
         for (var i = 1; i < events.size() && !stopped; i++) {
             var event = events.get(i);
@@ -222,7 +227,7 @@ final class RunningSchedule implements FaultInProgress {
                 return;
             }
             if (event.injection()) {
-                start(event.index());
+                start(event.index(), beforeStep);
             } else {
                 remove(started.get(event.index()));
             }
@@ -279,7 +284,7 @@ final class RunningSchedule implements FaultInProgress {
         }
     }
 
-    private void start(int index) throws Exception {
+    private void start(int index, Consumer<BlastRadius> beforeStep) throws Exception {
         var deadline = time.nanos() + PATIENCE.toNanos();
         while (!stopped) {
             String obstacle;
@@ -291,6 +296,11 @@ final class RunningSchedule implements FaultInProgress {
                 obstacle = missing.getMessage();
             }
             if (obstacle.isEmpty()) {
+                var hit = step.hit();
+                notes.attempt("observer", RunNotes.LOOK, () -> {
+                    beforeStep.accept(hit);
+                    return true;
+                });
                 injectWithinBound(step);
                 return;
             }

@@ -40,8 +40,11 @@ final class RunningStep {
     private final Timekeeper time;
     private final RunNotes notes;
 
-    /** The steps that hit its pods or nodes while it was active. They may end its effect, or hide it from its witness. */
-    private final Set<Integer> disturbedBy = new TreeSet<>();
+    /** Whether another step, such as a kill, hit its pods or nodes while it was active. That may end its effect. */
+    private boolean disturbed;
+
+    /** Whether another network fault affected its pods or nodes. That cannot end its effect, but can hide a part of it. */
+    private boolean overlaid;
 
     private StepState state = StepState.LANDING;
     private long since;
@@ -97,8 +100,14 @@ final class RunningStep {
     void overlaps(RunningStep other) {
         if (!Collections.disjoint(hit().pods(), other.hit().pods())
                 || !Collections.disjoint(nodes, other.hit().nodes())) {
-            disturbedBy.add(other.number);
+            disturbed |= !other.network();
+            overlaid |= other.network() && network();
         }
+    }
+
+    /** Whether it consists of traffic rules only. */
+    private boolean network() {
+        return held && fault.planned().undo().stream().allMatch(Undo.ClearTraffic.class::isInstance);
     }
 
     /** Whether it is time for the next look. */
@@ -132,7 +141,9 @@ final class RunningStep {
             return false;
         }
         if (is(StepState.IN_PLACE)) {
-            return !disturbedBy.isEmpty() || seen.filter(Extent::stayed).isPresent();
+            return disturbed
+                    || seen.filter(extent -> extent.stayed() || (overlaid && extent == Extent.PARTLY))
+                            .isPresent();
         }
         if (is(StepState.LANDING) && seen.equals(Optional.of(Extent.LANDED))) {
             enter(held ? StepState.IN_PLACE : StepState.DONE);
@@ -144,7 +155,7 @@ final class RunningStep {
 
     /** After another step has changed the address of a pod, its old connections fail for good, although the traffic rules are gone. */
     private boolean ended(Extent seen) {
-        var network = fault.planned().undo().stream().allMatch(Undo.ClearTraffic.class::isInstance);
-        return seen.over() || (network && !disturbedBy.isEmpty() && seen == Extent.PARTLY);
+
+        return seen.over() || (network() && disturbed && seen == Extent.PARTLY);
     }
 }

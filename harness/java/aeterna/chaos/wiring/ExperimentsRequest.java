@@ -4,7 +4,7 @@ import aeterna.chaos.own.ExperimentsFile;
 import java.util.List;
 
 /**
- * The experiments of a file, for the built-in stack.
+ * The experiments of a file that {@code --experiments} names.
  *
  * @param names those to run; empty for all
  */

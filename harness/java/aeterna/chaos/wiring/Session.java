@@ -144,7 +144,11 @@ public final class Session implements AeternaSession {
         var ofStack = plan().conditions(
                         stack.flavours().keySet(), stack.settings().images().keySet(), stack.profile());
         conditions = there.map(cluster -> cluster.conditions(ofStack))
-                .orElseGet(() -> RunConditions.onTestbed(testbed, ofStack));
+                .orElseGet(() -> RunConditions.onTestbed(testbed, ofStack))
+                .withExperiments(request.stack()
+                        .experiments()
+                        .map(added -> added.file().section().file())
+                        .orElse(""));
         request.trials().gate().ifPresent(gate -> gate.baseline().demandComparable(setting("")));
         shard.begin();
         histories = HistoryFile.open(earlier.folder().history(), setup.times()::take);

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param steadyWithin how long the stack may take to become steady; more than zero
  * @param keep whether to keep a new testbed and stack for inspection if the stack does not become steady
  * @param own the custom stack; empty for the built-in stack
- * @param experiments the experiments to run on the built-in stack in place of its scenarios. A custom stack has them in its file
+ * @param experiments the experiments of a separate file. They replace the built-in stack's scenarios; a custom stack's file includes them
  */
 public record StackRequest(
         Profile profile,
@@ -66,7 +66,7 @@ public record StackRequest(
         return new StackRequest(other, flavours, steadyWithin, keep, own, experiments);
     }
 
-    /** The built-in stack with those experiments. */
+    /** The same stack with those experiments. */
     public StackRequest running(ExperimentsRequest declared) {
         return new StackRequest(profile, flavours, steadyWithin, keep, own, Optional.of(declared));
     }

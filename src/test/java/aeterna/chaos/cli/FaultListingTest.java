@@ -7,6 +7,8 @@ import aeterna.chaos.console.Console;
 import aeterna.chaos.fakes.FakePrograms;
 import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.own.ClientSpec;
+import aeterna.chaos.own.ExperimentSpec;
+import aeterna.chaos.own.ExperimentsFile;
 import aeterna.chaos.own.StackFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -16,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -48,6 +51,24 @@ class FaultListingTest {
 
     private Path write(String name, String text) throws IOException {
         return Files.writeString(directory.resolve(name), text);
+    }
+
+    @Test
+    void aSeparateFileAddsExperimentsWithNewNames() throws IOException {
+        var stack = Path.of("examples/experiments/stack.yaml");
+        var added = ExperimentsFile.read(Path.of("examples/experiments/overlap.yaml"));
+        var clash = ExperimentsFile.read(write("clash.yaml", "experiments: {bridge: {fault: control-plane-outage}}"));
+
+        assertThat(StackFile.read(stack, Optional.of(added)).experiments())
+                .extracting(ExperimentSpec::name)
+                .startsWith("leader-cut-off")
+                .endsWith("catalog-in-trouble");
+        assertThatThrownBy(() -> StackFile.read(stack, Optional.of(clash)))
+                .hasMessageContaining("clash.yaml:1: the stack file already has");
+        assertThatThrownBy(() -> ExperimentsFile.read(stack)).hasMessageContaining("is a stack file");
+
+        new FaultListing(context()).ofBuiltInStack(clash);
+        assertThat(out.toString(StandardCharsets.UTF_8).lines()).containsExactly("bridge");
     }
 
     @Test

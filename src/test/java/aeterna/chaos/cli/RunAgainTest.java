@@ -86,6 +86,30 @@ class RunAgainTest {
     }
 
     @Test
+    void anExperimentOfASeparateFileNamesThatFile() throws IOException {
+        var file = Files.writeString(folder.resolve("found.yaml"), "experiments: {one: {fault: control-plane-outage}}")
+                .toString();
+        var builtIn = again(
+                "aeterna.one",
+                "kind",
+                "three-zones",
+                "recommended",
+                onTestbed("tuned", "").withExperiments(file));
+        var custom = again(
+                "website.one",
+                "kind",
+                "three-zones",
+                "website",
+                onTestbed("tuned", "examples/website/stack.yaml").withExperiments(file));
+
+        assertThat(builtIn.stack().experiments()).isPresent();
+        assertThat(List.of(builtIn, custom))
+                .allSatisfy(
+                        request -> assertThat(request.faultSelection().names()).containsExactly("one"));
+        assertThat(custom.stack().own().orElseThrow().file().experiment("one")).isPresent();
+    }
+
+    @Test
     void aCustomStackIsNamedByItsFile() {
         var request = again(
                 "website.kill-pod[web]",

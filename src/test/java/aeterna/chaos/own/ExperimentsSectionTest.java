@@ -124,10 +124,11 @@ class ExperimentsSectionTest {
         var blocks = Stream.of(Files.readString(PAGE).split("```", -1))
                 .filter(block -> block.startsWith("yaml\n"))
                 .map(block -> block.substring("yaml\n".length()))
+                .filter(block -> !block.startsWith("# Aeterna"))
                 .map(block -> block.startsWith("fault:") ? "experiments:\n  one:\n" + block.indent(4) : block)
                 .toList();
 
-        assertThat(blocks).hasSize(3).allSatisfy(block -> {
+        assertThat(blocks).hasSize(4).allSatisfy(block -> {
             assertThat(read(block).experiments()).isNotEmpty();
             assertThat(StackSchemaTest.violations(HEAD + block)).isEmpty();
         });

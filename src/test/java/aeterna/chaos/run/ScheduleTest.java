@@ -7,14 +7,17 @@ import aeterna.chaos.fakes.AddressedTestbed;
 import aeterna.chaos.fakes.FakeWorld;
 import aeterna.chaos.fault.FaultBuilder;
 import aeterna.chaos.fault.HeldFault;
+import aeterna.chaos.fault.parts.TargetResolver;
 import aeterna.chaos.fault.spec.TargetSpec;
 import aeterna.chaos.fault.spec.TargetSpec.TargetLevel;
 import aeterna.chaos.fault.spec.TargetSpec.TargetRole;
 import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.BlastRadiusLimit;
+import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.StepEvent;
 import aeterna.chaos.model.Target;
 import aeterna.chaos.model.Verdict;
@@ -185,6 +188,77 @@ class ScheduleTest extends RunnerRig {
                 "at: 5s, fault: {kill-pod-abruptly: {workload: 3}}"));
 
         assertEnds(result, Verdict.VOID, Reason.FAULT_MISSED);
+    }
+
+    @Test
+    void aNetworkFaultDoesNotExplainWhyAFreezeEnded() throws Exception {
+        at(
+                8,
+                () -> world.podProcesses()
+                        .thaw(TargetResolver.place(world.pods().stream()
+                                .filter(pod -> pod.name().equals("app-2"))
+                                .findFirst()
+                                .orElseThrow())));
+        at(8, () -> world.sabotage = FakeWorld.Sabotage.NOTHING);
+
+        var result = run(schedule(
+                "at: 0s, duration: 20s, fault: {dns-loss: {workload: 2}}",
+                "at: 5s, duration: 10s, fault: {freeze-pod: {workload: 2}}"));
+
+        assertEnds(result, Verdict.VOID, Reason.FAULT_MISSED);
+        assertThat(result.history()
+                        .first(StepEvent.StepMissed.class)
+                        .orElseThrow()
+                        .step())
+                .isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 18, HELD", "22, 38, BROKEN"})
+    void twoLeadersAreExcusedOnlyWhileAStepHitsOneOfThem(int from, int until, Verdict verdict) throws Exception {
+        rig.observers.add(recorder -> {
+            recorder.record(role("app-1", "leader"));
+            at(from, () -> recorder.record(role("app-2", "leader")));
+            at(until, () -> recorder.record(role("app-2", "follower")));
+            return () -> {};
+        });
+
+        var result = run(schedule(
+                "at: 0s, duration: 20s, fault: {freeze-pod: {workload: 1}}",
+                "at: 50s, duration: 20s, fault: {freeze-pod: {workload: 1}}"));
+
+        assertThat(result.verdict()).as(result.because()).isEqualTo(verdict);
+    }
+
+    private Entry role(String pod, String role) {
+        return new Entry.RoleChanged(rig.time.nanos(), "db", pod, role, "", Duration.ZERO);
+    }
+
+    @Test
+    void aDryRunNamesTheTargetsOfAllSteps() throws Exception {
+        var result = rig.runner(world.testbed())
+                .dry()
+                .run(schedule(
+                        "at: 0s, duration: 5s, fault: {freeze-node: {workload: 2}}",
+                        "at: 9s, fault: {kill-pod-abruptly: {workload: 3}}"));
+
+        assertThat(result.history().first(Entry.Previewed.class).orElseThrow().hit())
+                .isEqualTo(BlastRadius.of(List.of("aeterna/app-3"), List.of("node-2"), List.of()));
+        assertThat(world.state()).isEqualTo(untouched);
+    }
+
+    @Test
+    void anAbortRemovesEveryStepAndStartsNoOther() throws Exception {
+        at(8, () -> rig.steady = new SteadyCheck.Look(false, "too many errors"));
+
+        var result = run(schedule(
+                        "at: 0s, duration: 60s, fault: {freeze-node: {workload: 2}}",
+                        "at: 5s, duration: 60s, fault: {isolate-node: {workload: 3}}",
+                        "at: 30s, fault: {kill-pod-abruptly: {workload: 4}}")
+                .abortUnless(rig.check("errors")));
+
+        assertEnds(result, Verdict.VOID, Reason.ABORTED);
+        assertThat(events(result)).map(event -> event.substring(0, 2)).containsExactly("+1", "+2", "-1", "-2");
     }
 
     @Test
