@@ -18,12 +18,12 @@ import java.util.stream.Collectors;
  *
  * @param steps in the order of their times
  */
-public record Schedule(List<StepSpec> steps, FaultBuilder builder) implements SteppedFault {
-    public Schedule {
+record Schedule(List<StepSpec> steps, FaultBuilder builder) implements SteppedFault {
+    Schedule {
         steps = List.copyOf(steps);
     }
 
-    /** The planned time from the start to the last injection or removal, and at least a second. */
+    @Override
     public Hold hold() {
         return Hold.holdFor(steps.stream()
                 .map(step -> step.at().plus(step.duration().orElse(Duration.ZERO)))

@@ -1,5 +1,6 @@
 package aeterna.chaos.fault;
 
+import aeterna.chaos.model.Hold;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.spec.StepSpec;
 import java.util.List;
@@ -9,7 +10,10 @@ public interface SteppedFault extends HeldFault {
     /** The steps, in the order of their times. */
     List<StepSpec> steps();
 
-    /** One step's fault in words. */
+    /** The planned time from the start to the last injection or removal, and at least a second. */
+Hold hold();
+
+/** One step's fault in words. */
     String describe(StepSpec step);
 
     /** Finds the steps' targets during one run. */

@@ -3,7 +3,7 @@ package aeterna.chaos.own;
 import aeterna.chaos.fault.Fault;
 import aeterna.chaos.fault.FaultBuilder;
 import aeterna.chaos.fault.HeldFault;
-import aeterna.chaos.fault.Schedule;
+import aeterna.chaos.fault.SteppedFault;
 import aeterna.chaos.fault.spec.FaultForm;
 import aeterna.chaos.fault.spec.FaultParameter;
 import aeterna.chaos.fault.spec.FaultSpec;
@@ -265,7 +265,7 @@ final class ExperimentFault {
         if (fixed.isPresent() && minimum.isPresent()) {
             throw minimum.get().problem("both 'duration' and 'minDuration' are set", "Keep one of them.");
         }
-        if (built(spec, value) instanceof Schedule schedule) {
+        if (built(spec, value) instanceof SteppedFault schedule) {
             fixed.or(() -> minimum).ifPresent(time -> {
                 throw time.problem("a schedule has no duration of its own", "Give each step its 'duration'.");
             });

@@ -1,7 +1,7 @@
 package aeterna.chaos.own;
 
 import aeterna.chaos.fault.FaultBuilder;
-import aeterna.chaos.fault.Schedule;
+import aeterna.chaos.fault.SteppedFault;
 import aeterna.chaos.fault.spec.FaultSpec;
 import aeterna.chaos.fault.spec.FaultType;
 import aeterna.chaos.fault.spec.TargetPick;
@@ -55,7 +55,7 @@ public record ExperimentSpec(
     /** An entry that has only a fault, and inherits everything else. */
     public static ExperimentSpec inheriting(
             String name, FaultSpec fault, StackFile.PromisedTimes times, ServiceObjectives objectives) {
-        var hold = FaultBuilder.unaimed().build(fault) instanceof Schedule schedule
+        var hold = FaultBuilder.unaimed().build(fault) instanceof SteppedFault schedule
                 ? Optional.of(schedule.hold())
                 : Optional.<Hold>empty();
         return new ExperimentSpec(name, fault, hold, Optional.empty(), times, objectives, Map.of(), Map.of());

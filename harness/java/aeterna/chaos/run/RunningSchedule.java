@@ -15,7 +15,7 @@ import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.StepEvent;
 import aeterna.chaos.model.Words;
-import aeterna.chaos.run.RunningStep.StepState;
+import aeterna.chaos.run.StepInProgress.StepState;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,13 +49,13 @@ final class RunningSchedule implements FaultInProgress {
     private final RunNotes notes;
     private final RunGuard guard;
     private final StepTargets targets;
-    private final List<RunningStep> started = new ArrayList<>();
-    private final Map<RunningStep, Journal.JournalLine.Announced> announced = new HashMap<>();
+    private final List<StepInProgress> started = new ArrayList<>();
+    private final Map<StepInProgress, Journal.JournalLine.Announced> announced = new HashMap<>();
 
     /** Injections that did not return. They may still take effect after their rollback. */
-    private final Set<RunningStep> hanging = ConcurrentHashMap.newKeySet();
+    private final Set<StepInProgress> hanging = ConcurrentHashMap.newKeySet();
 
-    private RunningStep first;
+    private StepInProgress first;
     private long previousEvent;
     private boolean stopped;
 
@@ -118,11 +118,11 @@ final class RunningSchedule implements FaultInProgress {
         return first.fault().planned();
     }
 
-    private RunningStep prepare(int index) throws Exception {
+    private StepInProgress prepare(int index) throws Exception {
         var held = schedule.steps().get(index).duration().isPresent();
         return time.within(
                 experiment.timeout(),
-                () -> new RunningStep(
+                () -> new StepInProgress(
                         index + 1,
                         held,
                         targets.prepare(index),
@@ -145,13 +145,13 @@ final class RunningSchedule implements FaultInProgress {
         inject(first);
     }
 
-    private void inject(RunningStep step) throws Exception {
+    private void inject(StepInProgress step) throws Exception {
         var planned = step.fault().planned();
         var words = schedule.describe(schedule.steps().get(step.number() - 1));
         if (!planned.undo().isEmpty()) {
             announced.put(step, journal.announce(testbed.name(), words, planned.undo()));
         }
-        var alone = started.stream().noneMatch(RunningStep::active);
+        var alone = started.stream().noneMatch(StepInProgress::active);
         started.stream().filter(other -> !other.is(StepState.DONE)).forEach(other -> {
             other.overlaps(step);
             step.overlaps(other);
@@ -185,7 +185,7 @@ final class RunningSchedule implements FaultInProgress {
     }
 
     /** A PodDisruptionBudget is right to block a drain while another step keeps a pod down. */
-    private void stuck(RunningStep step, boolean alone, String what) {
+    private void stuck(StepInProgress step, boolean alone, String what) {
         if (alone) {
             notes.record(new RunEvent.FaultStuck(time.nanos(), "step " + step.number() + ": " + what));
         }
@@ -239,7 +239,7 @@ final class RunningSchedule implements FaultInProgress {
 
     /** A later step could end a fault before its witness has seen it. */
     private void awaitHeldSteps() throws Exception {
-        Supplier<Optional<RunningStep>> unverified = () -> started.stream()
+        Supplier<Optional<StepInProgress>> unverified = () -> started.stream()
                 .filter(step -> step.held() && step.is(StepState.LANDING))
                 .findFirst();
         watchUntil(PATIENCE, () -> unverified.get().isEmpty());
@@ -260,7 +260,7 @@ final class RunningSchedule implements FaultInProgress {
         });
     }
 
-    private void look(RunningStep step) throws InterruptedException {
+    private void look(StepInProgress step) throws InterruptedException {
         if (step.is(StepState.IN_PLACE)) {
             notes.attempt("step " + step.number(), RunNotes.LOOK, () -> {
                 hanging.add(step);
@@ -288,7 +288,7 @@ final class RunningSchedule implements FaultInProgress {
         var deadline = time.nanos() + PATIENCE.toNanos();
         while (!stopped) {
             String obstacle;
-            RunningStep step = null;
+            StepInProgress step = null;
             try {
                 step = prepare(index);
                 obstacle = obstacle(step);
@@ -313,7 +313,7 @@ final class RunningSchedule implements FaultInProgress {
     }
 
     /** Why the step's witness could not prove its effect; empty if it can. Other steps may affect some targets of a lasting fault. */
-    private String obstacle(RunningStep step) throws InterruptedException {
+    private String obstacle(StepInProgress step) throws InterruptedException {
         return step.sight()
                 .map(before ->
                         before.ofTargets() == Extent.NOTHING || (step.held() && before.ofTargets() == Extent.PARTLY)
@@ -322,11 +322,11 @@ final class RunningSchedule implements FaultInProgress {
                 .orElseGet(() -> "its witness could not check the state" + notes.lastTrouble());
     }
 
-    private void injectWithinBound(RunningStep step) throws Exception {
+    private void injectWithinBound(StepInProgress step) throws Exception {
         try {
             demandWithinBound(started.stream()
-                    .filter(RunningStep::active)
-                    .map(RunningStep::hit)
+                    .filter(StepInProgress::active)
+                    .map(StepInProgress::hit)
                     .reduce(step.hit(), BlastRadius::and));
         } catch (InconclusiveException refused) {
             miss(step.number(), refused.reason(), "was " + refused.getMessage());
@@ -335,7 +335,7 @@ final class RunningSchedule implements FaultInProgress {
         inject(step);
     }
 
-    private void remove(RunningStep step) throws Exception {
+    private void remove(StepInProgress step) throws Exception {
         look(step);
         if (stopped) {
             return;
@@ -356,7 +356,7 @@ final class RunningSchedule implements FaultInProgress {
         step.look();
     }
 
-    private void removed(RunningStep step) {
+    private void removed(StepInProgress step) {
         step.enter(StepState.ENDING);
         notes.record(new StepEvent.StepRemoved(time.nanos(), step.number()));
     }

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** One step of a schedule, from its preparation until its witness has nothing more to verify. */
-final class RunningStep {
+final class StepInProgress {
     /** Between two looks at whether a fault stays. Each goes through all processes of the machine. */
     private static final Duration STAYS = Duration.ofSeconds(3);
 
@@ -52,7 +52,7 @@ final class RunningStep {
     private Observation last = new Observation(Extent.NOTHING, "the witness never responded");
 
     /** @param pods all pods of the cluster */
-    RunningStep(int number, boolean held, PreparedFault fault, List<PodStatus> pods, Timekeeper time, RunNotes notes) {
+    StepInProgress(int number, boolean held, PreparedFault fault, List<PodStatus> pods, Timekeeper time, RunNotes notes) {
         this.number = number;
         this.held = held;
         this.fault = fault;
@@ -97,7 +97,7 @@ final class RunningStep {
     }
 
     /** Notes another step that is active at the same time. */
-    void overlaps(RunningStep other) {
+    void overlaps(StepInProgress other) {
         if (!Collections.disjoint(hit().pods(), other.hit().pods())
                 || !Collections.disjoint(nodes, other.hit().nodes())) {
             disturbed |= !other.network();
