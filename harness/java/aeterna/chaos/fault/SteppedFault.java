@@ -1,8 +1,8 @@
 package aeterna.chaos.fault;
 
-import aeterna.chaos.model.Hold;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.spec.StepSpec;
+import aeterna.chaos.model.Hold;
 import java.util.List;
 
 /** A fault that consists of timed steps. The runner prepares, injects and removes each step by itself. */
@@ -11,9 +11,9 @@ public interface SteppedFault extends HeldFault {
     List<StepSpec> steps();
 
     /** The planned time from the start to the last injection or removal, and at least a second. */
-Hold hold();
+    Hold hold();
 
-/** One step's fault in words. */
+    /** One step's fault in words. */
     String describe(StepSpec step);
 
     /** Finds the steps' targets during one run. */

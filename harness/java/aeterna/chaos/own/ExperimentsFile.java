@@ -30,7 +30,11 @@ public record ExperimentsFile(Yaml section) {
             "latency",
             "singleLeader");
 
-    /** @throws Problem if the file has anything but that section */
+    /**
+     * Reads a file of at most 256 KiB.
+     *
+     * @throws Problem if the file has anything but that section
+     */
     public static ExperimentsFile read(Path file) {
         if (file.toFile().length() > StackFile.MAX_BYTES) {
             throw new Problem(

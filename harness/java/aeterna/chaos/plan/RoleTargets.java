@@ -37,7 +37,11 @@ public final class RoleTargets {
     /** The workload of each group's last known leader, so that its members are found during an election too. */
     private final Map<String, String> workloadOfGroup = new ConcurrentHashMap<>();
 
-    /** @param checked the workloads whose pods the stack's own health checks count */
+    /**
+     * Looks at nothing yet.
+     *
+     * @param checked the workloads whose pods the stack's own health checks count
+     */
     public RoleTargets(ComponentStack stack, List<String> checked, List<LeaderGroup> leaderGroups) {
         this.stack = stack;
         this.checked = List.copyOf(checked);

@@ -52,7 +52,8 @@ final class StepInProgress {
     private Observation last = new Observation(Extent.NOTHING, "the witness never responded");
 
     /** @param pods all pods of the cluster */
-    StepInProgress(int number, boolean held, PreparedFault fault, List<PodStatus> pods, Timekeeper time, RunNotes notes) {
+    StepInProgress(
+            int number, boolean held, PreparedFault fault, List<PodStatus> pods, Timekeeper time, RunNotes notes) {
         this.number = number;
         this.held = held;
         this.fault = fault;

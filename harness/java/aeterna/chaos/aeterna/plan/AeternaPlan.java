@@ -71,7 +71,7 @@ public final class AeternaPlan implements StackPlan {
         this(context, flavours, audit, Optional.empty());
     }
 
-    /** @param experiments run in place of the scenarios and the catalogue's faults */
+    /** A plan in which those experiments take the place of the scenarios and the catalogue's faults. */
     public AeternaPlan(
             PlanContext context, FlavourResolver flavours, ManifestAudit audit, Optional<ExperimentsFile> experiments) {
         this.experiments = experiments;

@@ -369,8 +369,8 @@ class FaultContractTest {
                         .filter(found ->
                                 !found.isInterface() && !found.getModifiers().contains(JavaModifier.ABSTRACT))
                         .filter(found -> !found.getSimpleName().isEmpty())
-// It has no witness or rollback of its own. ScheduleTest covers it.
-.filter(found -> !found.isAssignableTo(SteppedFault.class))
+                        // It has no witness or rollback of its own. ScheduleTest covers it.
+                        .filter(found -> !found.isAssignableTo(SteppedFault.class))
                         .filter(found -> !found.isAnnotatedWith(Deprecated.class))
                         .map(JavaClass::getSimpleName)
                         .collect(Collectors.toSet());
