@@ -1,13 +1,7 @@
 package aeterna.chaos.explore;
 
-import aeterna.chaos.model.BlastRadiusLimit;
 import aeterna.chaos.model.Problem;
-import java.io.FileOutputStream;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -26,7 +20,7 @@ public record FindingFiles(Path directory, List<String> run) {
 
     /** The finding's file. */
     public Path of(Discovery finding) {
-        return directory.resolve(finding.name() + ".yaml");
+        return new ScheduleFile(directory, finding.name()).path();
     }
 
     /** The shell command that replays the finding. */
@@ -43,30 +37,8 @@ public record FindingFiles(Path directory, List<String> run) {
      * @throws Problem if it cannot be written
      */
     public void save(Discovery finding) {
-        var lines = new ArrayList<String>();
-        // A reason can quote the stack's answers, which must not end the comment.
-        Stream.concat(finding.facts().stream(), Stream.of("replay: " + replay(finding)))
-                .forEach(fact -> lines.add("# " + fact.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", " ")));
-        lines.addAll(List.of(
-                "experiments:", "  " + finding.name() + ":", "    fault:", "      schedule:", "        steps:"));
-        finding.schedule().lines().forEach(step -> lines.add("          " + step));
-        var limit = finding.schedule().blastRadius();
-        if (!limit.equals(BlastRadiusLimit.USUAL)) {
-            lines.add("    blastRadius: {pods: " + limit.pods() + ", nodes: " + limit.nodes() + ", zones: "
-                    + limit.zones() + "}");
-        }
-        try {
-            var next = Files.createDirectories(directory).resolve("." + finding.name() + ".next");
-            // Not through a channel: an interrupt would close it, and the finding is wanted all the more then.
-            try (var out = new FileOutputStream(next.toFile())) {
-                out.write((String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8));
-            }
-            Files.move(next, of(finding), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        } catch (IOException unwritable) {
-            throw new Problem(
-                    "cannot write " + of(finding) + ": " + unwritable,
-                    "Free disk space, or make the directory writable.",
-                    unwritable);
-        }
+        var comments = new ArrayList<>(finding.facts());
+        comments.add("replay: " + replay(finding));
+        new ScheduleFile(directory, finding.name()).write(comments, finding.schedule());
     }
 }

@@ -86,17 +86,19 @@ final class Shrinker {
                 .toList();
         var guesses = new ArrayList<List<TimedMove>>();
         guesses.add(before);
-        for (var last = 1; last <= 3; last++) {
-            guesses.add(before.subList(Math.max(0, before.size() - last), before.size()));
-        }
         steps.stream()
                 .map(step -> step.move().group())
                 .distinct()
                 .map(group -> steps.stream()
                         .filter(step -> step.move().group().equals(group))
                         .toList())
+                .filter(ofGroup -> ofGroup.size() > 1)
                 .sorted(Comparator.comparing(ofGroup -> -ofGroup.size()))
                 .forEach(guesses::add);
+        // Two come first: if they keep the promise, the last step alone need not be tried.
+        for (var last : List.of(2, 3, 1)) {
+            guesses.add(before.subList(Math.max(0, before.size() - last), before.size()));
+        }
         guesses.add(steps.subList(0, steps.size() / 2));
         guesses.add(steps.subList(steps.size() / 2, steps.size()));
         return guesses.stream()
@@ -109,13 +111,14 @@ final class Shrinker {
         return IntStream.range(0, size > 1 ? size : 0).mapToObj(smallest::without);
     }
 
-    /** The schedules that contain the smallest one contain the cause too, so their runs estimate how often it shows. */
+    /** The schedules that contain the smallest one contain the cause too, so their runs show whether the defect is flaky. */
     private int cleanRunsNeeded() {
-        // The first run was chosen because it broke, so it says nothing about the rate.
-        var broke = count(schedule -> schedule.contains(smallest), Verdict.BROKEN) - 1;
-        var kept = keptBySupersets(smallest);
-        var missed = (kept + 1.0) / (broke + kept + 2.0);
-        return (int) Math.min(MOST_CLEAN_RUNS, Math.ceil(Math.log(ACCEPTED_RISK) / Math.log(missed)));
+        if (keptBySupersets(smallest) > 0) {
+            return MOST_CLEAN_RUNS;
+        }
+        // Laplace's rule of succession. The first run was chosen because it broke, so it does not count.
+        var missed = 1.0 / (count(schedule -> schedule.contains(smallest), Verdict.BROKEN) + 1);
+        return (int) Math.ceil(Math.log(ACCEPTED_RISK) / Math.log(missed));
     }
 
     private long keptBySupersets(MoveSchedule candidate) {

@@ -28,6 +28,9 @@ final class Page {
     /** So many experiments are all unfolded; of more, only what was not expected. */
     private static final int FEW = 4;
 
+    /** More experiments than this fit at no level of detail, and trying each level would take minutes. */
+    private static final int MANY = 200;
+
     private final Report report;
     private final Detail detail;
     private final ChartLibrary charts = ChartLibrary.load();
@@ -41,6 +44,9 @@ final class Page {
     /** The whole page, with as much detail as fits. */
     static String of(Report report) throws IOException {
         var detail = Detail.FULL;
+        while (report.histories().size() > MANY && !detail.least()) {
+            detail = detail.less();
+        }
         var html = new Page(report, detail).html();
         while (html.getBytes(StandardCharsets.UTF_8).length > BYTES && !detail.least()) {
             detail = detail.less();

@@ -5,6 +5,7 @@ import aeterna.chaos.explore.KnownFailures;
 import aeterna.chaos.explore.Move;
 import aeterna.chaos.explore.MoveSchedule;
 import aeterna.chaos.explore.ScheduleAttempt;
+import aeterna.chaos.explore.ScheduleFile;
 import aeterna.chaos.explore.ScheduleGenerator;
 import aeterna.chaos.explore.ScheduleRunner;
 import aeterna.chaos.explore.SearchScope;
@@ -16,6 +17,7 @@ import aeterna.chaos.model.Reason;
 import aeterna.chaos.own.ExperimentSpec;
 import aeterna.chaos.plan.StackFaults;
 import aeterna.chaos.stack.ComponentStack;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -82,10 +84,15 @@ public final class Exploration implements ScheduleRunner {
             // Otherwise the next schedule could be blamed for what this one left behind.
             session.reinstall();
         }
-        session.ready(experimentName(name), StackFaults.USUALLY);
+        // The report's command to reproduce a run needs its schedule.
+        var file = new ScheduleFile(session.folder().path().resolve("schedules"), name);
+        file.write(List.of(), schedule);
+        session.recordExperimentsFile(file.path().toString());
+        var scenario = request.stack().own().isPresent() ? experimentName(name) : "explore." + name;
+        session.ready(scenario, StackFaults.USUALLY);
         var experiment = faults.experiment(name, schedule.fault(), session.stack(ComponentStack.class))
                 .bound(schedule.blastRadius());
-        var history = session.runner(experimentName(name)).run(experiment).history();
+        var history = session.runner(scenario).run(experiment).history();
         var attempt = ScheduleAttempt.of(history, experiment.promises());
         damaged = attempt.unsafe() || history.judged().reason() == Reason.UNSTEADY;
         return attempt;

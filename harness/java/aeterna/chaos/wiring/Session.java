@@ -254,6 +254,10 @@ public final class Session implements AeternaSession {
         stack = end.interruptibly(() -> setup.reinstall(stack));
     }
 
+    void recordExperimentsFile(String file) {
+        conditions = conditions.withExperiments(file);
+    }
+
     /** The current testbed. */
     public Testbed testbed() {
         return setup.testbed();
