@@ -22,6 +22,7 @@ final class KeyCoverage {
     private final Promise promise;
     private final long injected;
     private final long landed;
+    private final long inPlace;
     private final long removal;
     private final long over;
     private final long stopped;
@@ -32,6 +33,8 @@ final class KeyCoverage {
         this.promise = promise;
         injected = history.injectedAt().orElse(Long.MAX_VALUE);
         landed = history.first(Entry.InjectionDone.class).map(Entry::at).orElse(injected);
+        // A schedule is complete only after its last step, when no fault is in place any more.
+        inPlace = history.scheduled() ? injected : landed;
         removal = history.removalBegan().orElse(Long.MAX_VALUE);
         over = history.healedAt().orElse(landed);
         stopped = history.began(Phase.READ_BACK).orElse(Long.MAX_VALUE);
@@ -115,7 +118,7 @@ final class KeyCoverage {
             return Optional.of(unproven(name(first) + " was not read for " + Words.of(Duration.ofNanos(gap)))
                     .withReason(Reason.WATCH_GAP));
         }
-        if (!created && !deleted && ops.stream().noneMatch(op -> op.ended() >= landed && op.sent() <= removal)) {
+        if (!created && !deleted && ops.stream().noneMatch(op -> op.ended() >= inPlace && op.sent() <= removal)) {
             return Optional.of(unproven(name(first) + " was not read during the fault"));
         }
         return deleted || ops.stream().anyMatch(this::readsAfterFault)
@@ -156,7 +159,7 @@ final class KeyCoverage {
                 .filter(op -> op.reads() && op.ok())
                 .count();
         var silent = instances.stream()
-                .filter(ops -> ops.stream().noneMatch(op -> op.ok() && op.sent() > landed && op.ended() < removal))
+                .filter(ops -> ops.stream().noneMatch(op -> op.ok() && op.sent() > inPlace && op.ended() < removal))
                 .map(ops -> name(ops.get(0)))
                 .collect(Collectors.joining(", "));
         return reads + " reads" + (silent.isEmpty() ? "" : "; no response during the fault from " + silent);

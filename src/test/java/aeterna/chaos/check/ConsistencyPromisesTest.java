@@ -9,11 +9,14 @@ import static aeterna.chaos.model.KeyOp.KeyWorkload.SEQUENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.fakes.Histories;
+import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.KeyOp;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.StepEvent;
 import aeterna.chaos.model.Verdict;
 import java.time.Duration;
 import java.util.List;
@@ -114,6 +117,30 @@ class ConsistencyPromisesTest {
                             .verdict())
                     .isEqualTo(gone ? Verdict.HELD : Verdict.VOID);
         }
+    }
+
+    @Test
+    void aScheduleIsCoveredByReadsBetweenItsFirstAndItsLastStep() {
+        var history = history(
+                op(SEQUENCE, 0, WRITE, 1, 0),
+                Histories.injecting(2 * SECOND),
+                new StepEvent.StepBegan(
+                        2 * SECOND,
+                        0,
+                        "freeze",
+                        new Injected(BlastRadius.of(List.of(), List.of(), List.of()), List.of()),
+                        true),
+                op(SEQUENCE, 1, READ, 1, 3),
+                new Entry.InjectionDone(5 * SECOND),
+                new Entry.PhaseBegan(5 * SECOND, Phase.HEAL),
+                op(SEQUENCE, 0, WRITE, 2, 6),
+                op(SEQUENCE, 1, READ, 2, 8),
+                new Entry.PhaseBegan(10 * SECOND, Phase.READ_BACK));
+
+        var finding = Promises.staleReadsAtMost("db", Duration.ZERO).judge(history);
+
+        assertThat(finding.verdict()).as(finding.because()).isEqualTo(Verdict.HELD);
+        assertThat(finding.because()).doesNotContain("no response");
     }
 
     @Test
