@@ -51,7 +51,7 @@ public final class PowerCutWitness {
 
     /** Adds the evidence of the volumes to that of the nodes' power. */
     public synchronized Observation with(Observation power) {
-        if (!injected) {
+        if (shutDown.isEmpty() && (!injected || power.seen() == Extent.NOTHING)) {
             return power;
         }
         volumes.forEach(disk -> disks.canary(disk).ifPresent(canary -> canaries.putIfAbsent(disk, canary)));

@@ -3,6 +3,7 @@ package aeterna.chaos.planted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.cluster.Cluster;
+import aeterna.chaos.cluster.Disks;
 import aeterna.chaos.cluster.Eviction;
 import aeterna.chaos.cluster.Machines;
 import aeterna.chaos.cluster.PodProcesses;
@@ -47,6 +48,8 @@ final class Sabotaged {
             Set.of("stressCpu", "stressMemory"),
             Volumes.class,
             Set.of("fill"),
+            Disks.class,
+            Set.of("stall", "cutPower"),
             Cluster.class,
             Set.of("deletePod", "deleteClaim", "evict", "cordon"));
 
@@ -96,6 +99,9 @@ final class Sabotaged {
                 return call(port, method, new Object[] {
                     how == How.PARTLY ? nodes.subList(0, nodes.size() - 1) : anotherZone(nodes)
                 });
+            }
+            if (method.getReturnType() == Disks.CutDisks.class) {
+                return new Disks.CutDisks(Duration.ZERO, List.of());
             }
             return method.getReturnType() == Duration.class
                     ? Duration.ZERO
