@@ -26,6 +26,7 @@ class GoModulesTest {
             IMAGES.resolve("offline/node/etcd"),
             IMAGES.resolve("offline/kind"),
             IMAGES.resolve("netops"),
+            IMAGES.resolve("offline/nats"),
             IMAGES.resolve("offline/miniflux"));
 
     private static final Pattern REQUIRED = Pattern.compile("(?m)^(?:require )?\\s*(\\S+\\.\\S+/\\S+) (v[\\w.+-]+)");

@@ -1,0 +1,23 @@
+# NATS JetStream with its default sync interval. BROKEN: a power cut of all replicas loses acknowledged messages.
+stack: nats-default
+namespace: nats
+deploy: [sync-default.yaml, nats.yaml]
+clients:
+  orders:
+    image: busybox:1.37.0
+    command: [sh, /chaos/client.sh]
+    files: client.sh
+    service: nats:4222
+    rate: 5
+promises:
+  recoveryTime: 30s
+  redundancyTime: 2m
+  noDataLoss: orders
+observation:
+  errorBudget: 2%  # one request in a window of 10 s
+  timeout: 2m
+experiments:
+  power-cut:
+    fault: {power-cut: {workload: nats, pick: all}, duration: 5s}
+    promises: {recoveryAfterHealing: 90s}
+    blastRadius: {zones: 3}
