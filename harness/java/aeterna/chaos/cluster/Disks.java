@@ -53,7 +53,11 @@ public interface Disks {
         }
     }
 
-    /** @param disk empty for a mount of the node's own disk, such as an emptyDir or a hostPath */
+    /**
+     * A writable mount of a pod.
+     *
+     * @param disk empty for a mount of the node's own disk, such as an emptyDir or a hostPath
+     */
     record DataMount(String podUid, String path, Optional<Disk> disk) {}
 
     /**

@@ -94,7 +94,11 @@ class FaultListingTest {
                         "# available by name: kill-pod-abruptly[books]",
                         "# available by name: kill-pod-gracefully[books]",
                         "# available by name: roll-out[shelf]",
-                        "# available by name: roll-out[porter]");
+                        "# available by name: roll-out[porter]",
+                        "# available by name: power-cut[shelf]",
+                        "# available by name: stall-disk[shelf]",
+                        "# available by name: power-cut[books]",
+                        "# available by name: stall-disk[books]");
     }
 
     @Test

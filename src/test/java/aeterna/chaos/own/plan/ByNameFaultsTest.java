@@ -122,6 +122,16 @@ class ByNameFaultsTest {
                 .containsExactly("kill-pod-abruptly[app]", "roll-out[app]", "roll-out[porter]");
     }
 
+    @Test
+    void storageFaultsHitAPodOfTheirOwnerOrItsNode() {
+        var hits = select(false, "power-cut[books]", "stall-disk[books]").stream()
+                .map(fault -> fault.on(stack()).prepare(testbed, new Random(1)).planned().hit())
+                .toList();
+
+        assertThat(hits.get(0).nodes()).singleElement().isIn("node-1", "node-2");
+        assertThat(hits.get(1).pods()).containsAnyOf("aeterna/books-1", "aeterna/books-2");
+    }
+
     @ParameterizedTest
     @CsvSource({"porter, DaemonSet/porter", "books, Cluster/books", "bus, StatefulSet/bus-server"})
     void aPodOfTheOwnerIsKilledAndMustReturn(String name, String owner) {

@@ -106,13 +106,18 @@ class OwnFaultsTest {
                     .hasMessageContainingAll(kind.toString(), "this stack does not supply");
             return;
         }
+        if (ByNameFaults.STORAGE.contains(kind)) {
+            assertThatThrownBy(() -> selection.on(faults, testbed)).hasMessageContainingAll(kind.toString(), "needs a pod of a StatefulSet");
+            return;
+        }
         var fault = selection.on(faults, testbed).get(0);
         var hit = fault.on(stack()).prepare(testbed, new Random(1)).planned().hit();
         assertThat(faults.experiment(fault, stack()).promises())
                 .extracting(Promise::id)
                 .contains("recoveryTime");
         assertThat(hit).isNotEqualTo(BlastRadius.none());
-        assertThat(ALL.on(faults, testbed)).extracting(AimedFault::name).containsOnlyOnce(fault.name());
+        assertThat(ALL.on(faults, testbed))
+.extracting(AimedFault::name).containsOnlyOnce(fault.name());
     }
 
     @Test
