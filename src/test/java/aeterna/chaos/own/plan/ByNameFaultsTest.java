@@ -125,7 +125,10 @@ class ByNameFaultsTest {
     @Test
     void storageFaultsHitAPodOfTheirOwnerOrItsNode() {
         var hits = select(false, "power-cut[books]", "stall-disk[books]").stream()
-                .map(fault -> fault.on(stack()).prepare(testbed, new Random(1)).planned().hit())
+                .map(fault -> fault.on(stack())
+                        .prepare(testbed, new Random(1))
+                        .planned()
+                        .hit())
                 .toList();
 
         assertThat(hits.get(0).nodes()).singleElement().isIn("node-1", "node-2");

@@ -107,7 +107,8 @@ class OwnFaultsTest {
             return;
         }
         if (ByNameFaults.STORAGE.contains(kind)) {
-            assertThatThrownBy(() -> selection.on(faults, testbed)).hasMessageContainingAll(kind.toString(), "needs a pod of a StatefulSet");
+            assertThatThrownBy(() -> selection.on(faults, testbed))
+                    .hasMessageContainingAll(kind.toString(), "needs a pod of a StatefulSet");
             return;
         }
         var fault = selection.on(faults, testbed).get(0);
@@ -116,8 +117,7 @@ class OwnFaultsTest {
                 .extracting(Promise::id)
                 .contains("recoveryTime");
         assertThat(hit).isNotEqualTo(BlastRadius.none());
-        assertThat(ALL.on(faults, testbed))
-.extracting(AimedFault::name).containsOnlyOnce(fault.name());
+        assertThat(ALL.on(faults, testbed)).extracting(AimedFault::name).containsOnlyOnce(fault.name());
     }
 
     @Test
