@@ -46,7 +46,7 @@ final class Builder {
     private final Programs programs;
     private final BuildCache cache;
     private final GoCompiler compiler;
-    private final DiskSpace.Disks disks;
+    private final DiskSpace.HostDisks disks;
     private final boolean root;
 
     /**
@@ -57,7 +57,7 @@ final class Builder {
             BuildCache cache,
             GoToolchain toolchain,
             CondaForge condaForge,
-            DiskSpace.Disks disks,
+            DiskSpace.HostDisks disks,
             boolean root) {
         this.programs = programs;
         this.cache = cache;
@@ -134,8 +134,8 @@ final class Builder {
                 if (!root) {
                     throw new Problem(
                             "the image " + recipe.name() + " is built with debootstrap, which requires root",
-                            "Upstream images do not require root, and ./chaos doctor shows why they are not used. To build the "
-                                    + "substitutes, run ./chaos images as root once.");
+                            "Upstream images do not require root, and ./chaos doctor shows why they are not used. To"
+                                    + " build the substitutes, run ./chaos images as root once.");
                 }
                 requireProgram("debootstrap", "apt-get install debootstrap");
                 space.need(cache.folder(), 1, "the Debian root filesystem");

@@ -15,19 +15,19 @@ import java.util.stream.Collectors;
 final class DiskSpace {
     private static final double GIB = 1024.0 * 1024 * 1024;
 
-    private final Disks disks;
+    private final HostDisks disks;
     private final Map<String, List<Need>> needs = new HashMap<>();
 
     /** What is known of a disk. */
-    record Disk(String name, long freeBytes) {}
+    record HostDisk(String name, long freeBytes) {}
 
     /** Finds the disk that a folder, which need not be there yet, is on. */
     @FunctionalInterface
-    interface Disks {
-        Disk of(Path folder);
+    interface HostDisks {
+        HostDisk of(Path folder);
 
         /** The disks of this machine. */
-        static Disks ofMachine() {
+        static HostDisks ofMachine() {
             return folder -> {
                 Path there = folder.toAbsolutePath();
                 while (!Files.exists(there)) {
@@ -35,7 +35,7 @@ final class DiskSpace {
                 }
                 try {
                     var store = Files.getFileStore(there);
-                    return new Disk(store.toString(), store.getUsableSpace());
+                    return new HostDisk(store.toString(), store.getUsableSpace());
                 } catch (IOException unknown) {
                     throw new Problem(
                             "the free space of " + there + " cannot be read: " + unknown.getMessage(),
@@ -46,14 +46,14 @@ final class DiskSpace {
         }
     }
 
-    private record Need(Path folder, long bytes, String what, Disk disk) {}
+    private record Need(Path folder, long bytes, String what, HostDisk disk) {}
 
-    DiskSpace(Disks disks) {
+    DiskSpace(HostDisks disks) {
         this.disks = disks;
     }
 
     DiskSpace need(Path folder, double gib, String what) {
-        Disk disk = disks.of(folder);
+        HostDisk disk = disks.of(folder);
         needs.computeIfAbsent(disk.name(), name -> new ArrayList<>())
                 .add(new Need(folder, Math.round(gib * GIB), what, disk));
         return this;
@@ -78,7 +78,8 @@ final class DiskSpace {
                                                 need.what(),
                                                 need.folder()))
                                         .collect(Collectors.joining(", "))),
-                        "Free some space, or move the caches with the variables XDG_CACHE_HOME, GOCACHE and GOMODCACHE.");
+                        "Free some space, or move the caches with the variables XDG_CACHE_HOME, GOCACHE and"
+                                + " GOMODCACHE.");
             }
         });
     }

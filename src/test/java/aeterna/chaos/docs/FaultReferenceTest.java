@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import aeterna.chaos.fault.Fault;
 import aeterna.chaos.fault.FaultKind;
 import aeterna.chaos.fault.OneShotFault;
-import aeterna.chaos.fault.Schedule;
 import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Capability;
 import aeterna.chaos.model.Target;
@@ -105,7 +104,6 @@ class FaultReferenceTest {
                 var type = Class.forName(home + "." + file.replace(".java", ""));
                 if (Fault.class.isAssignableFrom(type)
                         && !type.isInterface()
-                        && type != Schedule.class // Only stack files define one.
                         && Modifier.isPublic(type.getModifiers())) {
                     faults.add(type.getSimpleName());
                 }

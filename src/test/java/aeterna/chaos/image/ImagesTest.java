@@ -352,7 +352,7 @@ class ImagesTest {
                 cache,
                 new GoToolchain(programs, Map.of("HOME", temporary.toString())),
                 new CondaForge(Map.of(), retries),
-                folder -> new DiskSpace.Disk("disk", freeBytes),
+                folder -> new DiskSpace.HostDisk("disk", freeBytes),
                 root);
         RegistryProbe registries = host -> {
             asked.add(host);

@@ -8,6 +8,7 @@ import aeterna.chaos.fakes.FakeMachines;
 import aeterna.chaos.fakes.FakeTestbed;
 import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.fakes.FakeWorld;
+import aeterna.chaos.model.Disk;
 import aeterna.chaos.model.Machine;
 import aeterna.chaos.model.Place;
 import aeterna.chaos.model.Problem;
@@ -58,6 +59,8 @@ class JournalTest {
         world.traffic().block("abcd", List.of(Flow.arriving(pod, "")));
         world.strain().stressCpu("efgh", List.of("node-6"), 1, 200);
         world.fill(pod, "/data", FakeWorld.VOLUME);
+        world.disks.cutPower(List.of("node-2"));
+        world.disks.stall(new Disk("node-6", "data"));
         var steps = List.<Undo>of(
                 new Undo.Thaw(new TreeSet<>(Set.of("node-1"))),
                 new Undo.PowerOn(new TreeSet<>(Set.of("node-2"))),
@@ -66,7 +69,9 @@ class JournalTest {
                 new Undo.Uncordon(new TreeSet<>(Set.of("node-5"))),
                 new Undo.ClearTraffic("abcd"),
                 new Undo.EndStrain("efgh", new TreeSet<>(Set.of("node-6"))),
-                new Undo.EmptyVolume(pod, "/data"));
+                new Undo.EmptyVolume(pod, "/data"),
+                new Undo.CollectCanaries(new TreeSet<>(Set.of("node-2"))),
+                new Undo.ResumeDisk(new Disk("node-6", "data")));
         // A new kind of undo has to be added here, and to the healer.
         assertThat(steps.stream().<Class<?>>map(Undo::getClass)).hasSameSizeAs(Undo.class.getPermittedSubclasses());
         journal.announce("testbed", "all of them", steps);

@@ -161,7 +161,7 @@ class ScenarioMutantsTest {
                     new Planted(
                             "redundancyTime",
                             s -> s.store().refuses(between(0, 10)).promoted(after(10)),
-                            s -> s.unhealthy(after(0)))),
+                            s -> s.with(usual -> usual.timeout(ofMinutes(5))).unhealthy(after(0)))),
             Map.entry("QdrantQuorumLoss", ACKNOWLEDGES_ALONE),
             Map.entry("isServedThroughout", NOTICED),
             Map.entry(
