@@ -30,6 +30,10 @@ PowerCutScenario:
     any: "NOT APPLICABLE (not-applicable): volumes are directories on the node's disk, so a power cut would shut down the host's disk"
     k3s-offline: HELD
     kind-offline: HELD
+PowerCutScenario.theOldPrimaryRejoinsAfterItsZoneLosesPower:
+  as-documented:
+    k3s-offline: "BROKEN (recoveryTime, redundancyTime, promotion): the new primary waits for two standbys, but has only one until the zone returns (3.2)"
+    kind-offline: "BROKEN (recoveryTime, redundancyTime, promotion): the new primary waits for two standbys, but has only one until the zone returns (3.2)"
 DiskFullScenario:
   any:
     any: "NOT APPLICABLE (not-applicable): volumes are directories on the node's disk, so filling one would fill the host's disk"
