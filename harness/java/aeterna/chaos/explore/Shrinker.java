@@ -61,7 +61,7 @@ final class Shrinker {
                         withoutOneStep()
                                 .filter(candidate -> count(candidate::equals, Verdict.HELD) < needed
                                         && count(candidate::equals, Verdict.VOID) < MOST_VOID_RUNS))
-                .reduce((first, later) -> keptBySupersets(later) < keptBySupersets(first) ? later : first);
+                .reduce((first, later) -> doubt(later) < doubt(first) ? later : first);
     }
 
     /** Takes the result of a candidate. */
@@ -119,6 +119,11 @@ final class Shrinker {
         // Laplace's rule of succession. The first run was chosen because it broke, so it does not count.
         var missed = 1.0 / (count(schedule -> schedule.contains(smallest), Verdict.BROKEN) + 1);
         return (int) Math.ceil(Math.log(ACCEPTED_RISK) / Math.log(missed));
+    }
+
+    /** The evidence against a candidate. Its own clean runs count twice, so that an untried one goes first. */
+    private long doubt(MoveSchedule candidate) {
+        return keptBySupersets(candidate) + count(candidate::equals, Verdict.HELD);
     }
 
     private long keptBySupersets(MoveSchedule candidate) {

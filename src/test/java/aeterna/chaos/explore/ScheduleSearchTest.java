@@ -130,6 +130,19 @@ class ScheduleSearchTest {
     }
 
     @Test
+    void anUntriedCandidateComesBeforeASecondRunOfAnother() {
+        var four = new MoveSchedule(SIX.steps().subList(0, 4));
+        var three = four.without(3);
+        var shrinker = new Shrinker(four, LOSS);
+        shrinker.record(four.without(2), HELD);
+        shrinker.record(three, broken(LOSS));
+        shrinker.record(three.without(0), HELD);
+        shrinker.record(three.without(1), HELD);
+
+        assertThat(shrinker.next()).contains(three.without(2));
+    }
+
+    @Test
     void theSafetyPromiseIsChosenAndAnotherBrokenPromiseDoesNotReplaceIt() {
         var result = search(
                 untilFound(ofHours(1), 3),
