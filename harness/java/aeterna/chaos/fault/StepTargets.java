@@ -6,7 +6,6 @@ import aeterna.chaos.fault.parts.NetworkSide;
 import aeterna.chaos.fault.parts.PreparedFault;
 import aeterna.chaos.fault.parts.TargetResolver;
 import aeterna.chaos.fault.spec.FaultType;
-import aeterna.chaos.fault.spec.StepSpec;
 import aeterna.chaos.fault.spec.TargetSpec;
 import aeterna.chaos.fault.spec.TargetSpec.TargetLevel;
 import aeterna.chaos.fault.spec.TargetSpec.TargetRole;
@@ -67,7 +66,7 @@ public final class StepTargets {
         }
         if (schedule.steps().stream()
                 .skip(index + 1L)
-                .noneMatch(later -> later.sameTarget() && sameRole(step, later))) {
+                .noneMatch(later -> later.sameTarget() && later.hasRoleOf(step))) {
             return usual;
         }
         return new Target() {
@@ -88,16 +87,9 @@ public final class StepTargets {
     private Optional<List<PodStatus>> earlierPick(int index) {
         return IntStream.iterate(index - 1, earlier -> earlier >= 0, earlier -> earlier - 1)
                 .filter(earlier ->
-                        sameRole(schedule.steps().get(earlier), schedule.steps().get(index)))
+                        schedule.steps().get(index).hasRoleOf(schedule.steps().get(earlier)))
                 .mapToObj(picked::get)
                 .findFirst();
-    }
-
-    private static boolean sameRole(StepSpec earlier, StepSpec later) {
-        var wanted = later.fault().targets().get(0);
-        return earlier.fault().targets().stream()
-                .limit(1)
-                .anyMatch(target -> target.as(target.role()).equals(wanted.as(wanted.role())));
     }
 
     /** The pods that were picked, or the pods with that role on the nodes or in the zones that were picked. */

@@ -208,6 +208,12 @@ final class ExperimentFault {
                     && step.at().compareTo(steps.get(steps.size() - 1).at()) < 0) {
                 throw value.problem("this step starts before the previous one", "Sort the steps by 'at'.");
             }
+            if (step.sameTarget() && steps.stream().noneMatch(step::hasRoleOf)) {
+                throw value.problem(
+                        "'sameTarget' has no effect, because no earlier step targets "
+                                + step.fault().targets().get(0).candidates(),
+                        "Remove it, or give both steps the same role and name.");
+            }
             steps.add(step);
         }
         return steps;

@@ -154,9 +154,9 @@ final class TargetSection {
         var name = value.text();
         if (role.ofGroup() && !groups.contains(name)) {
             throw value.problem(
-                    "'" + name + "' is not a group under 'leaders'",
+                    "'" + name + "' is not a group with a leader",
                     groups.isEmpty()
-                            ? "Add it there, such as db: {label: role=primary}."
+                            ? "Add it under 'leaders', such as db: {label: role=primary}."
                             : Nearest.remedy(name, groups));
         }
         if (!name.matches("[\\w.-]{1,253}")) {

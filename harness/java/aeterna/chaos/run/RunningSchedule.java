@@ -19,7 +19,6 @@ import aeterna.chaos.run.StepInProgress.StepState;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,8 +58,6 @@ final class RunningSchedule implements FaultInProgress {
     private long previousEvent;
     private boolean stopped;
 
-    private record PlannedEvent(Duration at, boolean injection, int index) {}
-
     RunningSchedule(
             SteppedFault schedule,
             Experiment experiment,
@@ -79,25 +76,11 @@ final class RunningSchedule implements FaultInProgress {
         targets = schedule.targets(testbed, notes.history().began().setting().seed());
     }
 
-    /** At the same time, removals come first: a step that ends when another starts does not overlap it. */
-    private List<PlannedEvent> events() {
-        var events = new ArrayList<PlannedEvent>();
-        for (var index = 0; index < schedule.steps().size(); index++) {
-            var step = schedule.steps().get(index);
-            events.add(new PlannedEvent(step.at(), true, index));
-            if (step.duration().isPresent()) {
-                events.add(new PlannedEvent(step.at().plus(step.duration().get()), false, index));
-            }
-        }
-        events.sort(Comparator.comparing(PlannedEvent::at).thenComparing(PlannedEvent::injection));
-        return events;
-    }
-
     @Override
     public Injected preview() throws Exception {
         var all = new Injected(BlastRadius.none(), List.of());
         var active = new HashMap<Integer, BlastRadius>();
-        for (var event : events()) {
+        for (var event : PlannedEvent.of(schedule.steps())) {
             if (event.injection()) {
                 var step = prepare(event.index());
                 demandWithinBound(active.values().stream().reduce(step.hit(), BlastRadius::and));
@@ -217,7 +200,7 @@ final class RunningSchedule implements FaultInProgress {
      * @param beforeStep is told what each injection is about to hit
      */
     void play(Consumer<BlastRadius> beforeStep) throws Exception {
-        var events = events();
+        var events = PlannedEvent.of(schedule.steps());
         for (var i = 1; i < events.size() && !stopped; i++) {
             var event = events.get(i);
             var due = previousEvent + event.at().minus(events.get(i - 1).at()).toNanos();

@@ -11,6 +11,15 @@ import java.util.Optional;
  * @param sameTarget whether the fault's first target is what the latest earlier step with the same role picked
  */
 public record StepSpec(Duration at, Optional<Duration> duration, boolean sameTarget, FaultSpec fault) {
+    /** Whether the first targets of both steps name the same candidates, whatever they pick from them. */
+    public boolean hasRoleOf(StepSpec other) {
+        return role().isPresent() && role().equals(other.role());
+    }
+
+    private Optional<TargetSpec> role() {
+        return fault.targets().stream().findFirst().map(target -> target.as(target.role()));
+    }
+
     /** The step as a YAML flow mapping, such as <code>{at: 5s, fault: {kill-pod-abruptly: {leader: db}}}</code>. */
     @Override
     public String toString() {

@@ -229,6 +229,7 @@ class ExperimentsSectionTest {
         fault: {repeatedly: {fault: control-plane-outage}}                        | without a duration
         fault: {repeatedly: {fault: {freeze-pod: {leader: db}, duration: 1s}}}    | share one duration
         fault: {partition: {from: {workload: a, pick: each}, to: {workload: b, pick: each}}} | only one target
+        fault: {schedule: {steps: [{at: 0s, sameTarget: true, fault: {kill-pod-abruptly: {leader: db}}}]}} | no earlier step
         fault: {schedule: {steps: []}}                                            | a list of steps
         fault: {schedule: {steps: [{at: 0s, fault: control-plane-outage}]}}       | needs a duration
         fault: {schedule: {steps: [{duration: 1s, fault: control-plane-outage}]}} | 'at' is missing
