@@ -13,6 +13,7 @@ import aeterna.chaos.model.Verdict;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.time.DurationText;
 import aeterna.chaos.wiring.Exploration;
+import aeterna.chaos.wiring.OwnRequest;
 import aeterna.chaos.wiring.ReportRequest;
 import aeterna.chaos.wiring.RunRequest;
 import aeterna.chaos.wiring.Session;
@@ -40,8 +41,9 @@ import picocli.CommandLine.Spec;
         description = "Run random schedules of overlapping faults, and shrink those that break a promise.",
         footer = {
             "",
-            "Creates the testbed and deploys the stack if necessary. After a safety violation, the stack is"
-                    + " reinstalled with empty volumes.",
+            "Creates the testbed and deploys the stack if necessary.",
+            "After a safety violation, it deletes the stack's namespace and deploys it again, or replaces the testbed"
+                    + " if that fails.",
             "Each finding is saved as an experiment that ./chaos run --experiments FILE replays (docs/explore.md).",
             "Exit code: 0 nothing broke, 1 a finding, 2 usage or environment error, 3 no more schedules were HELD than"
                     + " VOID."
@@ -182,6 +184,15 @@ final class ExploreCommand implements Callable<Integer> {
     RunRequest request() {
         var home = cliContext.home();
         var wanted = own.request(stack, List.of()).orElseGet(() -> stack.request(home, testbed.flavours(home)));
+        wanted.own()
+                .map(OwnRequest::file)
+                .filter(file -> file.source().isPresent() && file.namespace().matches("default|kube-.*"))
+                .ifPresent(file -> {
+                    throw new Problem(
+                            "explore reinstalls a stack by deleting its namespace, and must not delete "
+                                    + file.namespace(),
+                            "Set another 'namespace' in " + file.location() + ".");
+                });
         var chosen = seed == null ? new SecureRandom().nextInt(1, Integer.MAX_VALUE) : seed;
         return new RunRequest(
                 home,

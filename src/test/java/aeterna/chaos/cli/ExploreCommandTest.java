@@ -1,21 +1,26 @@
 package aeterna.chaos.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.console.Console;
 import aeterna.chaos.explore.FindingFiles;
 import aeterna.chaos.explore.SearchResult;
 import aeterna.chaos.fakes.FakePrograms;
+import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Verdict;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
@@ -51,6 +56,20 @@ class ExploreCommandTest {
 
         assertThat(code).isEqualTo(2);
         assertThat(said.toString(StandardCharsets.UTF_8)).contains(named).doesNotContain("bug in the harness");
+    }
+
+    @Test
+    void aStackInANamespaceThatCannotBeDeletedIsRefused(@TempDir Path directory) throws IOException {
+        var planted = Path.of("src/test/custom-stacks/overlap-loss");
+        Files.copy(planted.resolve("ledger.yaml"), directory.resolve("ledger.yaml"));
+        var file = Files.writeString(
+                directory.resolve("stack.yaml"),
+                Files.readString(planted.resolve("stack.yaml")) + "namespace: default\n");
+        new CommandLine(command).parseArgs("--stack=" + file);
+
+        assertThatThrownBy(command::request)
+                .isInstanceOf(Problem.class)
+                .hasMessageContaining("must not delete default");
     }
 
     @Test
