@@ -1,4 +1,4 @@
-# Overlapping faults for the shop in stack.yaml. The experiment is HELD.
+# Overlapping faults for the shop in stack.yaml.
 # ./chaos run --stack examples/experiments/stack.yaml --experiments examples/experiments/overlap.yaml catalog-in-trouble
 experiments:
   catalog-in-trouble:
