@@ -21,12 +21,14 @@ spec:
               call() { timeout 2 wget -qO- --post-data "$2" "http://etcd:2379/v3/lease/$1"; }
               while sleep 1; do
                 case $(call keepalive '{"ID": 1}') in
-                  *'"TTL":'*) renewed=$(date +%T); touch /tmp/held ;;
+                  *'"TTL":'*) renewed=$(date +%T); touch /held ;;
                   *'"result":'*)
                     echo "$(date +%T) the lease does not exist; last renewed: ${renewed:-never}"
                     call grant '{"ID": 1, "TTL": 10}' >/dev/null ;;
                 esac
               done
-          readinessProbe:
-            exec: {command: [test, -e, /tmp/held]}
-            periodSeconds: 5
+          startupProbe:
+            exec: {command: [test, -e, /held]}
+            periodSeconds: 2
+            timeoutSeconds: 5
+            failureThreshold: 60

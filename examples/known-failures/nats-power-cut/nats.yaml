@@ -66,7 +66,7 @@ spec:
             - configMapRef: {name: nats-sync}
           readinessProbe:
             httpGet: {path: /healthz, port: 8222}
-            periodSeconds: 1
+            periodSeconds: 2
             timeoutSeconds: 2
           volumeMounts:
             - {name: config, mountPath: /config}
