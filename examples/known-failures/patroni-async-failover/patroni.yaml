@@ -35,7 +35,7 @@ spec:
           readinessProbe:
             httpGet: {path: /readiness, port: 8008}
             periodSeconds: 2
-            timeoutSeconds: 3
+            timeoutSeconds: 5
             successThreshold: 4              # a former primary must drop its label before it gets traffic again
           volumeMounts:
             - {name: data, mountPath: /var/lib/postgresql/data}
@@ -60,7 +60,7 @@ data:
     postgresql:
       listen: 0.0.0.0:5432
       data_dir: /var/lib/postgresql/data/pgdata
-      pgpass: /tmp/pgpass
+      pgpass: /var/run/postgresql/pgpass
       basebackup: {checkpoint: fast}
       pg_hba: [local all all trust, host all all all md5, host replication standby all md5]
     bootstrap:

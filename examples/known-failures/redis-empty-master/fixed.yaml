@@ -7,11 +7,11 @@ clients:
 leaders:
   redis: {client: writer}
 promises:
-  recoveryTime: 1m               # a failover starts after 30 s
+  recoveryTime: 90s              # a failover starts after a minute
   redundancyTime: 2m
   noDataLoss: [writer]
 observation: {window: 5s, errorBudget: 5%, baseline: 5s, quiet: 10s, slowMargin: 1s, timeout: 2m}    # suits a small machine
 experiments:
   master-restarts:
     fault: {kill-pod-abruptly: {leader: redis}}
-    promises: {recoveryTime: 30s}
+    promises: {recoveryTime: 50s}

@@ -31,7 +31,7 @@ spec:
           readinessProbe:
             exec: {command: [sh, -c, "redis-cli info replication | grep -E 'role:master|master_link_status:up'"]}
             periodSeconds: 5
-            timeoutSeconds: 3
+            timeoutSeconds: 10
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: persistence, mountPath: /etc/redis}

@@ -27,7 +27,7 @@ spec:
               sentinel resolve-hostnames yes
               sentinel announce-hostnames yes
               sentinel monitor main redis-0 6379 2
-              sentinel down-after-milliseconds main 30000
+              sentinel down-after-milliseconds main 60000
               END
               exec redis-server /data/sentinel.conf --sentinel
           readinessProbe:
