@@ -88,7 +88,15 @@ final class ClientHealth implements Recorder {
 
     /** Whether every client gets some answers, however many errors it gets too. */
     synchronized boolean answered(long now) {
-        return clients.values().stream().allMatch(servedClient -> servedClient.answered(now));
+        return firstUnanswered(now).isEmpty();
+    }
+
+    /** The first client without a recent successful response; empty if all have one. */
+    synchronized Optional<String> firstUnanswered(long now) {
+        return clients.values().stream()
+                .filter(servedClient -> !servedClient.answered(now))
+                .map(servedClient -> servedClient.client + " gets no successful responses" + servedClient.lastError())
+                .findFirst();
     }
 
     /** The first client that has not been within its error budget for the given time, and why; empty if all have. */

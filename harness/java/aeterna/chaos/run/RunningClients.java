@@ -74,7 +74,9 @@ final class RunningClients {
     /** Errors that are there before the fault would be charged to it. */
     private void demandBaseline(long started) throws Exception {
         var baseline = experiment.judging().baseline();
-        Supplier<Optional<String>> failing = () -> health.firstOverBudget(client -> baseline, started, time.nanos());
+        // Requests that hang count against the budget only at their deadline, which may be longer than the baseline.
+        Supplier<Optional<String>> failing = () -> health.firstOverBudget(client -> baseline, started, time.nanos())
+                .or(() -> health.firstUnanswered(time.nanos()));
         if (!guard.until(
                 baseline.plus(shorter(CALM, experiment.timeout())),
                 () -> failing.get().isEmpty())) {

@@ -171,7 +171,8 @@ class NothingProvenTest extends RunnerRig {
         rig.service.down();
         assertThat(runVoid(rig.experiment().inject(rig.fault)).because())
                 .isEqualTo(
-                        "the clients did not warm up: write new had 0 of 4 successful requests, last error: connection refused");
+                        "the clients did not warm up: write new had 0 of 4 successful requests, last error: connection"
+                                + " refused");
         assertThat(rig.fault.injected()).isFalse();
     }
 
@@ -347,7 +348,7 @@ class NothingProvenTest extends RunnerRig {
         var result = run(rig.experiment()
                 .under((time, recorder) -> {
                     var running = quitting.start(time, recorder);
-                    time.at(Duration.ofSeconds(6).toNanos(), running::stop);
+                    time.at(Duration.ofSeconds(16).toNanos(), running::stop);
                     return running;
                 })
                 .inject(rig.fault)
