@@ -109,8 +109,9 @@ func freezePod(at place, which selection) (int, error) {
 }
 
 // stopAll looks again until none runs any more, for each may have started others
-// meanwhile.
+// meanwhile. Only a list that was made after all had stopped is complete.
 func stopAll(look func() ([]process, error)) (int, error) {
+	stopped := false
 	for end := time.Now().Add(freezing); ; time.Sleep(time.Millisecond) {
 		members, err := look()
 		if err != nil {
@@ -125,10 +126,11 @@ func stopAll(look func() ([]process, error)) (int, error) {
 				running = append(running, p)
 			}
 		}
-		if len(running) == 0 {
+		if len(running) == 0 && stopped {
 			return len(members), nil
 		}
-		if time.Now().After(end) {
+		stopped = len(running) == 0
+		if !stopped && time.Now().After(end) {
 			return 0, fmt.Errorf("%d of %d processes do not stand still after %s", len(running), len(members), freezing)
 		}
 		if err := signalAll(running, syscall.SIGSTOP); err != nil {

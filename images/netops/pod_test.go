@@ -54,3 +54,26 @@ func TestWhatIsFrozenStandsStillAndCanBeKilled(t *testing.T) {
 		t.Error("nothing was frozen, and that passed")
 	}
 }
+
+func TestAChildForkedDuringTheLastLookIsFrozenToo(t *testing.T) {
+	start := func() process {
+		command := exec.Command("sleep", "60")
+		if err := command.Start(); err != nil {
+			t.Fatal(err)
+		}
+		t.Cleanup(func() { command.Process.Kill(); command.Wait() })
+		return process{pid: command.Process.Pid}
+	}
+	parent, child := start(), start()
+	if _, err := stopAll(func() ([]process, error) { return []process{parent}, nil }); err != nil {
+		t.Fatal(err)
+	}
+	listed := []process{parent}
+	count, err := stopAll(func() ([]process, error) {
+		defer func() { listed = []process{parent, child} }()
+		return listed, nil
+	})
+	if state := stateOf(child.pid); count != 2 || err != nil || state != "T" {
+		t.Errorf("%d frozen, the child in state %q, %v", count, state, err)
+	}
+}
