@@ -1,6 +1,7 @@
 #!/bin/bash
 # Runs each example on the testbed twice: as it is, which must be HELD, and with a planted defect, which must break one named promise.
-# Usage: examples.sh [container-client | experiments | tls-grpc | operator]...; all by default. Exits with 3 if a run is VOID twice.
+# Usage: examples.sh [container-client | experiments | tls-grpc | operator | consistency | KNOWN-FAILURE]...; all by default.
+# KNOWN-FAILURE is a directory of examples/known-failures. Exits with 3 if a run is VOID twice.
 set -euo pipefail
 unset CDPATH
 cd "$(dirname "$0")/../.."
@@ -31,7 +32,8 @@ for each in experiments:
 END
 }
 
-[ $# -gt 0 ] || set -- container-client experiments tls-grpc operator
+[ $# -gt 0 ] || set -- container-client experiments tls-grpc operator consistency \
+  nats-power-cut etcd-disk-stall redis-empty-master patroni-async-failover patroni-no-store
 for example in "$@"; do
   case $example in
     container-client)
@@ -50,6 +52,18 @@ for example in "$@"; do
       ./chaos images cloudnative-pg
       breaks none examples/operator/stack.yaml kill-leader
       breaks recoveryTime src/test/custom-stacks/slow-failover/stack.yaml kill-leader
+      ;;
+    consistency)
+      breaks none examples/consistency/redis.yaml replica-cut-off
+      breaks staleReads.cache examples/consistency/redis-stale.yaml replica-cut-off
+      ;;
+    nats-power-cut | etcd-disk-stall | redis-empty-master | patroni-async-failover)
+      breaks noDataLoss "examples/known-failures/$example/stack.yaml"
+      breaks none "examples/known-failures/$example/fixed.yaml"
+      ;;
+    patroni-no-store)
+      breaks recoveryTime "examples/known-failures/$example/stack.yaml"
+      breaks none "examples/known-failures/$example/fixed.yaml"
       ;;
     *)
       echo "examples: unknown example '$example'" >&2
