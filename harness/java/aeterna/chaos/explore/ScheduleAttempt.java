@@ -48,7 +48,7 @@ public record ScheduleAttempt(
                 .toList();
     }
 
-    /** @param promises those that the experiment declared */
+    /** The outcome of a history whose experiment declared these promises. */
     public static ScheduleAttempt of(History history, List<Promise> promises) {
         var safety = Stream.concat(promises.stream(), ImplicitChecks.safety(history, List.of()).stream())
                 .filter(Promise::safety)

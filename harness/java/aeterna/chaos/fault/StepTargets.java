@@ -105,7 +105,7 @@ public final class StepTargets {
                 .filter(pod -> ids.contains(pod.id()))
                 .filter(pod -> spec.level() == TargetLevel.POD
                         || hit.nodes().contains(pod.node())
-                        || zone(pod).anyMatch(hit.zones()::contains))
+                        || zone(pod).anyMatch(name -> hit.zones().contains(name)))
                 .toList();
     }
 

@@ -289,9 +289,9 @@ public final class Images {
             step.failed(last[0]);
             throw new Problem(
                     source + " cannot be pulled, although its registry is reachable: " + last[0],
-                    "Try again later. If the pull was rate-limited, use `docker login`, or set"
-                            + " TESTCONTAINERS_HUB_IMAGE_NAME_PREFIX to a Docker Hub mirror. To build the images locally"
-                            + " instead, use --images offline.");
+                    "Try again later. If the pull was rate-limited, use `docker login`, or set "
+                            + "TESTCONTAINERS_HUB_IMAGE_NAME_PREFIX to a Docker Hub mirror. To build the images locally instead, "
+                            + "use --images offline.");
         }
         if (!source.equals(reference)) {
             engineCommand.name(source, reference);
