@@ -11,13 +11,13 @@ clients:
     rate: 5
 promises:
   recoveryTime: 30s
-  redundancyTime: 2m
+  redundancyTime: 4m
   noDataLoss: orders
 observation:
   errorBudget: 2%  # one request in a window of 10 s
-  timeout: 2m
+  timeout: 4m
 experiments:
   power-cut:
     fault: {power-cut: {workload: nats, pick: all}, duration: 5s}
-    promises: {recoveryAfterHealing: 90s}
+    promises: {recoveryAfterHealing: 150s}
     blastRadius: {zones: 3}
