@@ -26,8 +26,9 @@ spec:
               # Sentinel decides the role of a starting instance.
               until master=$(timeout 2 redis-cli -h sentinel -p 26379 sentinel get-master-addr-by-name main | grep '^redis-'); do sleep 1; done
               [ "$master" = "$HOSTNAME" ] || set -- --replicaof "$master" 6379
+              # A replica may connect while the Service still routes to a deleted pod. It tries again only after repl-timeout.
               exec redis-server /etc/redis/persistence.conf --dir /data --protected-mode no --replica-announce-ip "$HOSTNAME" \
-                --min-replicas-to-write 1 --repl-diskless-sync-delay 0 "$@"
+                --min-replicas-to-write 1 --repl-diskless-sync-delay 0 --repl-timeout 10 --repl-ping-replica-period 2 "$@"
           readinessProbe:
             exec: {command: [sh, -c, "redis-cli info replication | grep -E 'role:master|master_link_status:up'"]}
             periodSeconds: 5
