@@ -57,7 +57,11 @@ for example in "$@"; do
       breaks none examples/consistency/redis.yaml replica-cut-off
       breaks staleReads.cache examples/consistency/redis-stale.yaml replica-cut-off
       ;;
-    nats-power-cut | etcd-disk-stall | redis-empty-master | patroni-async-failover)
+    nats-power-cut | etcd-disk-stall)
+      breaks noDataLoss "examples/known-failures/$example/stack.yaml" --images offline
+      breaks none "examples/known-failures/$example/fixed.yaml" --images offline
+      ;;
+    redis-empty-master | patroni-async-failover)
       breaks noDataLoss "examples/known-failures/$example/stack.yaml"
       breaks none "examples/known-failures/$example/fixed.yaml"
       ;;
