@@ -256,7 +256,8 @@ final class RunningSchedule implements FaultInProgress {
             });
         }
         // Twice, because a busy host may answer late.
-        if (!step.look() && !step.look()) {
+        var inPlace = step.look();
+        if (!inPlace && !step.look()) {
             miss(
                     step.number(),
                     Reason.FAULT_MISSED,

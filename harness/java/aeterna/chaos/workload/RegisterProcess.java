@@ -88,7 +88,7 @@ final class RegisterProcess {
             inFlight = request;
             sent = context.time().nanos();
         }
-        send(connector, request).whenComplete((reply, broken) -> {
+        var unused = send(connector, request).whenComplete((reply, broken) -> {
             if (broken == null) {
                 end(reply);
             } else {

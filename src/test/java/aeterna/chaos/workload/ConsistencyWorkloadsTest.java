@@ -1,6 +1,7 @@
 package aeterna.chaos.workload;
 
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -93,7 +94,7 @@ class ConsistencyWorkloadsTest {
             entries.add(new Entry.PhaseBegan(time.nanos(), Phase.READ_BACK));
             running.stop();
             time.pass(ofSeconds(1));
-            try (var reader = LedgerReader.start(running, time, entries::add, ofSeconds(120))) {
+            try (var reader = LedgerReader.start(running, time, entries::add, ofMinutes(2))) {
                 time.pass(ofSeconds(90));
                 assertThat(reader.done()).isTrue();
             }
