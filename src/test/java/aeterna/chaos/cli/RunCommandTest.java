@@ -111,6 +111,10 @@ class RunCommandTest {
                         "--reports=" + Path.of("elsewhere").toAbsolutePath(),
                         request -> request.report().reports().path(),
                         Path.of("elsewhere").toAbsolutePath()),
+                fills(
+                        "--experiments=src/test/resources/one-experiment.yaml",
+                        request -> request.stack().experiments().isPresent(),
+                        true),
                 fills("--faults", RunRequest::faults, Arrays.asList(FaultKind.values())));
     }
 

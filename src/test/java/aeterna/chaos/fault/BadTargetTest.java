@@ -132,8 +132,10 @@ class BadTargetTest {
     void theControlPlane(FaultKind kind) {
         var server = node("node-0");
         var pod = target("the pod", BlastRadius.of(List.of("aeterna/app-1"), List.of(), List.of()));
+        // A power cut takes the first target, whether it names pods or nodes.
+        var first = kind == FaultKind.POWER_CUT ? server : pod;
         assertRefused(
-                on(kind, pod, server, server), "node-0", "the control-plane node, which node faults never target");
+                on(kind, first, server, server), "node-0", "the control-plane node, which node faults never target");
     }
 
     @ParameterizedTest

@@ -1,0 +1,3 @@
+experiments:
+  primary-killed:
+    fault: {kill-pod-abruptly: {leader: postgres}}
