@@ -79,7 +79,7 @@ func runDelay(arguments []string, _ io.Writer) error {
 	line := make(chan held, queuedAtMost)
 	go release(line, func(last uint32) { conn.Send(pass(uint16(queue), last)) })
 	for {
-		messages, err := conn.Receive()
+		messages, err := receiveQueued(conn)
 		if err != nil {
 			return err
 		}
@@ -95,6 +95,16 @@ func runDelay(arguments []string, _ io.Writer) error {
 			line <- held{id, time.Now().Add(wait)}
 		}
 	}
+}
+
+// receiveQueued ignores the error for a verdict on packets that are gone. The kernel drops all waiting packets whenever any hook
+// of the packet filter is removed, as at the end of another network fault.
+func receiveQueued(conn *netlink.Conn) ([]netlink.Message, error) {
+	messages, err := conn.Receive()
+	if errors.Is(err, unix.ENOENT) {
+		return nil, nil
+	}
+	return messages, err
 }
 
 // held is a packet that waits until it is due.

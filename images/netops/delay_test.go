@@ -4,6 +4,9 @@ import (
 	"slices"
 	"testing"
 	"time"
+
+	"github.com/mdlayher/netlink"
+	"golang.org/x/sys/unix"
 )
 
 func TestNoPacketOvertakesAnother(t *testing.T) {
@@ -23,5 +26,22 @@ func TestNoPacketOvertakesAnother(t *testing.T) {
 	})
 	if !slices.IsSorted(passed) || len(passed) == 0 || passed[len(passed)-1] != 4 {
 		t.Errorf("verdicts up to %v, want the last to be 4 and none to go back", passed)
+	}
+}
+
+func TestAVerdictOnDroppedPacketsDoesNotEndTheDelay(t *testing.T) {
+	conn, err := netlink.Dial(unix.NETLINK_NETFILTER, &netlink.Config{NetNS: int(freshNetwork(t))})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer conn.Close()
+	if err := listen(conn, 7); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := conn.Send(pass(7, 99)); err != nil {
+		t.Fatal(err)
+	}
+	if messages, err := receiveQueued(conn); err != nil || len(messages) != 0 {
+		t.Errorf("got %v, %v", messages, err)
 	}
 }

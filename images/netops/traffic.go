@@ -277,29 +277,64 @@ func spaces(containers []string, visit func(at place, space netns.NsHandle) erro
 // failed half-way; what is not there is fine.
 func clearTraffic(tag string, containers []string) error {
 	failed := spaces(containers, func(at place, space netns.NsHandle) error {
-		conn, err := nftables.New(nftables.WithNetNSFd(int(space)))
-		if err != nil {
-			return err
-		}
-		tables, err := conn.ListTablesOfFamily(nftables.TableFamilyIPv4)
-		if err != nil {
+		if err := clearTable(space, tag); err != nil {
 			return fmt.Errorf("%s: %w", at, err)
-		}
-		for _, table := range tables {
-			if table.Name != tableOf(tag) {
-				continue
-			}
-			conn.DelTable(table)
-			if err := conn.Flush(); err != nil && !errors.Is(err, unix.ENOENT) {
-				return fmt.Errorf("%s: %w", at, err)
-			}
-			if err := unshape(space); err != nil {
-				return fmt.Errorf("%s: %w", at, err)
-			}
 		}
 		return nil
 	})
 	return errors.Join(failed, endHelpers("delay", tag))
+}
+
+// clearTable removes the tag's table. The queueing discipline goes too, unless it belongs to another fault on the same node.
+func clearTable(space netns.NsHandle, tag string) error {
+	conn, err := nftables.New(nftables.WithNetNSFd(int(space)))
+	if err != nil {
+		return err
+	}
+	tables, err := conn.ListTablesOfFamily(nftables.TableFamilyIPv4)
+	if err != nil {
+		return err
+	}
+	for _, table := range tables {
+		if table.Name != tableOf(tag) {
+			continue
+		}
+		expressions, _, err := rulesOf(conn, table)
+		if err != nil {
+			return err
+		}
+		// Before the table, which a repeated rollback needs to find the queueing discipline.
+		if slices.ContainsFunc(expressions, classifies) {
+			if err := unshape(space); err != nil {
+				return err
+			}
+		}
+		conn.DelTable(table)
+		if err := conn.Flush(); err != nil && !errors.Is(err, unix.ENOENT) {
+			return err
+		}
+	}
+	return nil
+}
+
+func classifies(e expr.Any) bool {
+	meta, is := e.(*expr.Meta)
+	return is && meta.Key == expr.MetaKeyPRIORITY
+}
+
+// rulesOf returns the expressions of all rules of a table, and the number of rules.
+func rulesOf(conn *nftables.Conn, table *nftables.Table) (expressions []expr.Any, count int, err error) {
+	for _, hook := range []string{"in", "out"} {
+		rules, err := conn.GetRules(table, &nftables.Chain{Name: strings.ToUpper(mark) + "-" + hook, Table: table})
+		if err != nil && !errors.Is(err, unix.ENOENT) {
+			return nil, 0, err
+		}
+		count += len(rules)
+		for _, r := range rules {
+			expressions = append(expressions, r.Exprs...)
+		}
+	}
+	return expressions, count, nil
 }
 
 func listTraffic(containers []string, lines *json.Encoder) error {
@@ -321,22 +356,15 @@ func listTraffic(containers []string, lines *json.Encoder) error {
 			if counts.Shaped, err = shaped(space); err != nil {
 				return err
 			}
-			for _, hook := range []string{"in", "out"} {
-				rules, err := conn.GetRules(table, &nftables.Chain{Name: strings.ToUpper(mark) + "-" + hook, Table: table})
-				if err != nil {
-					if errors.Is(err, unix.ENOENT) {
-						continue
-					}
-					return fmt.Errorf("%s: %w", at, err)
-				}
-				for _, r := range rules {
-					counts.Rules++
-					for _, e := range r.Exprs {
-						if counter, is := e.(*expr.Counter); is {
-							counts.Packets += counter.Packets
-							counts.Bytes += counter.Bytes
-						}
-					}
+			expressions, rules, err := rulesOf(conn, table)
+			if err != nil {
+				return fmt.Errorf("%s: %w", at, err)
+			}
+			counts.Rules = rules
+			for _, e := range expressions {
+				if counter, is := e.(*expr.Counter); is {
+					counts.Packets += counter.Packets
+					counts.Bytes += counter.Bytes
 				}
 			}
 			if err := lines.Encode(counts); err != nil {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/google/nftables"
 	"github.com/google/nftables/expr"
+	"github.com/vishvananda/netlink"
 	"github.com/vishvananda/netns"
 )
 
@@ -75,6 +76,36 @@ func TestRulesOfEveryActAreTakenByTheKernelAndGoWithTheirTable(t *testing.T) {
 	}
 	if left, err := conn.ListTablesOfFamily(nftables.TableFamilyIPv4); err != nil || len(left) != 0 {
 		t.Errorf("left %v, %v", left, err)
+	}
+}
+
+func TestOnlyTheFaultThatShapesTrafficRemovesTheQueueingDiscipline(t *testing.T) {
+	space := freshNetwork(t)
+	links, err := netlink.NewHandleAt(space)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer links.Close()
+	conn, err := nftables.New(nftables.WithNetNSFd(int(space)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := errors.Join(
+		links.LinkAdd(&netlink.Veth{LinkAttrs: netlink.LinkAttrs{Name: "eth0"}, PeerName: "peer"}),
+		addRules(conn, "slow", []rule{{Hook: "out", To: "10.5.0.0/24", Act: "classify"}}),
+		addRules(conn, "deaf", []rule{{Hook: "in", Protocol: "udp", Port: 53, Act: "drop"}}),
+		conn.Flush(),
+		(&shape{KilobitsPerSecond: 100}).set(space),
+	); err != nil {
+		t.Fatal(err)
+	}
+	for _, tag := range []string{"deaf", "slow"} {
+		if err := clearTable(space, tag); err != nil {
+			t.Fatal(err)
+		}
+		if stays, err := shaped(space); err != nil || stays != (tag == "deaf") {
+			t.Errorf("after clearing %s: shaped is %v, %v", tag, stays, err)
+		}
 	}
 }
 
