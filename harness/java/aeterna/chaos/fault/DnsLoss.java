@@ -73,13 +73,14 @@ public final class DnsLoss implements HeldFault {
             }
         }
         var namespaces = victims.stream().map(PodStatus::namespace).toList();
+        var targeted = TargetResolver.ids(victims);
+        // In a schedule, an earlier step may have made a target unready.
         var asking = all.stream()
-                .filter(pod -> namespaces.contains(pod.namespace()) && pod.ready() && !pod.terminating())
+                .filter(pod -> targeted.contains(pod.id())
+                        || (namespaces.contains(pod.namespace()) && pod.ready() && !pod.terminating()))
                 .toList();
         return new PreparedAct(
-                new Injected(
-                        BlastRadius.of(TargetResolver.ids(victims), List.of(), List.of()),
-                        List.of(new Undo.ClearTraffic(tag))),
+                new Injected(BlastRadius.of(targeted, List.of(), List.of()), List.of(new Undo.ClearTraffic(tag))),
                 () -> sight(testbed, victims, asking, servers),
                 () -> testbed.traffic().block(tag, flows));
     }

@@ -59,11 +59,10 @@ public class FakeWorld extends QuietCluster implements Prober, Volumes {
     public Sabotage sabotage = Sabotage.NONE;
     public Set<Capability> capabilities = EnumSet.allOf(Capability.class);
     public final Map<String, Eviction> refusals = new HashMap<>();
-    /** What clients in zones were sent to do, and who hears of it. */
     public final List<Errand> errands = new ArrayList<>();
-
     public Consumer<Op> sink = op -> {};
     public int subscriptions;
+    public final Set<String> unready = new TreeSet<>();
     public final FakeDisks disks = new FakeDisks(this);
 
     final Map<String, Power> power = new TreeMap<>();
@@ -247,7 +246,7 @@ public class FakeWorld extends QuietCluster implements Prober, Volumes {
                         pod.name(),
                         pod.node(),
                         pod.phase(),
-                        pod.ready(),
+                        !unready.contains(pod.name()),
                         pod.terminating(),
                         pod.uid(),
                         processes.restarts(pod.uid()),

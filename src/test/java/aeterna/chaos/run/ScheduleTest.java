@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real faults on a fake cluster. A target {@code workload: 1-2} stands for the pods app-1 and app-2. */
 class ScheduleTest extends RunnerRig {
@@ -161,6 +162,25 @@ class ScheduleTest extends RunnerRig {
         """)
     void oneStepIsNoSideEffectOfAnother(String first, String second) throws Exception {
         var result = run(schedule("at: 0s, duration: 20s, fault: {" + first + "}", "at: 5s, " + second));
+
+        assertEnds(result, Verdict.HELD, Reason.NONE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "dns-loss: {workload: 2}",
+                "freeze-pod: {workload: 2}",
+                "stall-disk: {workload: 2}",
+                "power-cut: {workload: 2}",
+                "partition: {from: {workload: 2}, to: {workload: 3}}"
+            })
+    void aStepIsVerifiedOnAPodThatIsNotReady(String second) throws Exception {
+        at(2, () -> world.unready.add("app-2"));
+
+        var result = run(schedule(
+                "at: 0s, duration: 20s, fault: {dns-loss: {workload: 1}}",
+                "at: 5s, duration: 5s, fault: {" + second + "}"));
 
         assertEnds(result, Verdict.HELD, Reason.NONE);
     }
