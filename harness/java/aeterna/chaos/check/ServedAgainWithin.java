@@ -99,7 +99,7 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Pro
         var reason = late && worst.reason() == Reason.LATE ? worst.recovery().pattern(within) : worst.reason();
         var because = (late ? Cause.lead(history, outage) : "")
                 + because(worst, reason)
-                + (late ? stages(history, outage, reason) : "");
+                + (late ? stages(history, outage, reason) + chained(history, worst) : "");
         return Finding.of(this, worst.verdict(), outage.measured(), because)
                 .withReason(reason)
                 .withError(outage.error())
@@ -181,6 +181,15 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Pro
                         .map(split -> "; " + split + outlasted(history, outage))
                         .orElse("")
                 : "";
+    }
+
+    /** The steps of a schedule can take down one client after another. The last one was not down for the whole time. */
+    private static String chained(History history, JudgedOutage judged) {
+        return judged.recovery()
+                .begunBefore(judged.outage().client())
+                .filter(any -> history.scheduled())
+                .map(first -> "; the time counts from an earlier outage of " + first)
+                .orElse("");
     }
 
     /** Then the figure says how long the fault was held, more than how fast the stack is. */

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -86,6 +87,17 @@ record ServiceRecovery(List<Outage> outages, List<Outage> unbroken, Ending endin
                 .map(Outage::measured)
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
+    }
+
+    /** The client whose outage began the recovery, if this one was still served then. */
+    Optional<String> begunBefore(String client) {
+        var outagesByStart =
+                unbroken.stream().sorted(Comparator.comparingLong(Outage::from)).toList();
+        return outagesByStart.stream()
+                .findFirst()
+                .filter(first -> outagesByStart.stream()
+                        .noneMatch(own -> own.client().equals(client) && own.from() - first.from() < OUTAGE.toNanos()))
+                .map(Outage::client);
     }
 
     /** Why it took longer than the limit. */
