@@ -43,9 +43,16 @@ public final class Discovery {
         return shrinker;
     }
 
-    /** Whether a violation is this finding again: the same promise, and a schedule with all of these faults on the same roles. */
+    /**
+     * Whether a violation is this finding again: the same promise, and a schedule with all of these faults on the same roles. A fault
+     * of less than half the duration can lose the same data, but does not explain an outage as long.
+     */
     boolean explains(MoveSchedule other, Violation broken) {
-        return covers(broken) && other.moves().containsAll(schedule().moves());
+        return covers(broken)
+                && schedule().steps().stream()
+                        .allMatch(known -> other.steps().stream()
+                                .anyMatch(step -> step.move().equals(known.move())
+                                        && (broken.safety() || 2 * step.seconds() >= known.seconds())));
     }
 
     boolean covers(Violation broken) {

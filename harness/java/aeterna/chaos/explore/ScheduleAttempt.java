@@ -91,6 +91,14 @@ public record ScheduleAttempt(
                         Duration.ofNanos(Math.max(0, at - history.injectedAt().orElseThrow())));
     }
 
+    /** The verdict in words. The usual remedy for {@code ended-by-healing} is left out, because the search chooses the durations. */
+    String outcome() {
+        if (healedEarly) {
+            return "VOID (ended-by-healing): a fault was too short to show a recovery; every other promise was kept";
+        }
+        return verdict + (verdict == Verdict.HELD ? "" : ": " + because);
+    }
+
     /** The violation of that promise, if it was BROKEN. */
     Optional<Violation> violation(String promise) {
         return violations.stream()
@@ -98,12 +106,15 @@ public record ScheduleAttempt(
                 .findFirst();
     }
 
-    /** The verdict on one promise. An implicit check is listed only if it is BROKEN, so only a HELD run proves that it was kept. */
+    /**
+     * Whether the schedule reproduces a violation of that promise. An outage that ended with its fault, within the limit, counts as HELD:
+     * leaving such runs out would count only the replays that broke. An implicit check is listed only if it is BROKEN.
+     */
     Verdict on(String promise) {
         if (violation(promise).isPresent()) {
             return Verdict.BROKEN;
         }
-        return held.contains(promise) || verdict == Verdict.HELD ? Verdict.HELD : Verdict.VOID;
+        return held.contains(promise) || verdict == Verdict.HELD || healedEarly ? Verdict.HELD : Verdict.VOID;
     }
 
     /** Whether a safety promise broke. The stack's data may then be damaged, although its health checks pass. */

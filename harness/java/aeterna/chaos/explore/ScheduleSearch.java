@@ -104,8 +104,7 @@ public final class ScheduleSearch {
         tell.accept(name + " (" + DurationText.of(clock.since(began)) + " of " + DurationText.of(limits.time()) + "):");
         schedule.lines().forEach(line -> tell.accept("  " + line));
         var attempt = runner.run(name, schedule);
-        tell.accept(
-                name + ": " + attempt.verdict() + (attempt.verdict() == Verdict.HELD ? "" : ": " + attempt.because()));
+        tell.accept(name + ": " + attempt.outcome());
         // A run for one finding can reveal another. Only a safety violation is worth the detour.
         note(
                 name,

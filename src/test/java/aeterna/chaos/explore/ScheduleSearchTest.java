@@ -24,6 +24,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ScheduleSearchTest {
     private static final Move CUT = move(PARTITION, "LEADER db");
@@ -182,6 +184,21 @@ class ScheduleSearchTest {
     }
 
     @Test
+    void anOutageThatEndsWithItsFaultWithinTheLimitDoesNotReproduceAFinding() {
+        var healedEarly = new ScheduleAttempt(Verdict.VOID, "removed early", true, true, Set.of(), List.of());
+
+        var result = search(
+                untilFound(ofHours(1), 3),
+                () -> SIX,
+                (name, schedule) -> overlap(schedule) && !name.endsWith("replay-2") ? broken(LATE) : healedEarly);
+
+        var finding = result.findings().get(0);
+        assertThat(finding.schedule().moves()).containsExactly(CUT, KILL);
+        assertThat(finding.shrinker().minimal()).isTrue();
+        assertThat(finding.facts()).contains("broke in 2 of 3 replays");
+    }
+
+    @Test
     void shrinkingEndsWithItsBudgetEvenAfterTheEndOfTheSearch() {
         var limits = new SearchLimits(ofMinutes(1), ofMinutes(4), 2, OptionalInt.empty());
 
@@ -211,6 +228,19 @@ class ScheduleSearchTest {
         assertThat(result.findings())
                 .extracting(finding -> finding.schedule().moves())
                 .containsExactly(List.of(FREEZE), List.of(CUT, KILL));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"recoveryTime, 20, 1", "recoveryTime, 19, 2", "noDataLoss, 5, 1"})
+    void aMuchShorterFaultRepeatsOnlyASafetyFinding(String promise, int seconds, int findings) {
+        var violation = promise.equals(LOSS.promise()) ? LOSS : LATE;
+
+        var result = search(
+                during(ofMinutes(30)),
+                () -> new MoveSchedule(List.of(new TimedMove(CUT, 0, ran.isEmpty() ? 40 : seconds, false))),
+                (name, schedule) -> broken(violation));
+
+        assertThat(result.findings()).hasSize(findings);
     }
 
     @Test
