@@ -595,6 +595,7 @@
                     <skipTests>${chaos.skipUnitTests}</skipTests>
                     <!-- As in ./chaos, all texts are English, their numbers and upper case too. -->
                     <argLine>-Duser.language=en</argLine>
+                    <forkCount>2</forkCount>
                     <includes>
                         <include>**/*Test.java</include>
                     </includes>

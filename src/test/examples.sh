@@ -2,9 +2,12 @@
 # Runs each example on the testbed twice: as it is, which must be HELD, and with a planted defect, which must break one named promise.
 # Usage: examples.sh [container-client | experiments | tls-grpc | operator | consistency | KNOWN-FAILURE]...; all by default.
 # KNOWN-FAILURE is a directory of examples/known-failures. Exits with 3 if a run is VOID twice.
+# Set CHAOS_TESTBED to use another testbed. The reports are in target/examples/TESTBED.
 set -euo pipefail
 unset CDPATH
 cd "$(dirname "$0")/../.."
+testbed=${CHAOS_TESTBED:-aeterna-chaos}
+reports=target/examples/$testbed
 
 # Runs experiments of a stack. Each must break the given promise, or be HELD if the promise is "none".
 breaks() {
@@ -12,16 +15,16 @@ breaks() {
   shift
   for _ in 1 2; do
     code=0
-    ./chaos run --stack "$@" </dev/null || code=$?
+    ./chaos run --name "$testbed" --reports "$reports" --stack "$@" </dev/null || code=$?
     [ "$code" = 3 ] || break
   done
   [ "$code" -le 1 ] || exit "$code"
-  python3 - "$promise" <<'END'
+  python3 - "$promise" "$reports/latest/summary.json" <<'END'
 import json
 import sys
 
 promise = sys.argv[1]
-with open("reports/latest/summary.json", encoding="utf-8") as summary:
+with open(sys.argv[2], encoding="utf-8") as summary:
     experiments = json.load(summary)["scenarios"]
 if not experiments:
     sys.exit("examples: no experiment ran")
@@ -56,6 +59,11 @@ for example in "$@"; do
     consistency)
       breaks none examples/consistency/redis.yaml replica-cut-off
       breaks staleReads.cache examples/consistency/redis-stale.yaml replica-cut-off
+      breaks none examples/consistency/container.yaml replica-killed
+      breaks linearizable.cache examples/consistency/container.yaml primary-loses-volume
+      breaks none examples/consistency/postgres.yaml primary-killed
+      breaks staleReads.db examples/consistency/postgres.yaml standby-cut-off
+      breaks linearizable.asynchronous examples/consistency/postgres.yaml asynchronous-commits
       ;;
     nats-power-cut | etcd-disk-stall)
       breaks noDataLoss "examples/known-failures/$example/stack.yaml" --images offline
