@@ -18,7 +18,7 @@ final class PostgresWaits {
 
     /**
      * Its role, whom commits wait for and how many standbys stream from it; whether sessions have taken every connection; then who
-     * waits for what, and how many of them.
+     * waits for what, and how many of them. Every commit waits for a standby briefly, so younger statements do not count.
      */
     static final String QUESTION = "select case when pg_is_in_recovery() then 'standby' else 'primary' end,"
             + " current_setting('synchronous_standby_names'),"
@@ -28,6 +28,7 @@ final class PostgresWaits {
             + " - current_setting('superuser_reserved_connections')::int"
             + " union all select 'waiting', wait_event, count(*) from pg_stat_activity"
             + " where backend_type = 'client backend' and state = 'active' and wait_event_type in ('IPC', 'Lock')"
+            + " and query_start < now() - interval '1 second'"
             + " or wait_event = '" + RECEIVER_CONNECTS + "' group by wait_event";
 
     private PostgresWaits() {}
