@@ -1,5 +1,5 @@
 # Like `recommended`, with a planted defect: PostgreSQL acknowledges commits that are only in the page cache. Faults that keep the page
-# cache do not show it. The power cut of all instances (PowerCutScenario) must be BROKEN, and may leave the database unusable.
+# cache do not show it. The power cuts of PowerCutScenario catch it, and may leave the database unusable.
 basedOn: recommended
 
 changes:

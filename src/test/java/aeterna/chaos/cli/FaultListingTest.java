@@ -72,6 +72,13 @@ class FaultListingTest {
     }
 
     @Test
+    void theExperimentsThatReproduceTheDocumentedFindingsAreValid() {
+        new FaultListing(context()).ofBuiltInStack(ExperimentsFile.read(Path.of("scenarios/explored.yaml")));
+
+        assertThat(out.toString(StandardCharsets.UTF_8).lines()).contains("primary-without-standbys");
+    }
+
+    @Test
     void aDraftOffersDaemonSetsOperatorsPodsAndEveryRollOutByName() throws IOException {
         var manifests = write("shop.yaml", """
             {apiVersion: apps/v1, kind: DaemonSet, metadata: {name: porter}}
