@@ -47,8 +47,9 @@ spec:
             - -ec
             - |
               if [ "$HOSTNAME" != db-0 ] && [ ! -s "$PGDATA/PG_VERSION" ]; then
+                # Without the timeout, a connection attempt to the address of a deleted primary blocks replication for minutes.
                 PGPASSWORD=$POSTGRES_PASSWORD pg_basebackup --host="$DB_PRIMARY_SERVICE_HOST" --username="$POSTGRES_USER" \
-                  --pgdata="$PGDATA" --checkpoint=fast --write-recovery-conf
+                  --dbname=tcp_user_timeout=1000 --pgdata="$PGDATA" --checkpoint=fast --write-recovery-conf
               fi
               exec docker-entrypoint.sh postgres -c hba_file=/config/pg_hba.conf -c wal_retrieve_retry_interval=500ms \
                 -c wal_receiver_timeout=3s -c wal_keep_size=64MB -c wal_writer_delay=2s
