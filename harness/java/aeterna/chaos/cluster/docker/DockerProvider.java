@@ -152,7 +152,7 @@ public final class DockerProvider implements Provider {
         } else if (!dockerEngine.networks(request.name()).isEmpty()) {
             down(request.name());
         }
-        return make(request, progress);
+        return FreePorts.retrying(progress, () -> make(request, progress));
     }
 
     private Optional<String> whyNotReusable(TestbedRequest request, List<Container> there) {
@@ -161,6 +161,14 @@ public final class DockerProvider implements Provider {
             return Optional.of("it was created by " + other.get());
         }
         var blueprint = blueprint(request.provider());
+        var digest = RequestLabel.digest(request, blueprint.fingerprint());
+        boolean same = there.stream()
+                .filter(container -> container.getLabels().containsKey(Labels.NODE))
+                .allMatch(container -> digest.equals(container.getLabels().get(Labels.REQUEST))
+                        && DockerEngine.madeOf(blueprint.nodeImages(), container));
+        if (!same) {
+            return Optional.of("it was created with a different topology, node timers or images");
+        }
         var nodes = new TreeSet<String>();
         there.stream()
                 .map(container -> container.getLabels().get(Labels.NODE))
@@ -170,14 +178,6 @@ public final class DockerProvider implements Provider {
             if (!nodes.contains(node.name())) {
                 return Optional.of("it is incomplete, " + node.name() + " is missing");
             }
-        }
-        var digest = RequestLabel.digest(request, blueprint.fingerprint());
-        boolean same = there.stream()
-                .filter(container -> container.getLabels().containsKey(Labels.NODE))
-                .allMatch(container -> digest.equals(container.getLabels().get(Labels.REQUEST))
-                        && DockerEngine.madeOf(blueprint.nodeImages(), container));
-        if (!same) {
-            return Optional.of("it was created with a different topology, node timers or images");
         }
         boolean serving = controlPlane(there)
                         .filter(server -> server.getState().equals("running"))

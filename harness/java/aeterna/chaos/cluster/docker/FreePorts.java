@@ -1,11 +1,14 @@
 package aeterna.chaos.cluster.docker;
 
 import aeterna.chaos.model.PortMapping;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Progress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Which ports a new testbed can have.
@@ -14,6 +17,27 @@ import java.util.Set;
  * @param here whether it publishes on this machine, where other programs listen too
  */
 record FreePorts(Set<Integer> published, boolean here) {
+    private static final int ATTEMPTS = 3;
+
+    /** Whether an error of the engine says that it could not publish a port. */
+    static boolean wasTaken(String error) {
+        return error.contains("port is already allocated") || error.contains("address already in use");
+    }
+
+    /** Repeats a creation whose ports another program took after they were chosen, such as a testbed that starts at the same time. */
+    static <T> T retrying(Progress progress, Supplier<T> creation) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return creation.get();
+            } catch (Problem failed) {
+                if (attempt == ATTEMPTS || !wasTaken(failed.getMessage())) {
+                    throw failed;
+                }
+                progress.tell("another program took one of the testbed's ports; choosing the ports again");
+            }
+        }
+    }
+
     boolean has(int port) {
         return !published.contains(port) && !(here && listens(port));
     }

@@ -166,7 +166,8 @@ final class NewTestbed {
     static void demandOwnGroups(boolean podman, String version) {
         if (podman && version.equals("1")) {
             throw new Problem(
-                    "with cgroup v1, the Podman service does not give each container its own cgroup, which nodes require",
+                    "with cgroup v1, the Podman service does not give each container its own cgroup, which nodes"
+                            + " require",
                     "Boot the host with cgroup v2 (systemd.unified_cgroup_hierarchy=1), or use Docker.");
         }
     }
@@ -176,8 +177,8 @@ final class NewTestbed {
         if (request.provider().equals(KindNodes.PROVIDER) && !kinds.isEmpty()) {
             throw new Problem(
                     "a kind cluster named " + request.name() + " already exists and was not created by this harness",
-                    "Nothing was changed. Choose another name with --name, or delete that cluster if you no longer need "
-                            + "it (kind delete cluster --name " + request.name() + ").");
+                    "Nothing was changed. Choose another name with --name, or delete that cluster if you no longer"
+                            + " need it (kind delete cluster --name " + request.name() + ").");
         }
         var names = Stream.concat(
                 request.topology().nodes().stream().map(node -> NodeContainer.name(request.name(), node.name())),
@@ -260,7 +261,7 @@ final class NewTestbed {
         var message = ExceptionUtils.getRootCauseMessage(failed).strip();
         var remedy = message.contains("no space left")
                 ? "Free some disk space (see docker system df) and run the command again."
-                : message.contains("port is already allocated") || message.contains("address already in use")
+                : FreePorts.wasTaken(message)
                         ? "Another program has just taken that port. Run the command again to use a different port."
                         : "Run `./chaos doctor`. If it finds no problem, run the command again with --debug.";
         return new Problem("the testbed's containers did not start: " + message + log, remedy, failed);
@@ -303,8 +304,8 @@ final class NewTestbed {
                     throw new Problem(
                             "Docker failed to create the network " + request.name() + ": "
                                     + String.valueOf(refused.getMessage()).strip(),
-                            "If a network with that name already exists and was not created by this harness, remove it or choose "
-                                    + "another name with --name.",
+                            "If a network with that name already exists and was not created by this harness, remove it"
+                                    + " or choose another name with --name.",
                             refused);
                 }
                 last = refused;
