@@ -2,7 +2,7 @@
 # Runs each example on the testbed twice: as it is, which must be HELD, and with a planted defect, which must break one named promise.
 # Usage: examples.sh [container-client | experiments | tls-grpc | operator | consistency | KNOWN-FAILURE]...; all by default.
 # KNOWN-FAILURE is a directory of examples/known-failures. Exits with 3 if a run is VOID twice.
-# Set CHAOS_TESTBED to use another testbed. The reports are in target/examples/TESTBED.
+# Set CHAOS_TESTBED to use another testbed, and CHAOS_TOPOLOGY for its topology. The reports are in target/examples/TESTBED.
 set -euo pipefail
 unset CDPATH
 cd "$(dirname "$0")/../.."
@@ -15,7 +15,7 @@ breaks() {
   shift
   for _ in 1 2; do
     code=0
-    ./chaos run --name "$testbed" --reports "$reports" --stack "$@" </dev/null || code=$?
+    ./chaos run --name "$testbed" --topology "${CHAOS_TOPOLOGY:-}" --reports "$reports" --stack "$@" </dev/null || code=$?
     [ "$code" = 3 ] || break
   done
   [ "$code" -le 1 ] || exit "$code"
