@@ -34,8 +34,9 @@ record VisiblePods(Cluster cluster, PodProcesses podProcesses) {
             throw new Problem(
                     "these pods are Ready, but have no process in their nodes' cgroups: "
                             + ready.stream().limit(3).map(Place::toString).collect(Collectors.joining(", ")),
-                    "The container runtime does not give each container its own cgroup (./chaos doctor shows its "
-                            + "version). Recreate the testbed with `./chaos down` and `./chaos up`.");
+                    "If the node has just restarted, run the command again. Otherwise the container runtime does not"
+                            + " give each container its own cgroup (./chaos doctor shows its version). Recreate the"
+                            + " testbed with `./chaos down` and `./chaos up`.");
         }
     }
 

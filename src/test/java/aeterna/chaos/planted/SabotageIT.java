@@ -196,16 +196,20 @@ class SabotageIT {
             // The way back leads to where the act was meant to go, and not to where sabotage took it.
             Healing.of(testbed.machines()).heal();
             // Nothing was done at all, or a zone was away for a moment.
-            assertThat(how == How.NOTHING
-                            || time.eventually(
-                                    RETURNS,
-                                    () -> testbed.cluster().nodes().stream().allMatch(NodeStatus::ready)
-                                            && testbed.cluster().pods().stream()
-                                                    .filter(pod -> !FINISHED.contains(pod.phase()))
-                                                    .allMatch(PodStatus::ready)))
+            assertThat(how == How.NOTHING || time.eventually(RETURNS, this::allReady))
                     .as("every node and every pod is ready again, those of a stack too")
                     .isTrue();
         }
+    }
+
+    private boolean allReady() {
+        // After a short power-off, Kubernetes still reports pods as Ready that have not started again. This throws for
+        // them.
+        testbed.demandOurs();
+        return testbed.cluster().nodes().stream().allMatch(NodeStatus::ready)
+                && testbed.cluster().pods().stream()
+                        .filter(pod -> !FINISHED.contains(pod.phase()))
+                        .allMatch(PodStatus::ready);
     }
 
     private static OpenLoop idly() {
