@@ -20,6 +20,7 @@ import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Target;
 import aeterna.chaos.model.Undo;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -75,20 +76,24 @@ public final class PowerCut implements HeldFault {
                     "not applicable: there is no volume on " + String.join(", ", nodes) + ", so no write could be lost",
                     ONLY_CLAIMS);
         }
-        var witness = new PowerCutWitness(testbed.disks(), layout.disks(), spared(pods, layout));
+        var spared = spared(pods, aimed.pods(), layout);
+        var witness = new PowerCutWitness(testbed.disks(), layout.disks(), spared);
         var off = NodeFault.aim(this, testbed, nodes, new Undo.PowerOn(nodes), witness::cutPower, PowerOffNode::off);
         // Taken from last to first. The nodes are frozen during the injection, and stay so if it is interrupted.
         var undo = List.of(new Undo.CollectCanaries(nodes), new Undo.PowerOn(nodes), (Undo) new Undo.Thaw(nodes));
         return new PreparedAct(
-                new Injected(off.planned().hit(), undo),
+                new Injected(off.planned().hit(), undo, spared),
                 () -> witness.with(off.witness().look()),
                 (PreparedAct.TimedAct) off::inject);
     }
 
+    private static boolean hasVolume(PodStatus pod, DiskLayout layout) {
+        return layout.of(pod).stream().anyMatch(mount -> mount.disk().isPresent());
+    }
+
     private static void demandVolume(PodStatus pod, DiskLayout layout) {
-        var mounts = layout.of(pod);
-        if (mounts.stream().allMatch(mount -> mount.disk().isEmpty())) {
-            var paths = mounts.stream().map(DataMount::path).toList();
+        if (!hasVolume(pod, layout)) {
+            var paths = layout.of(pod).stream().map(DataMount::path).toList();
             throw new Problem(
                     "not applicable: " + pod.id() + " writes to no volume that a power cut affects"
                             + (paths.isEmpty()
@@ -98,14 +103,20 @@ public final class PowerCut implements HeldFault {
         }
     }
 
-    /** The mounts whose unsynced writes survive. Kubernetes' own pods keep no data of the stack. */
-    private static List<String> spared(List<PodStatus> pods, DiskLayout layout) {
+    /**
+     * The mounts whose unsynced writes survive. A verdict names only the first few, so the targets come first, and then other pods with a
+     * volume. Kubernetes' own pods keep no data of the stack.
+     */
+    private static List<String> spared(List<PodStatus> pods, Set<String> targets, DiskLayout layout) {
         return pods.stream()
                 .filter(pod -> !pod.namespace().equals("kube-system"))
+                .sorted(Comparator.comparing((PodStatus pod) -> !targets.contains(pod.id()))
+                        .thenComparing(pod -> !hasVolume(pod, layout))
+                        .thenComparing(PodStatus::id))
                 .flatMap(pod -> layout.of(pod).stream()
                         .filter(mount -> mount.disk().isEmpty())
-                        .map(mount -> pod.id() + ":" + mount.path()))
-                .sorted()
+                        .map(mount -> pod.id() + ":" + mount.path())
+                        .sorted())
                 .toList();
     }
 

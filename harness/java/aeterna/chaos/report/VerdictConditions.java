@@ -11,11 +11,14 @@ import java.util.stream.Stream;
 
 /** The conditions under which a verdict holds, in the same words for every output. */
 final class VerdictConditions {
+    private static final int NAMED_MOUNTS = 3;
+
     private VerdictConditions() {}
 
-    /** What qualifies this verdict in particular and belongs in its line: tuned timers first, then the clients' caveats. */
+    /** What qualifies this verdict in particular and belongs in its line: untested mounts, tuned timers and the clients' caveats. */
     static List<String> notes(History history) {
-        return Stream.concat(timers(history).stream(), caveats(history).stream())
+        return Stream.of(sparedMounts(history).stream(), timers(history).stream(), caveats(history).stream())
+                .flatMap(notes -> notes)
                 .toList();
     }
 
@@ -23,6 +26,16 @@ final class VerdictConditions {
     static String withNotes(String text, History history) {
         var notes = notes(history);
         return notes.isEmpty() ? text : text + " [" + String.join("; ", notes) + "]";
+    }
+
+    /** The harness cannot tell whether a mount holds acknowledged data, so the reader must be able to. */
+    private static Optional<String> sparedMounts(History history) {
+        return history.injection()
+                .map(act -> act.planned().sparedMounts())
+                .filter(mounts -> !mounts.isEmpty())
+                .map(mounts -> "durability not tested for emptyDir or hostPath mounts: "
+                        + String.join(", ", mounts.subList(0, Math.min(NAMED_MOUNTS, mounts.size())))
+                        + (mounts.size() > NAMED_MOUNTS ? " and " + (mounts.size() - NAMED_MOUNTS) + " more" : ""));
     }
 
     /** Empty unless nodes were hit: node timers play no part when only pods fail. */

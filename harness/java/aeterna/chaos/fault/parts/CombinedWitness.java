@@ -1,16 +1,13 @@
 package aeterna.chaos.fault.parts;
 
-import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Observation.Extent;
-import aeterna.chaos.model.Undo;
 import aeterna.chaos.model.Witness;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 
 /** Sees several faults as one: landed when all of them are, and ended when all of those that stay are. */
 public final class CombinedWitness implements Witness {
@@ -31,18 +28,10 @@ public final class CombinedWitness implements Witness {
 
     /** Who is hit by any of them, and all steps back. */
     public Injected planned() {
-        var pods = new TreeSet<String>();
-        var nodes = new TreeSet<String>();
-        var zones = new TreeSet<String>();
-        var undo = new ArrayList<Undo>();
-        for (var combinedPart : combinedParts) {
-            var planned = combinedPart.aimed().planned();
-            pods.addAll(planned.hit().pods());
-            nodes.addAll(planned.hit().nodes());
-            zones.addAll(planned.hit().zones());
-            undo.addAll(planned.undo());
-        }
-        return new Injected(new BlastRadius(pods, nodes, zones), undo);
+        return combinedParts.stream()
+                .map(part -> part.aimed().planned())
+                .reduce(Injected::and)
+                .orElseThrow();
     }
 
     @Override

@@ -115,7 +115,19 @@ class StorageFaultsTest {
         cut.inject(new FakeTime());
 
         assertThat(cut.witness().look().seen()).isEqualTo(Extent.LANDED);
-        assertThat(cut.witness().look().what()).endsWith("mounts: aeterna/app-1:/data, aeterna/app-2:/scratch");
+        assertThat(cut.witness().look().what()).endsWith("mounts: aeterna/app-2:/scratch, aeterna/app-1:/data");
+    }
+
+    @Test
+    void theHistoryHasTheSparedMountsWithThoseOfTheTargetFirst() {
+        mount("app-1", "/scratch", Optional.empty());
+        mount("app-2", "/scratch", Optional.empty());
+        var cut = PowerCut.of(pods("app-2"));
+
+        for (var fault : List.of(cut, Together.of(FreezePod.of(pods("app-5")), cut))) {
+            assertThat(run(fault).history().injection().orElseThrow().planned().sparedMounts())
+                    .containsExactly("aeterna/app-2:/scratch", "aeterna/app-1:/scratch");
+        }
     }
 
     @Test

@@ -44,7 +44,7 @@ class ServiceReportTest {
     private Path folder;
 
     /** Its only finding is of a check that was not promised. */
-    private static History history(BlastRadius hit) {
+    private static History history(BlastRadius hit, String... sparedMounts) {
         var conditions = new ExperimentConditions(
                 "tuned", Duration.ofSeconds(40), Duration.ofSeconds(320), List.of("node image"), "shop/stack.yaml", "");
         var setting = new Setting(
@@ -80,7 +80,7 @@ class ServiceReportTest {
                 new History(List.of(
                         Histories.began(),
                         new Entry.ClientBegan(SECOND, client),
-                        new Entry.Injecting(12 * SECOND, new Injected(hit, List.of())),
+                        new Entry.Injecting(12 * SECOND, new Injected(hit, List.of(), List.of(sparedMounts))),
                         new RunEvent.ActedAgain(20 * SECOND),
                         new RunEvent.WatchLost(21 * SECOND, RunEvent.WatchLost.PODS, "<reset>"),
                         new RunEvent.WatchResumed(22 * SECOND, RunEvent.WatchLost.PODS),
@@ -167,18 +167,26 @@ class ServiceReportTest {
     }
 
     @Test
+    void theVerdictNamesTheMountsThatAPowerCutSpares() {
+        var note = "durability not tested for emptyDir or hostPath mounts: kv:/a";
+        assertThat(VerdictConditions.notes(history(NODE, "kv:/a"))).containsExactly(note, TIMERS, CAVEAT);
+        assertThat(VerdictConditions.notes(history(POD, "kv:/a", "kv:/b", "kv:/c", "kv:/d", "kv:/e")))
+                .containsExactly(note + ", kv:/b, kv:/c and 2 more", CAVEAT);
+    }
+
+    @Test
     void theSummaryHasFiguresIdsAndConditions() {
         var json = JsonMapper.shared();
         var scenario = json.readTree(Summary.of(List.of(history(NODE))).json()).at("/scenarios/0");
         assertThat(scenario.get("service"))
                 .isEqualTo(scenario.at("/trials/0/service"))
                 .isEqualTo(json.readTree("""
-            {"recovery_time_ms": 44500, "recovered": false, "total_downtime_ms": 31000, "requests": 9000, "failed": 1,
-             "failed_share": 1.1111111111111112E-4, "baseline_ms": 10000, "observed_ms": 45000,
-             "latency_before": {"answers": 100, "p50_ms": 0.412, "p99_ms": 20.0},
-             "latency_during": {"answers": 50, "p50_ms": 3.0, "p99_ms": 1200.0},
-             "latency_after": {"answers": 0, "p50_ms": null, "p99_ms": null}}
-            """));
+                    {"recovery_time_ms": 44500, "recovered": false, "total_downtime_ms": 31000, "requests": 9000, "failed": 1,
+                     "failed_share": 1.1111111111111112E-4, "baseline_ms": 10000, "observed_ms": 45000,
+                     "latency_before": {"answers": 100, "p50_ms": 0.412, "p99_ms": 20.0},
+                     "latency_during": {"answers": 50, "p50_ms": 3.0, "p99_ms": 1200.0},
+                     "latency_after": {"answers": 0, "p50_ms": null, "p99_ms": null}}
+                    """));
         assertThat(scenario.get("conditions")).isEqualTo(json.readTree("""
             {"node_timers": "tuned", "stock_detection_adds_ms": 40000, "stock_eviction_adds_ms": 320000, "flavours": {"web": "offline"},
              "substitutes": ["node image"], "deployed": [], "left_out": [],
