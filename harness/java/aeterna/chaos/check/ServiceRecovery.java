@@ -91,11 +91,9 @@ record ServiceRecovery(List<Outage> outages, List<Outage> unbroken, Ending endin
 
     /** The client whose outage began the recovery, if this one was still served then. */
     Optional<String> begunBefore(String client) {
-        var outagesByStart =
-                unbroken.stream().sorted(Comparator.comparingLong(Outage::from)).toList();
-        return outagesByStart.stream()
-                .findFirst()
-                .filter(first -> outagesByStart.stream()
+        return unbroken.stream()
+                .min(Comparator.comparingLong(Outage::from))
+                .filter(first -> unbroken.stream()
                         .noneMatch(own -> own.client().equals(client) && own.from() - first.from() < OUTAGE.toNanos()))
                 .map(Outage::client);
     }
