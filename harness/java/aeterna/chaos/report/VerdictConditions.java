@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** The conditions under which a verdict holds, in the same words for every output. */
 final class VerdictConditions {
-    private static final int NAMED_MOUNTS = 3;
+    private static final int NAMED_PATHS = 5;
 
     private VerdictConditions() {}
 
@@ -28,14 +28,20 @@ final class VerdictConditions {
         return notes.isEmpty() ? text : text + " [" + String.join("; ", notes) + "]";
     }
 
-    /** The harness cannot tell whether a mount holds acknowledged data, so the reader must be able to. */
+    /** The harness cannot tell whether a mount holds acknowledged data. Replicas share their paths, so the pods are left out. */
     private static Optional<String> sparedMounts(History history) {
-        return history.injection()
-                .map(act -> act.planned().sparedMounts())
-                .filter(mounts -> !mounts.isEmpty())
-                .map(mounts -> "durability not tested for emptyDir or hostPath mounts: "
-                        + String.join(", ", mounts.subList(0, Math.min(NAMED_MOUNTS, mounts.size())))
-                        + (mounts.size() > NAMED_MOUNTS ? " and " + (mounts.size() - NAMED_MOUNTS) + " more" : ""));
+        var paths = history.injection().stream()
+                .flatMap(act -> act.planned().sparedMounts().stream())
+                .map(mount -> mount.substring(mount.indexOf(':') + 1))
+                .distinct()
+                .toList();
+        if (paths.isEmpty()) {
+            return Optional.empty();
+        }
+        int named = Math.min(NAMED_PATHS, paths.size());
+        return Optional.of("durability not tested for emptyDir or hostPath mounts at "
+                + String.join(", ", paths.subList(0, named))
+                + (paths.size() > named ? " and " + (paths.size() - named) + " more" : ""));
     }
 
     /** Empty unless nodes were hit: node timers play no part when only pods fail. */

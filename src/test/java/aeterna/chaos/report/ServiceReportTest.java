@@ -168,10 +168,10 @@ class ServiceReportTest {
 
     @Test
     void theVerdictNamesTheMountsThatAPowerCutSpares() {
-        var note = "durability not tested for emptyDir or hostPath mounts: kv:/a";
-        assertThat(VerdictConditions.notes(history(NODE, "kv:/a"))).containsExactly(note, TIMERS, CAVEAT);
-        assertThat(VerdictConditions.notes(history(POD, "kv:/a", "kv:/b", "kv:/c", "kv:/d", "kv:/e")))
-                .containsExactly(note + ", kv:/b, kv:/c and 2 more", CAVEAT);
+        var note = "durability not tested for emptyDir or hostPath mounts at /a";
+        assertThat(VerdictConditions.notes(history(NODE, "kv-0:/a", "kv-1:/a"))).containsExactly(note, TIMERS, CAVEAT);
+        assertThat(VerdictConditions.notes(history(POD, "kv:/a", "kv:/b", "kv:/c", "kv:/d", "kv:/e", "kv:/f")))
+                .containsExactly(note + ", /b, /c, /d, /e and 1 more", CAVEAT);
     }
 
     @Test
