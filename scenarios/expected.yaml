@@ -32,8 +32,8 @@ PowerCutScenario:
     kind-offline: HELD
 PowerCutScenario.theOldPrimaryRejoinsAfterItsZoneLosesPower:
   as-documented:
-    k3s-offline: "BROKEN (recoveryTime, redundancyTime, promotion): the new primary waits for two standbys, but has only one until the zone returns (3.2)"
-    kind-offline: "BROKEN (recoveryTime, redundancyTime, promotion): the new primary waits for two standbys, but has only one until the zone returns (3.2)"
+    k3s-offline: "BROKEN (recoveryTime, redundancyTime, promotion): commits on the new primary wait for two standbys, and leave the old primary no connection to rejoin (3.2)"
+    kind-offline: "BROKEN (recoveryTime, redundancyTime, promotion): commits on the new primary wait for two standbys, and leave the old primary no connection to rejoin (3.2)"
 DiskFullScenario:
   any:
     any: "NOT APPLICABLE (not-applicable): volumes are directories on the node's disk, so filling one would fill the host's disk"
