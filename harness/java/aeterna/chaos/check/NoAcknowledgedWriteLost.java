@@ -7,6 +7,7 @@ import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
+import aeterna.chaos.model.Words;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
@@ -73,9 +74,7 @@ record NoAcknowledgedWriteLost() implements Promise {
     }
 
     private static String list(Collection<String> keys) {
-
-        var listed = keys.stream().limit(LISTED).collect(Collectors.joining(", "));
-        return keys.size() > LISTED ? listed + " and " + (keys.size() - LISTED) + " more" : listed;
+        return Words.first(LISTED, keys);
     }
 
     @Override

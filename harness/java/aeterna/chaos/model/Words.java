@@ -4,9 +4,10 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Optional;
 
-/** Formats durations, percentages and exceptions for messages. */
+/** Formats durations, lists, percentages and exceptions for messages. */
 public final class Words {
     private Words() {}
 
@@ -39,6 +40,12 @@ public final class Words {
             behind = behind.getCause();
         }
         return said.contains(of(behind).replaceFirst("\\.$", "")) ? said : said + ": " + of(behind);
+    }
+
+    /** Such as {@code a, b and 3 more}; empty if there are no names. */
+    public static String first(int most, Collection<String> names) {
+        var listed = String.join(", ", names.stream().limit(most).toList());
+        return names.size() > most ? listed + " and " + (names.size() - most) + " more" : listed;
     }
 
     /** A share from 0 to 1, such as {@code 0.5 %} or {@code 65.2 %}: three significant digits. */

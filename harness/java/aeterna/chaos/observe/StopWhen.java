@@ -5,6 +5,7 @@ import aeterna.chaos.client.Prometheus;
 import aeterna.chaos.download.ProxyVariables;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.SteadyCheck;
+import aeterna.chaos.model.Words;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -61,11 +62,7 @@ public final class StopWhen {
     private static SteadyCheck quiet(String asked, Supplier<List<String>> found) {
         return SteadyCheck.named(asked, () -> {
             var now = found.get();
-            var more = now.size() - SHOWN;
-            return new SteadyCheck.Look(
-                    now.isEmpty(),
-                    String.join(", ", now.subList(0, Math.min(SHOWN, now.size())))
-                            + (more > 0 ? " and " + more + " more" : ""));
+            return new SteadyCheck.Look(now.isEmpty(), Words.first(SHOWN, now));
         });
     }
 }

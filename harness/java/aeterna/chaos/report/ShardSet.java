@@ -2,6 +2,7 @@ package aeterna.chaos.report;
 
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Shard;
+import aeterna.chaos.model.Words;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The shards of one run, checked to belong together. Some may be missing. */
@@ -82,12 +82,7 @@ public final class ShardSet {
                         !mine.selection().contains(name) || !others.selection().contains(name))
                 .toList();
         if (!differing.isEmpty()) {
-            throw differ(
-                    one,
-                    other,
-                    "the selection: only one of them selects "
-                            + differing.stream().limit(NAMED).collect(Collectors.joining(", "))
-                            + (differing.size() > NAMED ? " and " + (differing.size() - NAMED) + " more" : ""));
+            throw differ(one, other, "the selection: only one of them selects " + Words.first(NAMED, differing));
         }
         if (!mine.parts().equals(others.parts())) {
             throw differ(one, other, "how they split the selection");

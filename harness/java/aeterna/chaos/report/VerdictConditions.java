@@ -38,10 +38,8 @@ final class VerdictConditions {
         if (paths.isEmpty()) {
             return Optional.empty();
         }
-        int named = Math.min(NAMED_PATHS, paths.size());
-        return Optional.of("durability not tested for emptyDir or hostPath mounts at "
-                + String.join(", ", paths.subList(0, named))
-                + (paths.size() > named ? " and " + (paths.size() - named) + " more" : ""));
+        return Optional.of(
+                "durability not tested for emptyDir or hostPath mounts at " + Words.first(NAMED_PATHS, paths));
     }
 
     /** Empty unless nodes were hit: node timers play no part when only pods fail. */

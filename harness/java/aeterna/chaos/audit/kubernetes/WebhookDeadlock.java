@@ -5,13 +5,13 @@ import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
+import aeterna.chaos.model.Words;
 import aeterna.chaos.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** A fail-closed admission webhook that its own recovery depends on. */
 record WebhookDeadlock() implements Rule {
@@ -82,18 +82,14 @@ record WebhookDeadlock() implements Rule {
     }
 
     private static void reportCycle(Findings findings, List<AdmissionWebhook> group) {
-        var others = group.stream()
-                .skip(1)
-                .limit(MOST_NAMES)
-                .map(AdmissionWebhook::name)
-                .collect(Collectors.joining(", "));
-        var more = group.size() - 1 - MOST_NAMES;
+        var others = Words.first(
+                MOST_NAMES, group.stream().skip(1).map(AdmissionWebhook::name).toList());
         report(
                 findings,
                 group.get(0),
                 group.size() == 2
                         ? "for the webhook " + others + ", which blocks it in turn"
-                        : "in a cycle with the webhooks " + others + (more > 0 ? " and " + more + " more" : ""));
+                        : "in a cycle with the webhooks " + others);
     }
 
     private static void report(Findings findings, AdmissionWebhook webhook, String where) {

@@ -2,6 +2,7 @@ package aeterna.chaos.fault.parts;
 
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Observation.Extent;
+import aeterna.chaos.model.Words;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.SortedSet;
@@ -32,11 +33,7 @@ public final class BlastRadiusCheck {
 
     /** The first few of many, in words. */
     public static String some(SortedSet<String> names) {
-        var shown = names.stream().limit(4).toList();
-        return names.isEmpty()
-                ? "none"
-                : String.join(", ", shown)
-                        + (names.size() > shown.size() ? " and " + (names.size() - shown.size()) + " more" : "");
+        return names.isEmpty() ? "none" : Words.first(4, names);
     }
 
     public static String some(Collection<String> names) {
