@@ -209,6 +209,11 @@ public class CacheEndpoint implements OwnEndpoint {
     }
 
     @Override
+    public String describe(Operation operation) {
+        return operation == Operation.WRITE ? "SET" : "GET";
+    }
+
+    @Override
     public Reply ping() {
         try (var cache = connect(timeout)) {
             return primary(cache);

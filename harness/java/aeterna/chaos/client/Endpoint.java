@@ -42,6 +42,12 @@ public interface Endpoint extends Entrance {
         return storedKeys(prefix);
     }
 
+    /** The name of a request in reports, such as {@code GET /keys/{key}}, without secrets; empty to use the client's name. */
+    @API(status = INTERNAL)
+    default String describe(Operation operation) {
+        return "";
+    }
+
     /** The limits of its protocol. */
     @API(status = INTERNAL)
     default EndpointTraits traits() {

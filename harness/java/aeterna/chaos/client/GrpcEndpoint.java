@@ -150,6 +150,11 @@ final class GrpcEndpoint implements OwnEndpoint {
     }
 
     @Override
+    public String describe(Operation operation) {
+        return "gRPC health check";
+    }
+
+    @Override
     public Reply ping() {
         try (var session = open(Op.Connection.NEW)) {
             return session.read(timeout);

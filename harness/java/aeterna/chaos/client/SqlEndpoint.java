@@ -172,6 +172,12 @@ public class SqlEndpoint implements OwnEndpoint {
     }
 
     @Override
+    @API(status = INTERNAL)
+    public String describe(Operation operation) {
+        return operation == Operation.WRITE ? "INSERT" : "SELECT";
+    }
+
+    @Override
     public Reply ping() {
         try (var database = connect(timeout);
                 var statement = database.createStatement();

@@ -99,6 +99,11 @@ public final class TcpEndpoint implements OwnEndpoint {
     }
 
     @Override
+    public String describe(Operation operation) {
+        return "TCP request";
+    }
+
+    @Override
     public Reply ping() {
         return request(timeout);
     }

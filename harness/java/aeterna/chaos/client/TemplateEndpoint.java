@@ -151,6 +151,17 @@ public final class TemplateEndpoint implements OwnEndpoint {
     }
 
     @Override
+    public String describe(Operation operation) {
+        var request = dialogue.write()
+                .filter(write -> operation != Operation.READ)
+                .map(write ->
+                        operation == Operation.WRITE ? write.method() + " " + write.path() : "GET " + write.readBack())
+                .orElse("GET " + dialogue.path());
+        // A query may contain a token.
+        return transport.redaction().of(request.replaceFirst("[?#].*", "").replace(ID, "{key}"));
+    }
+
+    @Override
     public Reply ping() {
         try (var session = open(Op.Connection.NEW)) {
             return session.read(timeout);

@@ -15,6 +15,7 @@ import java.time.Duration;
  * @param process the process that the client runs in; empty for the harness. A stall affects all clients of a process
  * @param latencyLimit a slower response counts as a bad request; at most the deadline, which is the default
  * @param caveat a limit on what its results show, such as {@code proves connections only}; usually empty
+ * @param operation what each request does, such as {@code GET /} or {@code INSERT}, without secrets; the name by default
  */
 public record Client(
         String name,
@@ -26,7 +27,8 @@ public record Client(
         String vantage,
         String process,
         Duration latencyLimit,
-        String caveat) {
+        String caveat,
+        String operation) {
     private static final Duration SETTLED = Duration.ofSeconds(2);
     /** Less is the ordinary jitter of a busy machine. */
     private static final Duration JITTER = Duration.ofMillis(50);
@@ -44,6 +46,22 @@ public record Client(
         process = process == null ? "" : process;
         latencyLimit = latencyLimit == null ? deadline : latencyLimit;
         caveat = caveat == null ? "" : caveat;
+        operation = operation == null || operation.isEmpty() ? name : operation;
+    }
+
+    /** A client whose operation is described by its name. */
+    public Client(
+            String name,
+            Op.Kind kind,
+            Op.Connection connection,
+            Duration spacing,
+            Duration deadline,
+            int cap,
+            String vantage,
+            String process,
+            Duration latencyLimit,
+            String caveat) {
+        this(name, kind, connection, spacing, deadline, cap, vantage, process, latencyLimit, caveat, name);
     }
 
     /** One whose latency limit is its deadline. */
@@ -78,7 +96,8 @@ public record Client(
 
     /** The same in another process. */
     public Client in(String otherProcess) {
-        return new Client(name, kind, connection, spacing, deadline, cap, vantage, otherProcess, latencyLimit, caveat);
+        return new Client(
+                name, kind, connection, spacing, deadline, cap, vantage, otherProcess, latencyLimit, caveat, operation);
     }
 
     /** True if promises cover this client. */

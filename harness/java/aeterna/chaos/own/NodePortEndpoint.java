@@ -3,6 +3,7 @@ package aeterna.chaos.own;
 import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.EndpointSpec;
 import aeterna.chaos.client.EndpointTraits;
+import aeterna.chaos.client.Operation;
 import aeterna.chaos.client.OwnEndpoint;
 import aeterna.chaos.client.RegisterStore;
 import aeterna.chaos.client.Reply;
@@ -130,6 +131,11 @@ final class NodePortEndpoint implements OwnEndpoint {
     @Override
     public Optional<RegisterStore> registers() {
         return opened().registers();
+    }
+
+    @Override
+    public String describe(Operation operation) {
+        return opened().describe(operation);
     }
 
     @Override

@@ -3,6 +3,7 @@ package aeterna.chaos.probe;
 import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.EndpointTraits;
+import aeterna.chaos.client.Operation;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.Op;
 import java.util.Map;
@@ -28,6 +29,11 @@ record PlacedEndpoint(Endpoint endpoint, String place) implements Endpoint {
     @Override
     public EndpointTraits traits() {
         return endpoint.traits().inProbe();
+    }
+
+    @Override
+    public String describe(Operation operation) {
+        return endpoint.describe(operation);
     }
 
     @Override

@@ -6,6 +6,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.EndpointTraits;
+import aeterna.chaos.client.Operation;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Op.Connection;
@@ -140,7 +141,17 @@ public final class Clients implements Workload {
         var every = spacing.apply(connection).orElseGet(() -> defaultSpacing(connection, traits));
         var cap = Math.min(traits.maxInFlight(), cap(deadline, every));
         var client = new Client(
-                name, kind, connection, every, deadline, cap, "", "", latencyLimit.orElse(deadline), traits.caveat());
+                name,
+                kind,
+                connection,
+                every,
+                deadline,
+                cap,
+                "",
+                "",
+                latencyLimit.orElse(deadline),
+                traits.caveat(),
+                endpoint.describe(kind == Kind.WRITE ? Operation.WRITE : Operation.READ));
         return new OpenLoop(
                 client, () -> connector(kind, endpoint, connection), reader.orElseGet(() -> throughEndpoint(every)));
     }

@@ -1,0 +1,18 @@
+package aeterna.chaos.client;
+
+import aeterna.chaos.model.Op;
+
+/** The requests of a {@link ClientSession}. */
+public enum Operation {
+    /** Reads a value that always exists. */
+    READ,
+    /** Reads a key that was written. */
+    READ_KEY,
+    /** Writes a new key. */
+    WRITE;
+
+    /** Whether it reads or writes. */
+    public Op.Kind kind() {
+        return this == WRITE ? Op.Kind.WRITE : Op.Kind.READ;
+    }
+}
