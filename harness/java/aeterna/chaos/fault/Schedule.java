@@ -45,7 +45,7 @@ record Schedule(List<StepSpec> steps, FaultBuilder builder) implements SteppedFa
 
     @Override
     public StepTargets targets(Testbed testbed, long seed) {
-        return new StepTargets(this, testbed, seed);
+        return new ScheduleTargets(this, testbed, seed);
     }
 
     @Override

@@ -1,126 +1,14 @@
 package aeterna.chaos.fault;
 
-import aeterna.chaos.cluster.PodStatus;
-import aeterna.chaos.cluster.Testbed;
-import aeterna.chaos.fault.parts.NetworkSide;
 import aeterna.chaos.fault.parts.PreparedFault;
-import aeterna.chaos.fault.parts.TargetResolver;
-import aeterna.chaos.fault.spec.FaultType;
-import aeterna.chaos.fault.spec.TargetSpec;
-import aeterna.chaos.fault.spec.TargetSpec.TargetLevel;
-import aeterna.chaos.fault.spec.TargetSpec.TargetRole;
-import aeterna.chaos.model.BlastRadius;
-import aeterna.chaos.model.Target;
-import aeterna.chaos.model.Zone;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.SplittableRandom;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.random.RandomGenerator;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
-/** Resolves the targets of a schedule's steps during one run, and remembers the picks for steps with {@code sameTarget}. */
-public final class StepTargets {
-    private final Schedule schedule;
-    private final Testbed testbed;
-    private final long seed;
-
-    /** The pods that each step's first target picked, by the step's index. */
-    private final Map<Integer, List<PodStatus>> picked = new ConcurrentHashMap<>();
-
-    StepTargets(Schedule schedule, Testbed testbed, long seed) {
-        this.schedule = schedule;
-        this.testbed = testbed;
-        this.seed = seed;
-    }
-
+/** Resolves the targets of a schedule's steps during one run. */
+@FunctionalInterface
+public interface StepTargets {
     /**
      * Prepares a step against the cluster as it is now. Changes nothing.
      *
-     * @throws Problem if its target does not exist now
+     * @throws aeterna.chaos.model.Problem if its target does not exist now
      */
-    public PreparedFault prepare(int index) {
-        var fault = schedule.steps().get(index).fault();
-        // Not seeded by the index, so that a step keeps its picks when a different step is deleted.
-        var repeats = schedule.steps().subList(0, index).stream()
-                .filter(step -> step.fault().equals(fault))
-                .count();
-        var chance = new SplittableRandom(31 * (31 * seed + fault.toString().hashCode()) + repeats);
-        return new FaultBuilder(spec -> target(index, spec)).build(fault).prepare(testbed, chance);
-    }
-
-    private Target target(int index, TargetSpec spec) {
-        var step = schedule.steps().get(index);
-        var earlier = step.sameTarget() ? earlierPick(index) : Optional.<List<PodStatus>>empty();
-        if (!spec.equals(step.fault().targets().get(0))) {
-            // The pod that led earlier may be a follower now. It must be cut off from the new leader too.
-            var formerLeader = earlier.isPresent() && step.fault().type() == FaultType.PARTITION_LEADER;
-            return schedule.builder().targets().apply(formerLeader ? spec.as(TargetRole.MEMBERS) : spec);
-        }
-        var usual = schedule.builder().targets().apply(spec);
-        if (earlier.isPresent()) {
-            picked.put(index, earlier.get());
-            return new NetworkSide.Resolved(usual, at(spec.level(), earlier.get()));
-        }
-        if (schedule.steps().stream()
-                .skip(index + 1L)
-                .noneMatch(later -> later.sameTarget() && later.hasRoleOf(step))) {
-            return usual;
-        }
-        return new Target() {
-            @Override
-            public BlastRadius resolve(RandomGenerator chance) {
-                var hit = usual.resolve(chance);
-                picked.put(index, pods(spec, hit, chance));
-                return hit;
-            }
-
-            @Override
-            public String toString() {
-                return usual.toString();
-            }
-        };
-    }
-
-    private Optional<List<PodStatus>> earlierPick(int index) {
-        return IntStream.iterate(index - 1, earlier -> earlier >= 0, earlier -> earlier - 1)
-                .filter(earlier ->
-                        schedule.steps().get(index).hasRoleOf(schedule.steps().get(earlier)))
-                .mapToObj(picked::get)
-                .findFirst();
-    }
-
-    /** The pods that were picked, or the pods with that role on the nodes or in the zones that were picked. */
-    private List<PodStatus> pods(TargetSpec spec, BlastRadius hit, RandomGenerator chance) {
-        var ids = spec.level() == TargetLevel.POD
-                ? hit.pods()
-                : schedule.builder()
-                        .targets()
-                        .apply(spec.as(spec.role()))
-                        .resolve(chance)
-                        .pods();
-        return testbed.cluster().pods().stream()
-                .filter(pod -> ids.contains(pod.id()))
-                .filter(pod -> spec.level() == TargetLevel.POD
-                        || hit.nodes().contains(pod.node())
-                        || zone(pod).anyMatch(name -> hit.zones().contains(name)))
-                .toList();
-    }
-
-    private BlastRadius at(TargetLevel level, List<PodStatus> pods) {
-        return switch (level) {
-            case POD -> BlastRadius.of(TargetResolver.ids(pods), List.of(), List.of());
-            case NODE ->
-                BlastRadius.of(List.of(), pods.stream().map(PodStatus::node).toList(), List.of());
-            case ZONE ->
-                BlastRadius.of(
-                        List.of(), List.of(), pods.stream().flatMap(this::zone).toList());
-        };
-    }
-
-    private Stream<String> zone(PodStatus pod) {
-        return testbed.topology().node(pod.node()).zone().map(Zone::name).stream();
-    }
+    PreparedFault prepare(int index);
 }

@@ -1,6 +1,7 @@
 package aeterna.chaos.history;
 
 import aeterna.chaos.jsonl.JsonLines;
+import aeterna.chaos.jsonl.LineWriter;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
@@ -15,11 +16,11 @@ import java.util.function.Supplier;
 
 /** The file that holds the histories of a whole run, one scenario's after the other. */
 public final class HistoryFile implements AutoCloseable {
-    private final JsonLines<Entry> lines;
+    private final LineWriter<Entry> lines;
 
     private final Supplier<List<Entry>> preceding;
 
-    private HistoryFile(JsonLines<Entry> lines, Supplier<List<Entry>> preceding) {
+    private HistoryFile(LineWriter<Entry> lines, Supplier<List<Entry>> preceding) {
         this.lines = lines;
         this.preceding = preceding;
     }
@@ -36,6 +37,11 @@ public final class HistoryFile implements AutoCloseable {
      */
     public static HistoryFile open(Path file, Supplier<List<Entry>> preceding) {
         return new HistoryFile(JsonLines.append(file, Entry.class), preceding);
+    }
+
+    /** Stores nothing, for simulations. Each run still returns its history. */
+    public static HistoryFile discarding() {
+        return new HistoryFile(entry -> {}, List::of);
     }
 
     /** Begins the next scenario's history; the one before is closed by then. */

@@ -1,6 +1,6 @@
 package aeterna.chaos.history;
 
-import aeterna.chaos.jsonl.JsonLines;
+import aeterna.chaos.jsonl.LineWriter;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Recorder;
@@ -11,12 +11,12 @@ import java.util.Optional;
 
 /** One scenario's history as it is written. Thread-safe. */
 public final class Recording implements Recorder, AutoCloseable {
-    private final JsonLines<Entry> lines;
+    private final LineWriter<Entry> lines;
     private final List<Entry> entries = new ArrayList<>();
     private IOException failure;
     private boolean closed;
 
-    Recording(JsonLines<Entry> lines) {
+    Recording(LineWriter<Entry> lines) {
         this.lines = lines;
     }
 

@@ -1,6 +1,7 @@
 package aeterna.chaos.journal;
 
 import aeterna.chaos.jsonl.JsonLines;
+import aeterna.chaos.jsonl.LineWriter;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Undo;
 import aeterna.chaos.time.Clock;
@@ -14,6 +15,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 
 /**
  * The rollback journal. Each fault is recorded and synced before its injection, and signed off after its rollback. The watcher, the next
@@ -23,6 +26,8 @@ public final class Journal {
     private final Path file;
     private final Clock clock;
     private final Watcher watcher;
+    private final Supplier<List<JournalLine>> reader;
+    private final Supplier<LineWriter<JournalLine>> writer;
 
     /**
      * For those who only heal.
@@ -38,9 +43,31 @@ public final class Journal {
      * @param watcher must watch before anything is announced
      */
     public Journal(Path file, Clock clock, Watcher watcher) {
+        this(
+                file,
+                clock,
+                watcher,
+                () -> Files.notExists(file) ? List.of() : JsonLines.read(file, JournalLine.class),
+                () -> JsonLines.append(file, JournalLine.class));
+    }
+
+    private Journal(
+            Path file,
+            Clock clock,
+            Watcher watcher,
+            Supplier<List<JournalLine>> reader,
+            Supplier<LineWriter<JournalLine>> writer) {
         this.file = file;
         this.clock = clock;
         this.watcher = watcher;
+        this.reader = reader;
+        this.writer = writer;
+    }
+
+    /** A journal without a file, only for simulated faults, which end with the process. */
+    public static Journal inMemory(Clock clock) {
+        var lines = new CopyOnWriteArrayList<JournalLine>();
+        return new Journal(Path.of(""), clock, Watcher.none(), () -> lines, () -> lines::add);
     }
 
     /** Where it is. */
@@ -87,11 +114,8 @@ public final class Journal {
 
     /** The same on every testbed that it knows. */
     public List<JournalLine.Announced> open() {
-        if (Files.notExists(file)) {
-            return List.of();
-        }
         var open = new LinkedHashMap<String, JournalLine.Announced>();
-        for (var journalLine : JsonLines.read(file, JournalLine.class)) {
+        for (var journalLine : reader.get()) {
             if (journalLine instanceof JournalLine.Announced announced) {
                 open.put(announced.id(), announced);
             } else if (journalLine instanceof JournalLine.SignedOff signedOff) {
@@ -175,7 +199,7 @@ public final class Journal {
     }
 
     private void write(JournalLine journalLine) {
-        try (var journalLines = JsonLines.append(file, JournalLine.class)) {
+        try (var journalLines = writer.get()) {
             journalLines.write(journalLine);
             journalLines.sync();
         } catch (IOException unwritable) {

@@ -25,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param <T> what a line holds: a record, or a sealed interface of records
  */
-public final class JsonLines<T> implements AutoCloseable {
+public final class JsonLines<T> implements LineWriter<T> {
     static final JsonMapper MAPPER =
             JsonMapper.builder().annotationIntrospector(new SealedTypes()).build();
 
@@ -136,6 +136,7 @@ public final class JsonLines<T> implements AutoCloseable {
     }
 
     /** Appends a record: when this returns, it outlives this process (though not yet the machine). */
+    @Override
     public synchronized void write(T value) throws IOException {
         var text = writer.writeValueAsBytes(value);
         var line = Arrays.copyOf(text, text.length + 1);
@@ -151,6 +152,7 @@ public final class JsonLines<T> implements AutoCloseable {
     }
 
     /** When this returns, everything written outlives the machine's power too. */
+    @Override
     public synchronized void sync() throws IOException {
         disk.getFD().sync();
     }

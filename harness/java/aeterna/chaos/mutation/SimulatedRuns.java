@@ -15,9 +15,6 @@ import aeterna.chaos.run.RunContext;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.time.SimulatedTime;
 import aeterna.chaos.time.Timekeeper;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +22,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Runs simulations through the real {@link Runner}, with its journal and history in a directory. */
+/** Runs simulations through the real {@link Runner}. The journal and the history stay in memory; the directory is for evidence. */
 public record SimulatedRuns(Path directory) {
     /** One trial, repeated as {@code ./chaos run --into} would repeat it. */
     public List<History> trial(Consumer<Simulation> script, Expectation expected) {
@@ -69,7 +66,8 @@ public record SimulatedRuns(Path directory) {
                 Expectation.held());
     }
 
-    private History run(Testbed testbed, Experiment experiment, Timekeeper time, Trial trial, Expectation expected) {
+    /** Runs one attempt. */
+    public History run(Testbed testbed, Experiment experiment, Timekeeper time, Trial trial, Expectation expected) {
         var setting = new Setting(
                 "simulation",
                 "Simulation.run",
@@ -81,14 +79,8 @@ public record SimulatedRuns(Path directory) {
                 new TreeMap<>(),
                 expected,
                 List.of());
-        var file = directory.resolve("history.jsonl");
-        try {
-            Files.deleteIfExists(file);
-        } catch (IOException undeletable) {
-            throw new UncheckedIOException(undeletable);
-        }
-        try (var histories = HistoryFile.open(file)) {
-            var journal = new Journal(directory.resolve("journal.jsonl"), time);
+        try (var histories = HistoryFile.discarding()) {
+            var journal = Journal.inMemory(time);
             var context = new RunContext(setting, List.of(), List.of(), directory);
             return new Runner(testbed, time, journal, histories, context, Progress.none())
                     .run(experiment)

@@ -2,18 +2,21 @@ package aeterna.chaos.time;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.concurrent.Callable;
 
 /** A clock for simulations: everything happens on one thread, in the order of its moments, whenever a pause lets time pass. */
 public class SimulatedTime implements Timekeeper {
-    private final PriorityQueue<Scheduled> events =
-            new PriorityQueue<>(Comparator.comparingLong(Scheduled::nanos).thenComparingLong(Scheduled::number));
+    private final PriorityQueue<Scheduled> events = new PriorityQueue<>();
     private long now;
     private long count;
 
-    private record Scheduled(long nanos, long number, Runnable act) {}
+    private record Scheduled(long nanos, long number, Runnable act) implements Comparable<Scheduled> {
+        @Override
+        public int compareTo(Scheduled other) {
+            return nanos == other.nanos ? Long.compare(number, other.number) : Long.compare(nanos, other.nanos);
+        }
+    }
 
     /** The whole process stands still for that long: time passes and nothing happens. */
     public void stall(Duration time) {
