@@ -17,6 +17,11 @@ public interface ClientSession extends Session {
     @Override
     Reply read(Duration within);
 
+    /** Reads a key that was written. A definite "not found" is a success, because a replica may lag. By default, any read. */
+    default Reply readKey(String key, Duration within) {
+        return read(within);
+    }
+
     @Override
     void close();
 }

@@ -48,6 +48,18 @@ public interface Endpoint extends Entrance {
         return "";
     }
 
+    /** Looks keys up on whichever replica a new connection reaches; empty if the endpoint cannot. */
+    @API(status = INTERNAL)
+    default Optional<KeyLookup> lookup() {
+        return Optional.empty();
+    }
+
+    /** Its replicas; empty if single replicas cannot be reached. It connects on first use, and the caller closes it. */
+    @API(status = INTERNAL)
+    default Optional<Replicas> replicas() {
+        return Optional.empty();
+    }
+
     /** The limits of its protocol. */
     @API(status = INTERNAL)
     default EndpointTraits traits() {

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  */
 public sealed interface Entry permits Op, KeyOp, Finding, RunEvent, StepEvent, Entry.Timed {
     /** The version of that format; {@code docs/formats.md} says what each of them is. */
-    int FORMAT = 4;
+    int FORMAT = 5;
 
     /** When it was seen; the end of all time for what was found out afterwards. */
     default long at() {

@@ -27,6 +27,8 @@ public enum Reason {
     /** The cluster accepted a roll-out or a drain and never completed it, or no pod was left to kill. */
     STUCK,
     DATA_LOST,
+    /** A Ready replica keeps serving without acknowledged writes that another replica has. */
+    REPLICA_INCOMPLETE,
     DUPLICATED,
     /** A refused write was stored. */
     RESURRECTED,
