@@ -7,14 +7,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** Every command of the first release is there, with its options and arguments, as scripts and workflows call them. */
+/** Every command of a release is there, with its options and arguments, as scripts and workflows call them. */
 class ReleasedCommandLineTest {
-    @Test
-    void nothingThatScriptsUseIsGone() throws IOException {
-        var released = Files.readAllLines(Path.of("src/test/released/command-line.txt"));
+    @ParameterizedTest
+    @ValueSource(strings = {"command-line.txt", "92a772fd/command-line.txt"})
+    void nothingThatScriptsUseIsGone(String listing) throws IOException {
+        var released = Files.readAllLines(Path.of("src/test/released", listing));
         assertThat(released).hasSizeGreaterThan(100);
         assertThat(described(Main.commands(CliContext.ofProcess()))).containsAll(released);
     }

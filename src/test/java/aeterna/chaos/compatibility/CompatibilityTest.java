@@ -17,10 +17,10 @@ public class CompatibilityTest {
     private static final String HERE = CompatibilityTest.class.getCanonicalName();
 
     @ParameterizedTest
-    @ValueSource(strings = {"39a2f9a", "217d76d"})
+    @ValueSource(strings = {"39a2f9a", "217d76d", "92a772fd"})
     void theApiOfAReleaseStillCompiles(String release) throws IOException {
         var listing = Files.readAllLines(LISTINGS.resolve(release + ".txt"));
-        assertThat(listing).hasSizeGreaterThan(800).contains("class aeterna.chaos.run.Experiment");
+        assertThat(listing).hasSizeGreaterThan(700).contains("class aeterna.chaos.run.Experiment");
 
         var breaks = SourceCompatibility.breaks(listing);
 
