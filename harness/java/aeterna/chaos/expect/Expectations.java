@@ -5,6 +5,7 @@ import aeterna.chaos.model.Expectation.Word;
 import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.PromiseIds;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.time.DurationText;
 import aeterna.chaos.yaml.Yaml;
@@ -38,7 +39,9 @@ public final class Expectations {
     private static final Pattern OUTCOME =
             Pattern.compile("([^:]*?)(?:\\(([^()]*)\\)\\s*)?(?::(.*))?\\z", Pattern.DOTALL);
 
-    private static final Pattern CEILING = Pattern.compile("(.+?)\\s+under\\s+(\\d.*)");
+    /** One promise that may break: {@code ID [until healed] [under TIME] [or never]}. */
+    private static final Pattern ITEM = Pattern.compile(
+            "(.+?)(\\s+until\\s+healed)?(?:\\s+under\\s+(\\d.*?))?(\\s+or\\s+never)?\\z", Pattern.DOTALL);
 
     private final Map<List<String>, Expectation> expected;
 
@@ -127,6 +130,17 @@ public final class Expectations {
                 throw place.problem(
                         "'" + name + "' measures no time, so it cannot have a ceiling", "Remove 'under' and the time.");
             }
+            var ending = expectation.endings().get(name);
+            if (ending == Expectation.WorstEnding.NEVER
+                    && named.stream().allMatch(promise -> promise.limit().isEmpty())) {
+                throw place.problem("'" + name + "' measures no time", "Remove 'or never'.");
+            }
+            if (ending == Expectation.WorstEnding.UNTIL_HEALED
+                    && named.stream().noneMatch(promise -> PromiseIds.covers("recoveryTime", promise.id()))) {
+                throw place.problem(
+                        "'until healed' applies only to recoveryTime, not to '" + name + "'",
+                        "Remove it, or write 'or never'.");
+            }
         }
     }
 
@@ -202,17 +216,28 @@ public final class Expectations {
         }
         var names = new ArrayList<String>();
         var ceilings = new HashMap<String, Duration>();
+        var endings = new HashMap<String, Expectation.WorstEnding>();
         for (var item : items) {
-            var ceiling = CEILING.matcher(item);
-            var name = ceiling.matches() ? ceiling.group(1) : item;
+            var parts = ITEM.matcher(item).results().findFirst().orElseThrow();
+            var name = parts.group(1);
             // The key of a stack file's promise is in no promise's text.
             var id = name.equals("nothing lost") ? "noDataLoss" : name;
             names.add(id);
-            if (ceiling.matches()) {
-                ceilings.put(id, duration(value, ceiling.group(2)));
+            if (parts.group(3) != null) {
+                if (parts.group(3).contains("until")) {
+                    throw value.problem(
+                            "the words of '" + item + "' are in the wrong order",
+                            "Write 'ID until healed under TIME'.");
+                }
+                ceilings.put(id, duration(value, parts.group(3)));
+            }
+            if (parts.group(4) != null) {
+                endings.put(id, Expectation.WorstEnding.NEVER);
+            } else if (parts.group(2) != null) {
+                endings.put(id, Expectation.WorstEnding.UNTIL_HEALED);
             }
         }
-        return new Expectation(word, reason, names, ceilings, List.of());
+        return new Expectation(word, reason, names, ceilings, List.of(), endings);
     }
 
     private static Duration duration(Yaml value, String text) {

@@ -4,6 +4,7 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.Series;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The results of a run compared with its expectations. Each list has one line per scenario.
@@ -29,7 +30,10 @@ public record Tally(List<String> asExpected, List<String> deviated, List<String>
             var setting = history.began().setting();
             var judged = history.judged();
             var line = setting.scenario() + " is " + judged.verdict() + " (" + judged.because() + "), expected "
-                    + setting.expected();
+                    + setting.expected()
+                    + setting.expected().unacceptedEndings(history).stream()
+                            .map(hint -> "; " + hint)
+                            .collect(Collectors.joining());
             switch (setting.expected().match(history)) {
                 case MET -> asExpected.add(line);
                 case UNPROVEN -> unproven.add(line);

@@ -1,11 +1,13 @@
 package aeterna.chaos.model;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -17,9 +19,18 @@ import java.util.stream.Stream;
  * @param mayBreak the ids of the promises that may be BROKEN, or in format 2 words from their texts; every other promise must be HELD
  * @param ceilings for some of those, the measured time that they must stay under
  * @param voidReasons the reasons that NOT APPLICABLE accepts
+ * @param endings for some of the promises that may break, the worst ending that is accepted; the others must recover by themselves
  */
 public record Expectation(
-        Word word, String reason, List<String> mayBreak, Map<String, Duration> ceilings, List<Reason> voidReasons) {
+        Word word,
+        String reason,
+        List<String> mayBreak,
+        Map<String, Duration> ceilings,
+        List<Reason> voidReasons,
+        Map<String, WorstEnding> endings) {
+    /** Histories of earlier formats could not name an ending, and keep the result that they had. */
+    private static final int FIRST_FORMAT_WITH_ENDINGS = 5;
+
     /** What NOT APPLICABLE accepts if it names no reason, as in formats 1 and 2: these end an experiment before its fault. */
     private static final List<Reason> NEVER_INJECTED = List.of(Reason.NOT_APPLICABLE, Reason.UNSTEADY, Reason.REFUSED);
 
@@ -28,6 +39,13 @@ public record Expectation(
         mayBreak = mayBreak == null ? List.of() : List.copyOf(mayBreak);
         ceilings = ceilings == null ? Map.of() : Map.copyOf(ceilings);
         voidReasons = voidReasons == null ? List.of() : List.copyOf(voidReasons);
+        endings = endings == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(endings));
+    }
+
+    /** One that demands a recovery of every promise. */
+    public Expectation(
+            Word word, String reason, List<String> mayBreak, Map<String, Duration> ceilings, List<Reason> voidReasons) {
+        this(word, reason, mayBreak, ceilings, voidReasons, Map.of());
     }
 
     /** One without ceilings and reason codes. */
@@ -58,6 +76,24 @@ public record Expectation(
         @Override
         public String toString() {
             return text;
+        }
+    }
+
+    /** How a time that exceeded its limit ended, from best to worst. */
+    public enum WorstEnding {
+        LATE,
+        UNTIL_HEALED,
+        NEVER;
+
+        private static WorstEnding of(Finding finding, History history) {
+            // The reason names the worst outage, which need not be the last one.
+            var stillDown = (!finding.outages().isEmpty() || finding.id().equals("totalDowntime"))
+                    && history.all(RunEvent.ServiceMeasured.class)
+                            .anyMatch(service -> !service.levels().recovered());
+            if (stillDown || endless(finding)) {
+                return NEVER;
+            }
+            return finding.reason() == Reason.ENDED_BY_HEALING ? UNTIL_HEALED : LATE;
         }
     }
 
@@ -96,19 +132,45 @@ public record Expectation(
         // Nothing else can be judged of a fault that is stuck, and that it is stuck was expected.
         var unproven = history.all(Finding.class)
                 .filter(finding -> finding.verdict() == Verdict.VOID && finding.reason() != Reason.STUCK)
-                .anyMatch(
-                        finding -> !allows(history, finding) || ceiling(finding).isPresent());
+                .anyMatch(finding ->
+                        !allows(history, finding) || ceiling(finding).isPresent() || mayEndWorse(history, finding));
         return coded && unproven ? Match.UNPROVEN : Match.MET;
     }
 
-    /** The BROKEN promises that this one does not name, and those beyond their ceiling. */
+    /** Whether a time ended worse than is accepted. An unjudged one without a measurement may have. */
+    private boolean mayEndWorse(History history, Finding finding) {
+        return history.began().format() >= FIRST_FORMAT_WITH_ENDINGS
+                && finding.limit().isPresent()
+                && WorstEnding.of(finding, history).compareTo(accepted(finding)) > 0;
+    }
+
+    private WorstEnding accepted(Finding finding) {
+        return mayBreak.stream()
+                .filter(name -> names(name, finding.id(), finding.promise()))
+                .map(name -> endings.getOrDefault(name, WorstEnding.LATE))
+                .max(Comparator.naturalOrder())
+                .orElse(WorstEnding.LATE);
+    }
+
+    /** Why a promise that may break is not accepted all the same, with the words that would accept it. */
+    public List<String> unacceptedEndings(History history) {
+        return history.all(Finding.class)
+                .filter(finding -> finding.verdict() == Verdict.BROKEN
+                        && metBy(Verdict.BROKEN)
+                        && allows(history, finding)
+                        && mayEndWorse(history, finding))
+                .map(finding -> WorstEnding.of(finding, history) == WorstEnding.NEVER
+                        ? "to accept no recovery, expect '" + finding.id() + " or never'"
+                        : "to accept an outage until the fault is removed, expect '" + finding.id() + " until healed'")
+                .toList();
+    }
+
+    /** The BROKEN promises that this one does not name, those beyond their ceiling, and those that ended worse than it accepts. */
     public List<String> brokenBesides(History history) {
         return history.all(Finding.class)
                 .filter(finding -> finding.verdict() == Verdict.BROKEN)
-                .filter(finding -> !allows(history, finding)
-                        || ceiling(finding)
-                                .filter(most -> beyond(most, finding))
-                                .isPresent())
+                .filter(finding ->
+                        !allows(history, finding) || mayEndWorse(history, finding) || beyondCeiling(history, finding))
                 .map(Finding::promise)
                 .toList();
     }
@@ -125,16 +187,40 @@ public record Expectation(
         return PromiseIds.covers(name, id) || text.contains(name);
     }
 
+    /** The time that the promise with that id must stay under. A ceiling that names the promise by its text is not found. */
+    public Optional<Duration> ceiling(String promiseId) {
+        return ceiling(promiseId, "");
+    }
+
+    /** The time that the promise must stay under, whether it is named by its id or by its text. */
+    public Optional<Duration> ceiling(Promise promise) {
+        return ceiling(promise.id(), promise.toString());
+    }
+
     private Optional<Duration> ceiling(Finding finding) {
+        return ceiling(finding.id(), finding.promise());
+    }
+
+    private Optional<Duration> ceiling(String id, String text) {
         return ceilings.entrySet().stream()
-                .filter(ceiling -> names(ceiling.getKey(), finding.id(), finding.promise()))
+                .filter(ceiling -> names(ceiling.getKey(), id, text))
                 .map(Map.Entry::getValue)
                 .min(Comparator.naturalOrder());
     }
 
-    /** What never ended is beyond any ceiling, however short the observation was. */
-    private static boolean beyond(Duration ceiling, Finding finding) {
-        return finding.measured().map(time -> time.compareTo(ceiling) > 0).orElse(true)
+    /** What never ended is beyond any ceiling, however short the observation was, unless that ending is accepted. */
+    private boolean beyondCeiling(History history, Finding finding) {
+        if (accepted(finding) == WorstEnding.NEVER && WorstEnding.of(finding, history) == WorstEnding.NEVER) {
+            return false;
+        }
+        return ceiling(finding)
+                .filter(most ->
+                        endless(finding) || finding.measured().orElseThrow().compareTo(most) > 0)
+                .isPresent();
+    }
+
+    private static boolean endless(Finding finding) {
+        return finding.measured().isEmpty()
                 || Set.of(Reason.NEVER_RECOVERED, Reason.NEVER_HAPPENED).contains(finding.reason());
     }
 
@@ -153,7 +239,9 @@ public record Expectation(
         var listed = Stream.concat(
                         mayBreak.stream()
                                 .map(name -> name
-                                        + (ceilings.containsKey(name) ? " under " + Words.of(ceilings.get(name)) : "")),
+                                        + (endings.get(name) == WorstEnding.UNTIL_HEALED ? " until healed" : "")
+                                        + (ceilings.containsKey(name) ? " under " + Words.of(ceilings.get(name)) : "")
+                                        + (endings.get(name) == WorstEnding.NEVER ? " or never" : "")),
                         voidReasons.stream().map(Reason::code))
                 .collect(Collectors.joining(", "));
         return word + (listed.isEmpty() ? "" : " (" + listed + ")") + (reason.isEmpty() ? "" : ": " + reason);
