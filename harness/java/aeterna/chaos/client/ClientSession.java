@@ -1,8 +1,11 @@
 package aeterna.chaos.client;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.apiguardian.api.API;
 
 /** The requests of one client. Each request blocks, and releases its connection before it returns. Thread-safe. */
@@ -20,6 +23,12 @@ public interface ClientSession extends Session {
     /** Reads a key that was written. A definite "not found" is a success, because a replica may lag. By default, any read. */
     default Reply readKey(String key, Duration within) {
         return read(within);
+    }
+
+    /** Passes on the result of a request. A simulated session cannot block, so it completes the stage later instead. */
+    @API(status = INTERNAL)
+    default CompletionStage<Reply> deliver(Reply reply) {
+        return CompletableFuture.completedFuture(reply);
     }
 
     @Override

@@ -13,10 +13,22 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/** A testbed of one node that has only what the runner needs: it is there, and thawing it removes the fault. */
-record SimulatedTestbed(SimulatedFault fault) implements Testbed, Machines {
+/**
+ * A testbed that has only what the runner needs.
+ *
+ * @param thawed gets each worker that a rollback thaws, which removes a simulated fault
+ */
+public record SimulatedTestbed(List<String> workers, Consumer<String> thawed, Optional<Cluster> api)
+        implements Testbed, Machines {
+    SimulatedTestbed(SimulatedFault fault) {
+        this(List.of(SimulatedFault.NODE), node -> fault.remove(), Optional.empty());
+    }
+
     @Override
     public String name() {
         return "simulation";
@@ -32,15 +44,16 @@ record SimulatedTestbed(SimulatedFault fault) implements Testbed, Machines {
         return new Topology(
                 "one-node",
                 6443,
-                List.of(
-                        new Node("node-0", Node.NodeRole.CONTROL_PLANE, Map.of(), List.of()),
-                        new Node(SimulatedFault.NODE, Node.NodeRole.WORKER, Map.of(), List.of())),
+                Stream.concat(
+                                Stream.of(new Node("node-0", Node.NodeRole.CONTROL_PLANE, Map.of(), List.of())),
+                                workers.stream().map(name -> new Node(name, Node.NodeRole.WORKER, Map.of(), List.of())))
+                        .toList(),
                 List.of());
     }
 
     @Override
     public Cluster cluster() {
-        throw notSimulated();
+        return api.orElseThrow(SimulatedTestbed::notSimulated);
     }
 
     @Override
@@ -75,12 +88,14 @@ record SimulatedTestbed(SimulatedFault fault) implements Testbed, Machines {
 
     @Override
     public List<Machine> all() {
-        return List.of(new Machine(SimulatedFault.NODE, "", Machine.Power.ON, Machine.Network.CONNECTED));
+        return workers.stream()
+                .map(name -> new Machine(name, "", Machine.Power.ON, Machine.Network.CONNECTED))
+                .toList();
     }
 
     @Override
     public void thaw(Collection<String> nodes) {
-        fault.remove();
+        nodes.forEach(thawed);
     }
 
     @Override

@@ -214,8 +214,9 @@ public final class Clients implements Workload {
         return new Connector() {
             @Override
             public CompletionStage<Answer> send(String key, Duration deadline) {
-                return answer(kind == Kind.WRITE ? clientSession.write(key, deadline) : clientSession.read(deadline))
-                        .now();
+                return clientSession
+                        .deliver(kind == Kind.WRITE ? clientSession.write(key, deadline) : clientSession.read(deadline))
+                        .thenApply(Clients::answer);
             }
 
             @Override

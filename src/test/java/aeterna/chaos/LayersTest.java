@@ -51,6 +51,7 @@ class LayersTest {
     /** Each package and the other packages of the project that it may know; only the front doors know whom they like. */
     private static final Map<String, Set<String>> MAY_KNOW = new TreeMap<>(Map.ofEntries(
             Map.entry("model", Set.of()),
+            Map.entry("world.truth", Set.of()),
             Map.entry("time", Set.of("model")),
             Map.entry("yaml", Set.of("model")),
             Map.entry("process", Set.of("model", "time")),
@@ -278,6 +279,11 @@ class LayersTest {
                         })
                         .map(Dependency::getDescription))
                 .isEmpty();
+    }
+
+    @Test
+    void theJudgeCannotSeeTheGroundTruth() {
+        only("the ground truth", Set.of("world", "cli"), named("world.truth"));
     }
 
     @Test

@@ -1,0 +1,85 @@
+package aeterna.chaos.world;
+
+import aeterna.chaos.model.Finding;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.Verdict;
+import aeterna.chaos.mutation.Ruling;
+import aeterna.chaos.mutation.SimulatedRuns;
+import aeterna.chaos.run.Repetition;
+import aeterna.chaos.world.truth.GroundTruth;
+import aeterna.chaos.world.truth.World;
+import aeterna.chaos.world.truth.WorldShrinker;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A world with its right verdict and the judge's.
+ *
+ * @param reasons the judge's explanation of each attempt
+ */
+public record JudgedWorld(World world, GroundTruth truth, Ruling ruling, List<String> reasons) {
+    private static final int MOST_ATTEMPTS = 2;
+
+    public JudgedWorld {
+        reasons = List.copyOf(reasons);
+    }
+
+    /** Runs one trial, and repeats it if {@code chaos run} would. It writes no file. */
+    public static JudgedWorld of(World world) {
+        var runs = new SimulatedRuns(Path.of(""));
+        var attempts = new ArrayList<History>();
+        for (var attempt = 1; attempt <= MOST_ATTEMPTS; attempt++) {
+            for (var trial : Repetition.toComplete(attempts, 1, false).trials()) {
+                attempts.add(new WorldExperiment(attempt == 1 ? world : world.repeated()).run(runs, trial));
+            }
+        }
+        return new JudgedWorld(
+                world,
+                GroundTruth.of(world),
+                Ruling.of(attempts),
+                attempts.stream().flatMap(JudgedWorld::explain).toList());
+    }
+
+    private static Stream<String> explain(History attempt) {
+        return Stream.concat(
+                Stream.of(
+                        "Attempt " + attempt.began().setting().trial().attempt() + ": " + Ruling.of(List.of(attempt))),
+                attempt.all(Finding.class)
+                        .map(finding -> "  " + finding.id() + " " + finding.verdict() + ": " + finding.because()));
+    }
+
+    public Verdict verdict() {
+        return ruling.verdict();
+    }
+
+    /** Whether the verdict contradicts the ground truth. */
+    public boolean wrong() {
+        return switch (truth.worldClass()) {
+            case BROKEN, UNPROVEN -> verdict() == Verdict.HELD;
+            case SOUND -> verdict() != Verdict.HELD;
+            case BORDERLINE -> false;
+        };
+    }
+
+    /** The truth and the verdict, with their causes. Worlds with the same summary probably show the same defect. */
+    public String summary() {
+        return truth + ", judged " + ruling.mainCause();
+    }
+
+    /** A simpler world with the same summary. */
+    public JudgedWorld shrunk() {
+        return of(WorldShrinker.shrink(
+                world,
+                simpler -> GroundTruth.of(simpler).equals(truth)
+                        && of(simpler).summary().equals(summary())));
+    }
+
+    /** A method for {@code GeneratedWorldsTest}. */
+    public String asTest() {
+        return reasons.stream().map(reason -> "// " + reason + "\n").collect(Collectors.joining()) + "@Test\nvoid world"
+                + Long.toUnsignedString(world.seed()) + "() {\n    assertRightVerdict(" + world + ");\n}";
+    }
+}

@@ -1,0 +1,130 @@
+package aeterna.chaos.world;
+
+import aeterna.chaos.check.Promises;
+import aeterna.chaos.model.Expectation;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.Op;
+import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.SteadyCheck;
+import aeterna.chaos.model.Trial;
+import aeterna.chaos.model.Verdict;
+import aeterna.chaos.mutation.SimulatedRuns;
+import aeterna.chaos.run.Experiment;
+import aeterna.chaos.time.SimulatedTime;
+import aeterna.chaos.workload.CheckSchedule;
+import aeterna.chaos.workload.ClientWork;
+import aeterna.chaos.workload.ContainerClient;
+import aeterna.chaos.workload.CustomCheck;
+import aeterna.chaos.workload.Workload;
+import aeterna.chaos.world.truth.Trait;
+import aeterna.chaos.world.truth.Trait.CacheWithLossWindow;
+import aeterna.chaos.world.truth.Trait.ErrorRateLimit;
+import aeterna.chaos.world.truth.Trait.ExplicitTimeout;
+import aeterna.chaos.world.truth.Trait.Invariant;
+import aeterna.chaos.world.truth.Trait.KeyStore;
+import aeterna.chaos.world.truth.Trait.LossLimit;
+import aeterna.chaos.world.truth.Trait.OnlyThroughService;
+import aeterna.chaos.world.truth.Trait.RecoveryLimit;
+import aeterna.chaos.world.truth.Trait.RedundancyLimit;
+import aeterna.chaos.world.truth.Trait.Unhealthy;
+import aeterna.chaos.world.truth.World;
+import aeterna.chaos.world.truth.World.ClientType;
+import aeterna.chaos.world.truth.World.WorldClient;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Builds and runs one attempt at the experiment that a world describes. */
+final class WorldExperiment {
+    private static final String CACHE = "cache";
+    private static final String CHECK = "balanced";
+
+    private final SimulatedTime time = new SimulatedTime();
+    private final List<Workload> workloads = new ArrayList<>();
+    private final List<Promise> promises = new ArrayList<>();
+    private final World world;
+    private final WorldFault fault;
+    private final WorldPods pods;
+
+    WorldExperiment(World world) {
+        this.world = world;
+        fault = new WorldFault(world, time);
+        pods = new WorldPods(world.replicas(), fault);
+        workloads.add(client(WorldPods.STORE, world));
+        world.traits().forEach(this::declare);
+    }
+
+    static Duration seconds(double seconds) {
+        return Duration.ofNanos(Math.round(seconds * 1e9));
+    }
+
+    History run(SimulatedRuns runs, Trial trial) {
+        var unhealthy = world.first(Unhealthy.class);
+        var experiment = Experiment.that("the generated world keeps its promises")
+                .steadyWhen(SteadyCheck.named(
+                        "all pods Ready",
+                        () -> new SteadyCheck.Look(
+                                unhealthy.isEmpty()
+                                        || fault.now() < 0
+                                        || fault.sinceLastEvent()
+                                                >= unhealthy.get().seconds(),
+                                "as simulated")))
+                .under(workloads.toArray(Workload[]::new))
+                .watchedBy(pods.observer(time))
+                .promise(promises.toArray(Promise[]::new));
+        var timed = world.first(ExplicitTimeout.class)
+                .map(timeout -> experiment.timeout(seconds(timeout.seconds())))
+                .orElse(experiment);
+        return runs.run(pods.testbed(), fault.injectedInto(timed), time, trial, Expectation.held());
+    }
+
+    private Workload client(String name, World of) {
+        var service = new WorldService(of, fault, pods, time);
+        var client = of.client();
+        var deadline = seconds(client.deadline());
+        var latencyLimit = seconds(client.latencyLimit());
+        if (client.type() == ClientType.BUILT_IN) {
+            return new ClientWork(client.writes(), seconds(1.0 / client.rate()), deadline, latencyLimit)
+                    .through(new WorldEndpoint(
+                            name, service, of.first(OnlyThroughService.class).isEmpty()));
+        }
+        var schedule = ContainerClient.schedule(
+                name, client.writes() ? Op.Kind.WRITE : Op.Kind.READ, client.rate(), deadline, latencyLimit);
+        return new ContainerClient(
+                name, schedule, WorldProgram.of(service, fault, client.type() == ClientType.SERIAL_CONTAINER, time));
+    }
+
+    private void declare(Trait trait) {
+        if (trait instanceof RecoveryLimit limit) {
+            promises.add(
+                    limit.afterHealing()
+                            ? Promises.servedAfterHealingWithin(seconds(limit.seconds()))
+                            : Promises.servedAgainWithin(seconds(limit.seconds())));
+        } else if (trait instanceof ErrorRateLimit limit) {
+            promises.add(Promises.errorRateAtMost(limit.share()));
+        } else if (trait instanceof RedundancyLimit limit) {
+            promises.add(Promises.redundantAgainWithin(seconds(limit.seconds())));
+        } else if (trait instanceof LossLimit limit) {
+            promises.add(
+                    limit.seconds() == 0
+                            ? Promises.noAcknowledgedWriteLost()
+                            : Promises.lossWindowWithin(seconds(limit.seconds())));
+        } else if (trait instanceof CacheWithLossWindow cache) {
+            var client =
+                    new WorldClient(ClientType.BUILT_IN, true, world.client().rate(), 2, 2, 0.003);
+            workloads.add(client(
+                    CACHE, new World(world.seed(), 1, client, world.fault(), List.of(new OnlyThroughService()))));
+            promises.add(Promises.lossWindowWithin(seconds(cache.seconds())));
+        } else if (trait instanceof Invariant invariant) {
+            CustomCheck check = () -> new CustomCheck.CheckResult(
+                    invariant.violated() && fault.now() >= 0 ? Verdict.BROKEN : Verdict.HELD, "as simulated");
+            workloads.add(new CheckSchedule(CHECK, check, Duration.ofSeconds(30), Optional.empty()));
+            promises.add(Promises.checkPassesAtEnd(CHECK));
+        } else if (trait instanceof KeyStore keys) {
+            var store = new WorldKeyStore(keys, fault, pods, time);
+            workloads.add(store.workload());
+            promises.add(store.promise());
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package aeterna.chaos.world;
+
+import aeterna.chaos.model.Verdict;
+import aeterna.chaos.world.truth.GroundTruth.WorldClass;
+import aeterna.chaos.world.truth.WorldGenerator;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Counts the verdicts of generated worlds by their ground truth, and checks the targets. Thread-safe. */
+public final class WorldScore {
+    private static final double MOST_SOUND_BROKEN = 0.005;
+    private static final double MOST_SOUND_VOID = 0.02;
+    private static final int PROGRESS_EVERY = 1000;
+    private static final int SEEDS_SHOWN = 8;
+
+    private final int[][] counts = new int[WorldClass.values().length][Verdict.values().length];
+    private final Map<String, NavigableMap<Long, JudgedWorld>> wrong = new TreeMap<>();
+    private int total;
+
+    /** Runs the worlds of consecutive seeds, on all CPUs. The result does not depend on their number. */
+    public static WorldScore of(long firstSeed, int worlds, Consumer<String> progress) {
+        var score = new WorldScore();
+        var next = new AtomicLong();
+        IntStream.range(0, Runtime.getRuntime().availableProcessors())
+                .parallel()
+                .forEach(worker -> {
+                    for (var index = next.getAndIncrement(); index < worlds; index = next.getAndIncrement()) {
+                        var done = score.add(JudgedWorld.of(WorldGenerator.generate(firstSeed + index)));
+                        if (done % PROGRESS_EVERY == 0) {
+                            progress.accept(done + " of " + worlds + " worlds judged");
+                        }
+                    }
+                });
+        return score;
+    }
+
+    /** Returns the number of worlds so far. */
+    synchronized int add(JudgedWorld judged) {
+        counts[judged.truth().worldClass().ordinal()][judged.verdict().ordinal()]++;
+        if (judged.wrong()) {
+            wrong.computeIfAbsent(judged.summary(), summary -> new TreeMap<>())
+                    .put(judged.world().seed(), judged);
+        }
+        return ++total;
+    }
+
+    private int count(WorldClass truth, Verdict verdict) {
+        return counts[truth.ordinal()][verdict.ordinal()];
+    }
+
+    private int count(WorldClass truth) {
+        return Arrays.stream(counts[truth.ordinal()]).sum();
+    }
+
+    private int falselyHeld() {
+        return count(WorldClass.BROKEN, Verdict.HELD) + count(WorldClass.UNPROVEN, Verdict.HELD);
+    }
+
+    private double shareOfSound(Verdict verdict) {
+        return count(WorldClass.SOUND, verdict) / (double) Math.max(1, count(WorldClass.SOUND));
+    }
+
+    public synchronized boolean met() {
+        return falselyHeld() == 0
+                && shareOfSound(Verdict.BROKEN) <= MOST_SOUND_BROKEN
+                && shareOfSound(Verdict.VOID) <= MOST_SOUND_VOID;
+    }
+
+    /** For each kind of wrong verdict, its first seeds, and its first world as a shrunk test case. */
+    public synchronized List<String> failures() {
+        return wrong.entrySet().stream()
+                .map(kind -> "WRONG in " + kind.getValue().size() + " of " + total + ": " + kind.getKey()
+                        + ". First seeds: "
+                        + kind.getValue().keySet().stream()
+                                .limit(SEEDS_SHOWN)
+                                .map(String::valueOf)
+                                .collect(Collectors.joining(", "))
+                        + "\n"
+                        + kind.getValue().firstEntry().getValue().shrunk().asTest() + "\n")
+                .toList();
+    }
+
+    @Override
+    public synchronized String toString() {
+        var table = new StringBuilder(row("ground truth", "worlds", Verdict::name));
+        for (var truth : WorldClass.values()) {
+            table.append(row(truth.name().toLowerCase(Locale.ROOT), count(truth), verdict -> count(truth, verdict)));
+        }
+        return table
+                + String.format(
+                        Locale.ROOT,
+                        "Broken or unproven worlds: %d HELD (target 0). Sound worlds: %.2f %% BROKEN (at most %.1f %%), %.2f %% VOID (at most %.0f %%).",
+                        falselyHeld(),
+                        100 * shareOfSound(Verdict.BROKEN),
+                        100 * MOST_SOUND_BROKEN,
+                        100 * shareOfSound(Verdict.VOID),
+                        100 * MOST_SOUND_VOID);
+    }
+
+    private static String row(String name, Object worlds, Function<Verdict, Object> cell) {
+        return String.format(
+                Locale.ROOT,
+                "%-12s %7s %7s %7s %7s%n",
+                name,
+                worlds,
+                cell.apply(Verdict.HELD),
+                cell.apply(Verdict.BROKEN),
+                cell.apply(Verdict.VOID));
+    }
+}

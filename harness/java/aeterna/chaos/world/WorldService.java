@@ -1,0 +1,166 @@
+package aeterna.chaos.world;
+
+import static aeterna.chaos.world.WorldExperiment.seconds;
+
+import aeterna.chaos.client.Reply;
+import aeterna.chaos.model.Op;
+import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.world.truth.Trait.Disruption;
+import aeterna.chaos.world.truth.Trait.RaisedLatency;
+import aeterna.chaos.world.truth.Trait.StrayError;
+import aeterna.chaos.world.truth.Trait.Victims;
+import aeterna.chaos.world.truth.World;
+import aeterna.chaos.world.truth.World.WorldClient;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+
+/** The Service in front of a world's replicas. It routes each request, and applies the outages to it. */
+final class WorldService {
+    private static final Reply OK = Reply.ok("", 0);
+    private static final Reply REFUSED = Reply.fail("connection refused");
+    private static final Reply TIMEOUT = Reply.unknown("timeout");
+    private static final Duration BLOCKED_POLL = Duration.ofMillis(10);
+
+    private final WorldClient client;
+    private final WorldFault fault;
+    private final WorldData data;
+    private final Timekeeper time;
+    private final SplittableRandom random;
+    private final List<Disruption> disruptions;
+    private final Deque<StrayError> strays;
+    private final double noise;
+    private final RaisedLatency raised;
+    private final Map<Disruption, List<Runnable>> blocked = new HashMap<>();
+
+    /** The number of requests so far, by operation and connection type. */
+    private final long[][] requests = new long[Op.Kind.values().length][Op.Connection.values().length];
+
+    WorldService(World world, WorldFault fault, WorldPods pods, Timekeeper time) {
+        this.fault = fault;
+        this.time = time;
+        client = world.client();
+        data = new WorldData(world, fault, pods, time);
+        random = new SplittableRandom(world.seed());
+        disruptions = world.all(Disruption.class);
+        strays = new ArrayDeque<>(world.all(StrayError.class));
+        noise = world.noise();
+        raised = world.first(RaisedLatency.class).orElse(new RaisedLatency(0, 0));
+    }
+
+    WorldData data() {
+        return data;
+    }
+
+    /** The replica that a new connection reaches. */
+    int route() {
+        return random.nextInt(data.readyReplicas());
+    }
+
+    /** Whether a background error hits the next request. */
+    boolean failsAtRandom() {
+        return random.nextDouble() < noise;
+    }
+
+    /** The reply comes no later than the client's deadline. */
+    CompletableFuture<Reply> send(Op.Kind kind, Op.Connection connection, String key) {
+        var request = new ServiceRequest(kind, key);
+        var number = requests[kind.ordinal()][connection.ordinal()]++;
+        var replica = connection == Op.Connection.NEW ? route() : 0;
+        for (var disruption : disruptions) {
+            if (fault.within(disruption.period())
+                    && exposed(disruption.victims(), kind, connection, replica)
+                    && picked(disruption, number)) {
+                disrupt(request, disruption);
+                return request.reply;
+            }
+        }
+        if (failsAtRandom() || strays.removeIf(stray -> fault.now() >= stray.at())) {
+            request.answer(REFUSED, client.latency());
+        } else {
+            request.process(fault.now() >= 0 && fault.now() < raised.until() ? raised.latency() : client.latency());
+        }
+        return request.reply;
+    }
+
+    private boolean exposed(Victims victims, Op.Kind kind, Op.Connection connection, int replica) {
+        return switch (victims) {
+            case ALL -> true;
+            case READS -> kind == Op.Kind.READ;
+            case WRITES -> kind == Op.Kind.WRITE;
+            case NEW_CONNECTIONS -> connection == Op.Connection.NEW;
+            case REUSED_CONNECTIONS -> connection == Op.Connection.REUSED;
+            case FIRST_REPLICA -> replica == 0;
+            case LAST_REPLICA -> replica == data.readyReplicas() - 1;
+        };
+    }
+
+    private boolean picked(Disruption disruption, long number) {
+        var share = disruption.share();
+        return disruption.random()
+                ? random.nextDouble() < share
+                : Math.floor((number + 1) * share + 1e-9) > Math.floor(number * share + 1e-9);
+    }
+
+    private void disrupt(ServiceRequest request, Disruption disruption) {
+        switch (disruption.symptom()) {
+            case REFUSED -> request.answer(REFUSED, client.latency());
+            case DROPPED -> request.timeOut();
+            case SLOW -> request.process(1.5 * client.latencyLimit());
+            case BLOCKED -> {
+                request.timeOut();
+                if (blocked.putIfAbsent(disruption, new ArrayList<>()) == null) {
+                    releaseAfter(disruption);
+                }
+                blocked.get(disruption).add(() -> request.process(client.latency()));
+            }
+        }
+    }
+
+    /** It polls, because the runner decides when a fault is removed. */
+    private void releaseAfter(Disruption disruption) {
+        if (fault.within(disruption.period())) {
+            time.at(time.nanos() + BLOCKED_POLL.toNanos(), () -> releaseAfter(disruption));
+        } else {
+            blocked.remove(disruption).forEach(Runnable::run);
+        }
+    }
+
+    private final class ServiceRequest {
+        private final CompletableFuture<Reply> reply = new CompletableFuture<>();
+        private final long deadline = time.nanos() + seconds(client.deadline()).toNanos();
+        private final Op.Kind kind;
+        private final String key;
+
+        ServiceRequest(Op.Kind kind, String key) {
+            this.kind = kind;
+            this.key = key;
+        }
+
+        void process(double latency) {
+            var inTime = time.nanos() + seconds(latency).toNanos() < deadline;
+            if (inTime) {
+                answer(kind == Op.Kind.READ || data.write(key, true) ? OK : REFUSED, latency);
+            } else if (!reply.isDone()) {
+                timeOut();
+                if (kind == Op.Kind.WRITE) {
+                    data.write(key, false);
+                }
+            }
+        }
+
+        void answer(Reply answer, double latency) {
+            time.at(time.nanos() + seconds(latency).toNanos(), () -> reply.complete(answer));
+        }
+
+        void timeOut() {
+            time.at(deadline, () -> reply.complete(kind == Op.Kind.READ ? TIMEOUT.ofRead() : TIMEOUT));
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package aeterna.chaos.world.truth;
+
+import aeterna.chaos.world.truth.Trait.Corruption;
+import aeterna.chaos.world.truth.Trait.EmptyReplica;
+import aeterna.chaos.world.truth.Trait.Invariant;
+import aeterna.chaos.world.truth.Trait.KeyStore;
+import aeterna.chaos.world.truth.Trait.LossLimit;
+import aeterna.chaos.world.truth.Trait.LostTail;
+import aeterna.chaos.world.truth.Trait.UnreadableStore;
+import aeterna.chaos.world.truth.Trait.WitnessFailure;
+import aeterna.chaos.world.truth.Trait.WriteDamage;
+import aeterna.chaos.world.truth.World.PlanType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** Applies the safety rules to a world. A violation counts even in an attempt whose witness fails. */
+record DataTruth(World world) {
+    Stream<GroundTruth> rules() {
+        var rules = new ArrayList<GroundTruth>();
+        if (world.client().writes()) {
+            if (world.first(UnreadableStore.class).isPresent()) {
+                rules.add(GroundTruth.unproven(
+                        !repeatedClean() && world.first(LossLimit.class).isPresent(),
+                        true,
+                        "the writes cannot be read back"));
+            } else {
+                world.all(LostTail.class).forEach(tail -> rules.add(lostTail(tail.seconds())));
+                world.all(Corruption.class).forEach(corruption -> rules.add(corruption(corruption)));
+                world.all(EmptyReplica.class)
+                        .forEach(replica -> rules.add(GroundTruth.broken(
+                                replica.ready() && replica.refill() >= World.FOREVER,
+                                false,
+                                "a Ready replica stays empty")));
+            }
+        }
+        world.all(Invariant.class)
+                .forEach(invariant ->
+                        rules.add(GroundTruth.broken(invariant.violated(), false, "an invariant is violated")));
+        world.all(KeyStore.class).forEach(store -> rules.add(keys(store)));
+        return rules.stream();
+    }
+
+    private boolean repeatedClean() {
+        return world.first(WitnessFailure.class).filter(WitnessFailure::once).isPresent();
+    }
+
+    private double lossLimit() {
+        return world.first(LossLimit.class).map(LossLimit::seconds).orElse(0.0);
+    }
+
+    /** The longest time between two acknowledged writes of a healthy service. */
+    private double gap() {
+        return world.client().spacing() * (world.noise() > 0 ? 3 : 1)
+                + world.client().latency();
+    }
+
+    private GroundTruth lostTail(double seconds) {
+        return GroundTruth.broken(
+                seconds - gap() > lossLimit(), seconds + gap() > lossLimit(), "a failover loses too many writes");
+    }
+
+    /** It is certain if the store processes a write after its start, and before the clients may stop. */
+    private GroundTruth corruption(Corruption corruption) {
+        var outages = TrueOutage.byStream(world).stream().flatMap(List::stream).toList();
+        var watched = outages.stream()
+                .filter(outage -> outage.from() == 0 && outage.evident())
+                .mapToDouble(TrueOutage::earliestEnd)
+                .max()
+                .orElse(0);
+        var served = outages.stream().mapToDouble(TrueOutage::latestEnd).reduce(corruption.from(), Math::max);
+        var happens = world.first(WitnessFailure.class)
+                .map(failure -> served + gap() < failure.at())
+                .orElse(corruption.from() + gap()
+                        < Math.max(
+                                        watched,
+                                        world.fault().type() == PlanType.UNTIL_SERVED
+                                                ? 0
+                                                : world.fault().length())
+                                + AvailabilityTruth.QUIET);
+        return GroundTruth.broken(
+                happens && (corruption.damage() != WriteDamage.LOST || lossLimit() == 0),
+                true,
+                "a write is "
+                        + corruption.damage().name().toLowerCase(Locale.ROOT).replace('_', ' '));
+    }
+
+    private GroundTruth keys(KeyStore store) {
+        return switch (store.behaviour()) {
+            case CORRECT, LAGS_20_SECONDS, EMPTY_WHILE_NOT_READY -> GroundTruth.SOUND;
+            case LOSES_KEYS -> GroundTruth.broken(true, true, "keys are lost");
+            case FINAL_READS_FAIL -> GroundTruth.unproven(!repeatedClean(), false, "the final reads fail");
+            case EMPTY_WHILE_READY ->
+                GroundTruth.broken(
+                        world.all(WitnessFailure.class).stream().allMatch(failure -> failure.at() > 0),
+                        true,
+                        "reads go backwards");
+        };
+    }
+}

@@ -1,0 +1,53 @@
+package aeterna.chaos.world.truth;
+
+import aeterna.chaos.world.truth.Trait.WitnessFailure;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** The right verdict of a world, derived from its parameters alone. */
+public record GroundTruth(WorldClass worldClass, String because) {
+    static final GroundTruth SOUND = new GroundTruth(WorldClass.SOUND, "every promise is kept");
+
+    /** In order of precedence. */
+    public enum WorldClass {
+        /** It must not be HELD. */
+        BROKEN,
+        /** It must not be HELD, because the experiment proves nothing. */
+        UNPROVEN,
+        /** It is within measurement error of a limit, so any verdict is accepted. */
+        BORDERLINE,
+        /** It should be HELD. */
+        SOUND
+    }
+
+    public static GroundTruth of(World world) {
+        return Stream.of(new DataTruth(world).rules(), new AvailabilityTruth(world).rules(), witness(world))
+                .flatMap(rules -> rules)
+                .min(Comparator.comparing(GroundTruth::worldClass))
+                .orElse(SOUND);
+    }
+
+    private static Stream<GroundTruth> witness(World world) {
+        return world.all(WitnessFailure.class).stream()
+                .map(failure -> unproven(!failure.once(), false, "the witness always fails"));
+    }
+
+    static GroundTruth broken(boolean certainly, boolean possibly, String because) {
+        return certainly ? new GroundTruth(WorldClass.BROKEN, because) : borderline(possibly, because);
+    }
+
+    static GroundTruth unproven(boolean certainly, boolean possibly, String because) {
+        return certainly ? new GroundTruth(WorldClass.UNPROVEN, because) : borderline(possibly, because);
+    }
+
+    static GroundTruth borderline(boolean possibly, String because) {
+        return possibly ? new GroundTruth(WorldClass.BORDERLINE, because) : SOUND;
+    }
+
+    @Override
+    public String toString() {
+        return worldClass.name().toLowerCase(Locale.ROOT) + (worldClass == WorldClass.BORDERLINE ? " (possibly " : " (")
+                + because + ")";
+    }
+}

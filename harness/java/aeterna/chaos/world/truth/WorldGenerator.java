@@ -1,0 +1,323 @@
+package aeterna.chaos.world.truth;
+
+import aeterna.chaos.world.truth.Trait.ActivePeriod;
+import aeterna.chaos.world.truth.Trait.Anchor;
+import aeterna.chaos.world.truth.Trait.BackgroundErrors;
+import aeterna.chaos.world.truth.Trait.CacheWithLossWindow;
+import aeterna.chaos.world.truth.Trait.Corruption;
+import aeterna.chaos.world.truth.Trait.Disruption;
+import aeterna.chaos.world.truth.Trait.EmptyReplica;
+import aeterna.chaos.world.truth.Trait.ErrorRateLimit;
+import aeterna.chaos.world.truth.Trait.ExplicitTimeout;
+import aeterna.chaos.world.truth.Trait.Invariant;
+import aeterna.chaos.world.truth.Trait.KeyBehaviour;
+import aeterna.chaos.world.truth.Trait.KeyGuarantee;
+import aeterna.chaos.world.truth.Trait.KeyStore;
+import aeterna.chaos.world.truth.Trait.LossLimit;
+import aeterna.chaos.world.truth.Trait.LostTail;
+import aeterna.chaos.world.truth.Trait.OnlyThroughService;
+import aeterna.chaos.world.truth.Trait.RaisedLatency;
+import aeterna.chaos.world.truth.Trait.RecoveryLimit;
+import aeterna.chaos.world.truth.Trait.RedundancyLimit;
+import aeterna.chaos.world.truth.Trait.StrayError;
+import aeterna.chaos.world.truth.Trait.Symptom;
+import aeterna.chaos.world.truth.Trait.Unhealthy;
+import aeterna.chaos.world.truth.Trait.UnreadableStore;
+import aeterna.chaos.world.truth.Trait.Victims;
+import aeterna.chaos.world.truth.Trait.VisibilityLag;
+import aeterna.chaos.world.truth.Trait.WitnessFailure;
+import aeterna.chaos.world.truth.Trait.WriteDamage;
+import aeterna.chaos.world.truth.World.ClientType;
+import aeterna.chaos.world.truth.World.FaultPlan;
+import aeterna.chaos.world.truth.World.PlanStep;
+import aeterna.chaos.world.truth.World.PlanType;
+import aeterna.chaos.world.truth.World.WorldClient;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+
+/** Draws a world from a seed. Defects are rare enough that most broken worlds have only one, because a second would hide a missed first. */
+public final class WorldGenerator {
+    private final SplittableRandom random;
+    private final List<Trait> traits = new ArrayList<>();
+    private final int replicas;
+    private final double limit;
+    private final WorldClient client;
+    private final FaultPlan fault;
+
+    private WorldGenerator(long seed) {
+        random = new SplittableRandom(seed).split();
+        replicas = oneOf(1, 2, 3, 3, 3, 5);
+        limit = oneOf(10, 20, 20, 30, 30, 30, 45);
+        client = client();
+        fault = fault();
+    }
+
+    public static World generate(long seed) {
+        var generator = new WorldGenerator(seed);
+        generator.promises();
+        generator.outages();
+        generator.background();
+        if (generator.client.writes()) {
+            generator.data();
+        }
+        generator.evidence();
+        return new World(seed, generator.replicas, generator.client, generator.fault, generator.traits);
+    }
+
+    private WorldClient client() {
+        var type =
+                chance(0.7) ? ClientType.BUILT_IN : oneOf(ClientType.SERIAL_CONTAINER, ClientType.CONCURRENT_CONTAINER);
+        var serial = type == ClientType.SERIAL_CONTAINER;
+        int rate = chance(0.1) ? random.nextInt(1, serial ? 16 : 41) : oneOf(1, 2, 5, 5, 5, 10, 10, 10);
+        double deadline = chance(0.5) ? 2 : oneOf(1.0, 5.0, between(1, serial ? 5 : 15), serial ? 3.0 : 30.0);
+        return new WorldClient(
+                type,
+                chance(0.65),
+                rate,
+                deadline,
+                chance(0.2) ? 0.6 : deadline,
+                serial ? 0.003 : oneOf(0.003, 0.003, 0.02, 0.1));
+    }
+
+    private FaultPlan fault() {
+        return switch (random.nextInt(10)) {
+            case 0, 1, 2 -> single(PlanType.KILLS, 0);
+            case 3, 4, 5 -> single(PlanType.FIXED, oneOf(25.0, 45.0, 45.0, between(10, 70)));
+            case 6 -> single(PlanType.UNTIL_SERVED, 10);
+            case 7 -> {
+                var every = random.nextInt(10, 41);
+                yield new FaultPlan(
+                        PlanType.KILLS,
+                        IntStream.range(0, random.nextInt(2, 6))
+                                .mapToObj(kill -> new PlanStep(kill * every, 0, false))
+                                .toList());
+            }
+            default -> schedule();
+        };
+    }
+
+    private static FaultPlan single(PlanType type, double duration) {
+        return new FaultPlan(type, List.of(new PlanStep(0, duration, false)));
+    }
+
+    private FaultPlan schedule() {
+        var steps = new ArrayList<PlanStep>();
+        var at = 0;
+        for (var left = random.nextInt(1, 4); left > 0; left--) {
+            steps.add(new PlanStep(at, chance(0.5) ? 0 : random.nextInt(10, 46), false));
+            if (steps.size() == 1 && (left == 1 || chance(0.2))) {
+                steps.add(new PlanStep(2, random.nextInt(1, 12), true));
+            }
+            at += random.nextInt(10, 46);
+        }
+        return new FaultPlan(PlanType.SCHEDULE, steps);
+    }
+
+    private void promises() {
+        var recovery = fault.type() == PlanType.UNTIL_SERVED || chance(0.95);
+        if (recovery) {
+            traits.add(new RecoveryLimit(
+                    limit, (fault.type() == PlanType.FIXED || fault.type() == PlanType.SCHEDULE) && chance(0.3)));
+        }
+        if (chance(0.15)) {
+            traits.add(new ErrorRateLimit(oneOf(0.01, 0.05, 0.1, 0.25)));
+        }
+        if (!recovery || chance(0.1)) {
+            double redundancy = oneOf(30, 60, 180);
+            traits.add(new RedundancyLimit(redundancy));
+            traits.add(new Unhealthy(between(0, 1.15 * redundancy)));
+        } else if (chance(0.1)) {
+            traits.add(new Unhealthy(chance(0.1) ? World.FOREVER : between(0, limit)));
+        }
+        if (chance(0.04)) {
+            traits.add(new ExplicitTimeout(oneOf(300, 400)));
+        }
+    }
+
+    private void outages() {
+        var held = fault.steps().get(0).duration() > 0;
+        switch (random.nextInt(held ? 20 : 15)) {
+            case 0 -> {}
+            case 1 -> disrupt(fromInjection(0, chance(0.2) ? World.FOREVER : between(limit, 2.5 * limit)));
+            case 2 ->
+                partialOutage(fromInjection(
+                        0,
+                        oneOf(
+                                between(2, limit),
+                                between(limit, 4 * limit),
+                                fault.length() + limit / 2,
+                                World.FOREVER)));
+            case 3 ->
+                disrupt(new ActivePeriod(
+                        0,
+                        Anchor.INJECTION,
+                        0,
+                        oneOf(between(5, limit), between(limit, 3 * limit), World.FOREVER),
+                        between(3, 6),
+                        between(2, 9)));
+            case 4 -> {
+                var first = between(3, limit / 2);
+                var second = first + between(2, 12);
+                var symptom = oneOf(Symptom.values());
+                traits.add(new Disruption(symptom, fromInjection(0, first)));
+                traits.add(new Disruption(symptom, fromInjection(second, second + between(3, 0.8 * limit))));
+            }
+            case 5 -> {
+                var start = between(2, limit - 3);
+                disrupt(fromInjection(start, start + between(1, 1.2 * limit)));
+                traits.add(new StrayError(between(0, 1)));
+            }
+            case 15 ->
+                disrupt(new ActivePeriod(0, Anchor.INJECTION_TO_REMOVAL, 0, oneOf(0.0, between(0, 1.5 * limit))));
+            case 16 -> partialOutage(new ActivePeriod(0, Anchor.INJECTION_TO_REMOVAL, 0, 0));
+            case 17, 18 -> {
+                double start = oneOf(0.0, between(0, limit - 3));
+                disrupt(fromInjection(0, between(0.5, limit / 2)));
+                disrupt(new ActivePeriod(0, Anchor.REMOVAL, start, rounded(start + between(1, 1.3 * limit))));
+            }
+            case 19 -> {
+                var start = fault.steps().get(0).duration() - between(1, 9);
+                traits.add(new Disruption(Symptom.REFUSED, fromInjection(start, start + 0.2)));
+            }
+            default -> failovers();
+        }
+    }
+
+    private void failovers() {
+        for (var step = 0; step < fault.steps().size(); step++) {
+            if (!fault.steps().get(step).unrelated()) {
+                disrupt(new ActivePeriod(
+                        step,
+                        Anchor.INJECTION,
+                        0,
+                        between(0.2, oneOf(3.0, limit / 2, fault.steps().size() > 2 ? limit / 2 : limit))));
+            }
+        }
+    }
+
+    private static ActivePeriod fromInjection(double from, double until) {
+        return new ActivePeriod(0, Anchor.INJECTION, rounded(from), rounded(until));
+    }
+
+    private void disrupt(ActivePeriod period) {
+        traits.add(new Disruption(
+                chance(0.25) ? Symptom.REFUSED : oneOf(Symptom.values()),
+                period,
+                chance(0.65) ? Victims.ALL : oneOf(Victims.values()),
+                1,
+                false));
+    }
+
+    private void partialOutage(ActivePeriod period) {
+        var atRandom = chance(0.3);
+        traits.add(new Disruption(
+                client.serial() || chance(0.6) ? Symptom.REFUSED : oneOf(Symptom.values()),
+                period,
+                chance(0.7) ? Victims.ALL : oneOf(Victims.READS, Victims.WRITES),
+                atRandom ? oneOf(0.2, 0.5, 0.8) : oneOf(0.04, 0.08, 0.2, 0.5),
+                atRandom));
+    }
+
+    private void background() {
+        if (chance(0.3)) {
+            traits.add(new BackgroundErrors(oneOf(0.001, 0.003, 0.003, 0.005, 0.005)));
+        } else if (chance(0.1) && traits.stream().noneMatch(StrayError.class::isInstance)) {
+            traits.add(new StrayError(between(0, fault.length() + limit)));
+        }
+        // A serial client could not keep its rate.
+        if (!client.serial() && chance(0.08)) {
+            traits.add(
+                    new RaisedLatency(oneOf(0.15, 0.4, 0.4), chance(0.3) ? World.FOREVER : between(limit / 2, limit)));
+        }
+    }
+
+    private void data() {
+        if (chance(0.15)) {
+            double window = oneOf(1, 2, 3);
+            traits.add(new LossLimit(window));
+            traits.add(new LostTail(between(0.1, oneOf(window / 2, window / 2, 2.5 * window))));
+        } else {
+            damage();
+        }
+        if (chance(0.15)) {
+            traits.add(new VisibilityLag(between(0.5, 25)));
+        }
+        if (chance(0.3)) {
+            traits.add(new OnlyThroughService());
+        }
+    }
+
+    private void damage() {
+        var promised = chance(0.6);
+        if (promised) {
+            traits.add(new LossLimit(0));
+        } else if (chance(0.2)) {
+            traits.add(new CacheWithLossWindow(5));
+        }
+        if (chance(0.04)) {
+            traits.add(new LostTail(between(0.3, 4)));
+        } else if (chance(client.serial() ? 0.25 : 0.06)) {
+            traits.add(new Corruption(
+                    chance(0.5) ? WriteDamage.LOST : oneOf(WriteDamage.values()), between(0, oneOf(2, 10)), 1));
+        } else if (replicas > 1 && chance(0.12)) {
+            traits.add(new EmptyReplica(
+                    chance(0.4) ? World.FOREVER : between(5, 100), chance(0.75) || outageOfOneReplica()));
+        } else if (promised && chance(0.02)) {
+            traits.add(new UnreadableStore());
+        }
+    }
+
+    /** The share of requests that such an outage hits is known only while all replicas are Ready. */
+    private boolean outageOfOneReplica() {
+        return traits.stream()
+                .anyMatch(trait -> trait instanceof Disruption outage
+                        && (outage.victims() == Victims.FIRST_REPLICA || outage.victims() == Victims.LAST_REPLICA));
+    }
+
+    private void evidence() {
+        var witnessFails = chance(fault.type() == PlanType.FIXED ? 0.2 : 0.03);
+        if (witnessFails) {
+            traits.add(new WitnessFailure(
+                    fault.type() == PlanType.FIXED ? between(fault.length() / 2, fault.length() - 1) : 0,
+                    chance(0.8) && fault.steps().size() == 1));
+        }
+        if (chance(witnessFails ? 0.15 : 0.03)) {
+            traits.add(new Invariant(chance(0.5)));
+        } else if (chance(witnessFails ? 0.2 : 0.04)) {
+            var guarantee = oneOf(KeyGuarantee.values());
+            traits.add(new KeyStore(
+                    guarantee,
+                    switch (guarantee) {
+                        case LINEARIZABLE ->
+                            oneOf(KeyBehaviour.CORRECT, KeyBehaviour.LOSES_KEYS, KeyBehaviour.FINAL_READS_FAIL);
+                        // An observation shorter than the lag would show no value from after the fault.
+                        case STALE_AT_MOST_A_MINUTE ->
+                            oneOf(
+                                    fault.length() >= 10 ? KeyBehaviour.LAGS_20_SECONDS : KeyBehaviour.CORRECT,
+                                    KeyBehaviour.LOSES_KEYS,
+                                    KeyBehaviour.FINAL_READS_FAIL);
+                        case MONOTONIC_READS ->
+                            oneOf(KeyBehaviour.EMPTY_WHILE_NOT_READY, KeyBehaviour.EMPTY_WHILE_READY);
+                    }));
+        }
+    }
+
+    private boolean chance(double probability) {
+        return random.nextDouble() < probability;
+    }
+
+    private double between(double low, double high) {
+        return rounded(random.nextDouble(low, high));
+    }
+
+    private static double rounded(double seconds) {
+        return Math.round(10 * seconds) / 10.0;
+    }
+
+    @SafeVarargs
+    private <T> T oneOf(T... choices) {
+        return choices[random.nextInt(choices.length)];
+    }
+}
