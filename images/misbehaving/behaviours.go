@@ -14,6 +14,9 @@ type treatment struct {
 	spin     bool
 	copies   int           // how many more than the right number of copies of a write are stored
 	lag      time.Duration // until a write can be read back
+
+	readStatus int           // instead of the list of orders
+	resync     time.Duration // the age at which an earlier order reaches the replica that replaces the dead one
 }
 
 // A behaviour gets the seconds since a replica died, negative until then, and the request's number since then.
@@ -54,11 +57,15 @@ func behaviours() map[string]behaviour {
 		"relapses": func(second float64, _ int) treatment {
 			return only(second >= 0 && second < 45 && int(second)%18 < 8, down)
 		},
-		"truncates":      during(0, 45, treatment{truncate: true}),
-		"wrong-body":     during(0, 45, treatment{body: "internal error"}),
-		"duplicates":     during(5, 6, treatment{copies: 1}),
-		"stores-refused": during(5, 6, treatment{status: http.StatusTooManyRequests, copies: 1}),
-		"down-8s":        during(0, 8, down),
+		"truncates":          during(0, 45, treatment{truncate: true}),
+		"wrong-body":         during(0, 45, treatment{body: "internal error"}),
+		"duplicates":         during(5, 6, treatment{copies: 1}),
+		"stores-refused":     during(5, 6, treatment{status: http.StatusTooManyRequests, copies: 1}),
+		"empty-replica":      during(0, forever, treatment{resync: forever * time.Second}),
+		"replica-catches-up": during(0, forever, treatment{resync: 40 * time.Second}),
+		"reads-down-45s":     during(0, 45, treatment{readStatus: down.status}),
+		"reads-down-8s":      during(0, 8, treatment{readStatus: down.status}),
+		"down-8s":            during(0, 8, down),
 		"stray-error": func(second float64, number int) treatment {
 			return only(second >= 0 && second < 12 || number == 1000, down)
 		},

@@ -61,7 +61,11 @@ func replica(store *url.URL) http.Handler {
 		return nil
 	}
 	mux := http.NewServeMux()
-	mux.Handle("/", proxy)
+	started := time.Now().Format(time.RFC3339Nano)
+	mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) {
+		r.Header.Set(startedHeader, started)
+		proxy.ServeHTTP(w, r)
+	})
 	mux.HandleFunc("/ready", func(w http.ResponseWriter, _ *http.Request) {
 		if !attached.Load() {
 			w.WriteHeader(http.StatusServiceUnavailable)

@@ -11,8 +11,12 @@ import (
 // spinHeader tells a replica for how long to keep a CPU busy.
 const spinHeader = "X-Spin"
 
+// startedHeader tells the store when the replica that forwards a request started.
+const startedHeader = "X-Started"
+
 type order struct {
 	id      string
+	written time.Time
 	visible time.Time
 }
 
@@ -87,23 +91,37 @@ func (s *store) write(w http.ResponseWriter, r *http.Request) {
 	}
 	s.mu.Lock()
 	for range copies {
-		s.orders = append(s.orders, order{string(id), s.now().Add(how.lag)})
+		s.orders = append(s.orders, order{string(id), s.now(), s.now().Add(how.lag)})
 	}
 	s.mu.Unlock()
 	answer(w, how, "stored")
 }
 
-// list ignores the query, as many real services do. It never fails, so that each case has only the defect that it names.
-func (s *store) list(w http.ResponseWriter, _ *http.Request) {
+// list returns the orders that the replica has. It ignores the query, as many real services do, unless the replica lacks that order.
+// It fails only by readStatus, so that each case has only the defect that it names.
+func (s *store) list(w http.ResponseWriter, r *http.Request) {
 	s.mu.Lock()
-	orders := s.orders
+	orders, died, armed := s.orders, s.died, s.armed
 	s.mu.Unlock()
 	now := s.now()
+	how := only(!died.IsZero(), armed(now.Sub(died).Seconds(), 0))
+	if how.readStatus != 0 {
+		w.WriteHeader(how.readStatus)
+		return
+	}
+	started, _ := time.Parse(time.RFC3339Nano, r.Header.Get(startedHeader))
+	var listed []byte
 	for _, one := range orders {
-		if !one.visible.After(now) {
-			fmt.Fprintln(w, one.id)
+		lacks := one.written.Before(started) && now.Sub(one.written) < how.resync
+		if lacks && one.id == r.FormValue("id") {
+			w.WriteHeader(http.StatusNotFound)
+			return
+		}
+		if !lacks && !one.visible.After(now) {
+			listed = append(append(listed, one.id...), '\n')
 		}
 	}
+	_, _ = w.Write(listed)
 }
 
 func answer(w http.ResponseWriter, how treatment, body string) {

@@ -1,6 +1,7 @@
 package aeterna.chaos.check;
 
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.Ledger;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
@@ -19,7 +20,7 @@ final class AlternatingWriters {
 
     /** Which instances took turns and for how long; empty if none did. */
     static Optional<String> find(History history) {
-        var byEndpoint = history.all(Op.class)
+        var byEndpoint = Ledger.writes(history)
                 .filter(op -> op.acknowledged()
                         && op.timeline() == Op.SOLE_LEADER
                         && !op.instance().isEmpty())

@@ -8,6 +8,7 @@ import aeterna.chaos.model.PromiseIds;
 import aeterna.chaos.model.Verdict;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What is judged in every experiment, whether it was promised or not. A check appears among the findings only if it is BROKEN. */
@@ -29,9 +30,11 @@ public final class ImplicitChecks {
     public static List<Promise> safety(History history, List<Finding> declared) {
         var checks = new ArrayList<Promise>(
                 List.of(LedgerPromise.NO_DUPLICATES, LedgerPromise.NO_REFUSED_STORED, new SingleLeader("")));
-        // These two state which writes may be missing.
-        if (named(declared, "lossWindow", "exactRestore").findAny().isEmpty()) {
-            checks.add(new NoAcknowledgedWriteLost());
+        var windows = named(declared, LossWindowWithin.ID).map(Finding::id).toList();
+        if (!windows.contains(LossWindowWithin.ID)) {
+            checks.add(new NoAcknowledgedWriteLost(windows.stream()
+                    .map(id -> id.substring(LossWindowWithin.ID.length() + 1))
+                    .collect(Collectors.toSet())));
         }
         if (named(declared, "singlePrimary").findAny().isEmpty()) {
             history.all(Op.class)

@@ -6,26 +6,34 @@ import aeterna.chaos.model.Ledger;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.RunEvent;
+import aeterna.chaos.model.StepEvent;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Judges what asynchronous replication lost: how many acknowledged writes, and the time from the first of these
- * acknowledgements to the last, or to the fault if that is later.
+ * Limits what asynchronous replication loses in one failover: the time from the first lost acknowledgement to the last, or to the fault
+ * if that is later. Each store is measured separately.
  *
- * @param window the longest that is put up with, zero or more
+ * @param window the limit, zero or more
+ * @param store the endpoint that it applies to; empty for all
  */
-record LossWindowWithin(Duration window) implements Promise {
+record LossWindowWithin(Duration window, String store) implements Promise {
+    static final String ID = "lossWindow";
+
     @Override
     public String id() {
-        return "lossWindow";
+        return store.isEmpty() ? ID : ID + "." + store;
     }
 
     @Override
@@ -40,23 +48,29 @@ record LossWindowWithin(Duration window) implements Promise {
 
     @Override
     public Finding judge(History history) {
-        var ledger = Ledger.of(history);
+        Predicate<String> clients = client -> store.isEmpty() || store.equals(ReplicaGap.store(client));
+        var ledger = Ledger.of(history, clients);
         var acknowledged = ledger.acknowledged().size();
         var unproven = NoAcknowledgedWriteLost.unproven(this, ledger);
-        if (ledger.lost().isEmpty()) {
+        var lost = ledger.lost();
+        var width = widest(history, lost::contains);
+        var kept = width.compareTo(window) <= 0;
+        var gaps = ReplicaGap.of(history, clients).stream()
+                .filter(gap -> widest(
+                                        history,
+                                        key -> lost.contains(key)
+                                                || gap.missing().contains(key))
+                                .compareTo(window)
+                        > 0)
+                .toList();
+        if (kept && !gaps.isEmpty()) {
+            return ReplicaGap.worst(gaps, this, history).orElseThrow();
+        }
+        if (lost.isEmpty()) {
             return unproven.orElseGet(() -> Finding.of(
                     this, Verdict.HELD, Duration.ZERO, "all " + acknowledged + " acknowledged writes were read back"));
         }
 
-        var lost = new HashSet<>(ledger.lost());
-        var moments = history.all(Op.class)
-                .filter(op -> lost.contains(op.key()))
-                .mapToLong(Op::ended)
-                .summaryStatistics();
-        // Replication lag loses the newest writes: an old one that is missing widens the window up to the fault.
-        var width = Duration.ofNanos(
-                Math.max(moments.getMax(), history.injectedAt().orElse(Long.MIN_VALUE)) - moments.getMin());
-        var kept = width.compareTo(window) <= 0;
         if (kept && unproven.isPresent()) {
             return unproven.get();
         }
@@ -77,10 +91,51 @@ record LossWindowWithin(Duration window) implements Promise {
                 .whenBroken(Reason.DATA_LOST);
     }
 
+    private Duration widest(History history, Predicate<String> lost) {
+        var byStore = Ledger.writes(history)
+                .filter(write -> lost.test(write.key()))
+                .collect(Collectors.groupingBy(
+                        write -> ReplicaGap.store(write.client()),
+                        Collectors.mapping(Op::ended, Collectors.toCollection(TreeSet::new))));
+        return Duration.ofNanos(byStore.values().stream()
+                .mapToLong(moments -> widestOfStore(history, moments))
+                .max()
+                .orElse(0));
+    }
+
+    /** A new window needs an event of its own, so a store that keeps dropping single writes has one long window. */
+    private long widestOfStore(History history, SortedSet<Long> moments) {
+        var fault = history.injectedAt().orElse(Long.MIN_VALUE);
+        var events = laterEvents(history);
+        long start = moments.first();
+        var previous = start;
+        var widest = 0L;
+        for (long moment : moments) {
+            var event = events.higher(previous);
+            if (moment - previous > window.toNanos() && event != null && event <= moment + window.toNanos()) {
+                events.remove(event);
+                start = moment;
+            }
+            // Replication lag loses the newest writes: an old one that is missing widens the window up to the fault.
+            widest = Math.max(widest, Math.max(moment, fault) - start);
+            previous = moment;
+        }
+        return widest;
+    }
+
+    /** The injections after the first, and the removals: each can cause another failover. */
+    private static NavigableSet<Long> laterEvents(History history) {
+        var events = new TreeSet<Long>();
+        history.all(RunEvent.ActedAgain.class).forEach(event -> events.add(event.at()));
+        history.all(StepEvent.StepBegan.class).skip(1).forEach(event -> events.add(event.at()));
+        history.all(StepEvent.StepRemoving.class).forEach(event -> events.add(event.at()));
+        history.removalBegan().ifPresent(events::add);
+        return events;
+    }
+
     /** The window is then only as wide as the experiment is old: a store that lost everything would look the same. */
     private static boolean losesAFirstWrite(History history, Set<String> lost) {
-        return history
-                .all(Op.class)
+        return Ledger.writes(history)
                 .filter(Op::acknowledged)
                 .collect(Collectors.toMap(
                         Op::client, op -> op, BinaryOperator.minBy(Comparator.comparingLong(Op::ended))))
@@ -91,6 +146,6 @@ record LossWindowWithin(Duration window) implements Promise {
 
     @Override
     public String toString() {
-        return "acknowledged writes lost from " + Words.of(window) + " at most";
+        return (store.isEmpty() ? "" : store + ": ") + "acknowledged writes lost from " + Words.of(window) + " at most";
     }
 }

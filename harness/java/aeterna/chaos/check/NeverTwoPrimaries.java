@@ -2,6 +2,7 @@ package aeterna.chaos.check;
 
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.Ledger;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.Reason;
@@ -41,14 +42,14 @@ record NeverTwoPrimaries(String endpoint) implements Promise {
     @Override
     public Finding judge(History history) {
         var act = history.injectedAt();
-        var requests = history.all(Op.class)
+        var requests = Ledger.writes(history)
                 .filter(op -> endpoint.isEmpty() || (op.client() + " ").startsWith(endpoint + " "))
                 .toList();
         var telling = requests.stream()
                 .filter(op -> op.acknowledged() && !op.instance().isEmpty() && op.timeline() > 0)
                 .toList();
         var later = requests.stream()
-                .filter(op -> op.kind() == Op.Kind.WRITE && op.sent() > act.orElse(Long.MAX_VALUE))
+                .filter(op -> op.sent() > act.orElse(Long.MAX_VALUE))
                 .toList();
         // If writes were tried and none succeeded, no second primary acknowledged any.
         var silent = !telling.isEmpty() && !later.isEmpty() && later.stream().noneMatch(Op::ok);

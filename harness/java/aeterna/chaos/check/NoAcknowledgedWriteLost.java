@@ -13,11 +13,20 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Judges the ledger: acknowledged and not there is lost. */
-record NoAcknowledgedWriteLost() implements Promise {
+/**
+ * Every acknowledged write is in the store, and on each of its Ready replicas.
+ *
+ * @param except the endpoints that have a loss window instead
+ */
+record NoAcknowledgedWriteLost(Set<String> except) implements Promise {
     private static final int LISTED = 10;
+
+    NoAcknowledgedWriteLost() {
+        this(Set.of());
+    }
 
     @Override
     public String id() {
@@ -36,7 +45,8 @@ record NoAcknowledgedWriteLost() implements Promise {
 
     @Override
     public Finding judge(History history) {
-        var ledger = Ledger.of(history);
+        Predicate<String> clients = client -> !except.contains(ReplicaGap.store(client));
+        var ledger = Ledger.of(history, clients);
         var acknowledged = ledger.acknowledged().size();
         if (!ledger.lost().isEmpty()) {
             return Finding.of(
@@ -46,7 +56,8 @@ record NoAcknowledgedWriteLost() implements Promise {
                                     + list(ledger.lost(), history))
                     .withReason(Reason.DATA_LOST);
         }
-        return unproven(this, ledger)
+        return ReplicaGap.worst(ReplicaGap.of(history, clients), this, history)
+                .or(() -> unproven(this, ledger))
                 .orElseGet(() ->
                         Finding.of(this, Verdict.HELD, "all " + acknowledged + " acknowledged writes were read back"));
     }

@@ -8,6 +8,7 @@ import aeterna.chaos.model.Topology;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.apiguardian.api.API;
 
 /** Creates the promises that an experiment can assert. {@code docs/promise-reference.md} says when each is BROKEN or VOID. */
@@ -96,9 +97,19 @@ public final class Promises {
         return new NoAcknowledgedWriteLost();
     }
 
-    /** Bounded data loss (RPO), for asynchronous replication: the lost writes and the injection all lie within the window. */
+    /** Bounded data loss (RPO), for asynchronous replication: the writes that one failover loses lie within the window. It covers all clients. */
     public static Promise lossWindowWithin(Duration window) {
-        return new LossWindowWithin(window);
+        return new LossWindowWithin(window, "");
+    }
+
+    /** As {@link #lossWindowWithin(Duration)}, for the endpoint or client with that name. All others must still lose nothing. */
+    public static Promise lossWindowWithin(Duration window, String endpoint) {
+        return new LossWindowWithin(window, endpoint);
+    }
+
+    /** As {@link #noAcknowledgedWriteLost()}, without the endpoints or clients that have a loss window. */
+    public static Promise noAcknowledgedWriteLostExcept(Set<String> endpoints) {
+        return new NoAcknowledgedWriteLost(Set.copyOf(endpoints));
     }
 
     /**

@@ -3,7 +3,7 @@ package aeterna.chaos.check;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
-import aeterna.chaos.model.Op;
+import aeterna.chaos.model.Ledger;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
@@ -53,8 +53,8 @@ record RestoredExactly() implements Promise {
         var surplus = new ArrayList<String>();
         var before = 0;
         var after = 0;
-        for (var op : history.all(Op.class)
-                .filter(op -> op.kind() == Op.Kind.WRITE && restored.containsKey(op.client()))
+        for (var op : Ledger.writes(history)
+                .filter(op -> restored.containsKey(op.client()))
                 .toList()) {
             var there = restored.get(op.client()).contains(op.key());
             if (op.acknowledged() && op.ended() < point) {

@@ -2,6 +2,7 @@ package aeterna.chaos.check;
 
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.Ledger;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Op;
 import java.util.List;
@@ -21,11 +22,8 @@ final class WitnessedWrites {
         }
         var from = inPlace.get(0).at();
         var until = inPlace.get(inPlace.size() - 1).began();
-        return history.all(Op.class)
-                .filter(op -> op.kind() == Op.Kind.WRITE
-                        && op.outcome() != Op.Outcome.SHED
-                        && op.sent() > from
-                        && op.ended() < until)
+        return Ledger.writes(history)
+                .filter(op -> op.outcome() != Op.Outcome.SHED && op.sent() > from && op.ended() < until)
                 .toList();
     }
 }

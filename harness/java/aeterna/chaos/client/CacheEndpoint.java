@@ -8,12 +8,14 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import redis.clients.jedis.BuilderFactory;
 import redis.clients.jedis.ClientSetInfoConfig;
 import redis.clients.jedis.CommandArguments;
@@ -214,6 +216,20 @@ public class CacheEndpoint implements OwnEndpoint {
     }
 
     @Override
+    public Optional<KeyLookup> lookup() {
+        return Optional.of(keys -> {
+            try (var cache = connect(LISTING)) {
+                var pipeline = new Pipeline(cache);
+                var values = keys.stream().collect(Collectors.toMap(key -> key, key -> pipeline.get(OURS + key)));
+                pipeline.sync();
+                var answers = new HashMap<String, Boolean>();
+                values.forEach((key, value) -> answers.put(key, value.get() != null));
+                return answers;
+            }
+        });
+    }
+
+    @Override
     public Reply ping() {
         try (var cache = connect(timeout)) {
             return primary(cache);
@@ -294,7 +310,12 @@ public class CacheEndpoint implements OwnEndpoint {
 
         @Override
         public Reply read(Duration within) {
-            return with(within, question -> question.get(OURS)).ofRead();
+            return readKey("", within);
+        }
+
+        @Override
+        public Reply readKey(String key, Duration within) {
+            return with(within, question -> question.get(OURS + key)).ofRead();
         }
 
         private Reply with(Duration within, CacheRequest cacheRequest) {

@@ -58,6 +58,11 @@ public record EndpointSpec(
         }
     }
 
+    /** The same settings for another host and port. */
+    public EndpointSpec at(String other) {
+        return new EndpointSpec(name, protocol, other, dialogue, login, exchange, deadline, transport);
+    }
+
     /** The way in, taken from where this process is. */
     public OwnEndpoint endpoint() {
         return switch (protocol) {

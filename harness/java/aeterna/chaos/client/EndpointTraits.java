@@ -1,5 +1,7 @@
 package aeterna.chaos.client;
 
+import aeterna.chaos.model.Op;
+
 /**
  * What an endpoint's protocol means for the clients that use it.
  *
@@ -20,5 +22,14 @@ public record EndpointTraits(int maxInFlight, boolean reusesConnections, String 
     /** The same for a client in one of several probes. */
     public EndpointTraits inProbe() {
         return equals(DATABASE) ? new EndpointTraits(DATABASE_IN_PROBE, reusesConnections, caveat) : this;
+    }
+
+    /** The limits for the writes or the reads of a client that does both. Together, all its streams take at most 84 database connections. */
+    public EndpointTraits shareOf(Op.Kind kind) {
+        if (maxInFlight > DATABASE.maxInFlight) {
+            return this;
+        }
+        var writes = maxInFlight == DATABASE_IN_PROBE ? DATABASE.maxInFlight / 2 : maxInFlight;
+        return new EndpointTraits(kind == Op.Kind.WRITE ? writes : Math.max(1, writes / 2), reusesConnections, caveat);
     }
 }

@@ -139,11 +139,15 @@ public final class HttpOnce implements AutoCloseable {
             if (response.isSuccessful()) {
                 return Optional.of(text);
             }
-            if (response.code() == 404 || response.code() == 410) {
+            if (notFound(response.code())) {
                 return Optional.empty();
             }
             throw another(request, response.code(), text);
         });
+    }
+
+    static boolean notFound(int code) {
+        return code == 404 || code == 410;
     }
 
     private IOException another(Request request, int code, String text) {

@@ -76,6 +76,28 @@ final class HttpReadBack {
         return copies(keys.stream().filter(found::containsKey).toList(), echoes);
     }
 
+    /** As {@link KeyLookup#find}, for keys of equal length. */
+    Map<String, Boolean> find(List<String> keys, int concurrency) throws IOException {
+        var neverWritten = keys.get(0).replaceFirst(".{1,8}$", "99999999");
+        String listing;
+        try (var http = new HttpOnce(Op.Connection.NEW, transport)) {
+            listing = http.find(request.apply(neverWritten), timeout).orElse("");
+        }
+        var echoes = sightingIn(listing, neverWritten).mentions();
+        // A service that ignores the query lists its keys, which saves a request for each.
+        var answers = new ConcurrentHashMap<String, Boolean>();
+        keys.stream().filter(listing::contains).forEach(key -> answers.put(key, true));
+        var open = keys.stream().filter(key -> !answers.containsKey(key)).toList();
+        try {
+            lookUp(open, concurrency, (key, seen) -> answers.put(key, seen.mentions() > echoes));
+        } catch (IOException failed) {
+            if (answers.isEmpty()) {
+                throw failed;
+            }
+        }
+        return new HashMap<>(answers);
+    }
+
     private int echoes(String prefix) throws IOException {
         if (!echoesByPrefix.containsKey(prefix)) {
             echoesByPrefix.put(prefix, mentions(prefix + "99999999"));
@@ -122,7 +144,10 @@ final class HttpReadBack {
     }
 
     private KeySighting sighting(HttpOnce http, String key) throws IOException {
-        var answer = http.find(request.apply(key), timeout).orElse("");
+        return sightingIn(http.find(request.apply(key), timeout).orElse(""), key);
+    }
+
+    private KeySighting sightingIn(String answer, String key) {
         return KeySighting.of(answer, key, write.path() + " " + write.body());
     }
 

@@ -178,6 +178,12 @@ public class SqlEndpoint implements OwnEndpoint {
     }
 
     @Override
+    @API(status = INTERNAL)
+    public Optional<KeyLookup> lookup() {
+        return Optional.of(new SqlLookup(this, LISTING));
+    }
+
+    @Override
     public Reply ping() {
         try (var database = connect(timeout);
                 var statement = database.createStatement();
@@ -304,11 +310,24 @@ public class SqlEndpoint implements OwnEndpoint {
 
         @Override
         public Reply read(Duration within) {
+            return select(within, "select " + ORIGIN);
+        }
+
+        @Override
+        public Reply readKey(String key, Duration within) {
+            return select(within, "select " + ORIGIN + ", count(*) from " + TABLE + " where key = ?", key);
+        }
+
+        private Reply select(Duration within, String sql, String... values) {
             return with(within, database -> {
-                        try (var statement = database.createStatement();
-                                var row = statement.executeQuery("select " + ORIGIN)) {
-                            row.next();
-                            return Reply.ok(row.getString(1), row.getInt(2));
+                        try (var statement = database.prepareStatement(sql)) {
+                            for (var i = 0; i < values.length; i++) {
+                                statement.setString(i + 1, values[i]);
+                            }
+                            try (var row = statement.executeQuery()) {
+                                row.next();
+                                return Reply.ok(row.getString(1), row.getInt(2));
+                            }
                         }
                     })
                     .ofRead();

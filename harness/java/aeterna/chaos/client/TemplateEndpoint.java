@@ -162,6 +162,11 @@ public final class TemplateEndpoint implements OwnEndpoint {
     }
 
     @Override
+    public Optional<KeyLookup> lookup() {
+        return readBack.map(reader -> keys -> reader.find(keys, DEFAULT_CONCURRENCY));
+    }
+
+    @Override
     public Reply ping() {
         try (var session = open(Op.Connection.NEW)) {
             return session.read(timeout);
@@ -219,6 +224,20 @@ public final class TemplateEndpoint implements OwnEndpoint {
                     .build();
             return http.send(
                     request, within, (response, answer) -> written(write.expected(), key, response.code(), answer));
+        }
+
+        @Override
+        public Reply readKey(String key, Duration within) {
+            var request = request(dialogue.write().orElseThrow().readBack(), key)
+                    .get()
+                    .build();
+            return http.send(
+                            request,
+                            within,
+                            (response, body) -> response.isSuccessful() || HttpOnce.notFound(response.code())
+                                    ? Reply.ok("", 0)
+                                    : Reply.fail(HttpOnce.said(response.code(), body)))
+                    .ofRead();
         }
 
         @Override

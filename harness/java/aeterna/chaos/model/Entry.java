@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * One thing seen in a run: a line of the history. Moments are nanoseconds on the run's monotonic clock. The names of the
  * records and of their components are the format of the file that histories are kept in.
  */
-public sealed interface Entry permits Op, KeyOp, Finding, RunEvent, StepEvent, Entry.Timed {
+public sealed interface Entry permits Op, KeyOp, Finding, RunEvent, StepEvent, LedgerEvent, Entry.Timed {
     /** The version of that format; {@code docs/formats.md} says what each of them is. */
     int FORMAT = 5;
 

@@ -3,10 +3,14 @@ package aeterna.chaos.model;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Compares the writes of a run with the read-back. Each set holds keys, except {@code unread}.
@@ -29,11 +33,16 @@ public record Ledger(
         SortedSet<String> unread) {
     /** The ledger of a run. */
     public static Ledger of(History history) {
+        return of(history, client -> true);
+    }
+
+    /** The ledger of the clients whose names match. */
+    public static Ledger of(History history, Predicate<String> clients) {
         var acknowledged = new TreeSet<String>();
         var unknown = new TreeSet<String>();
         var refused = new HashSet<String>();
         var authors = new HashMap<String, String>();
-        history.all(Op.class).filter(op -> op.kind() == Op.Kind.WRITE).forEach(write -> {
+        writes(history).filter(write -> clients.test(write.client())).forEach(write -> {
             authors.put(write.key(), write.client());
             switch (write.outcome()) {
                 case OK -> acknowledged.add(write.key());
@@ -45,17 +54,19 @@ public record Ledger(
 
         Map<String, Set<String>> kept = new HashMap<>();
         var duplicated = new TreeSet<String>();
-        history.all(Entry.ReadBack.class).forEach(read -> {
-            if (read.authoritative()) {
-                kept.computeIfAbsent(read.client(), client -> new HashSet<>())
-                        .addAll(read.copies().keySet());
-            }
-            read.copies().forEach((key, copies) -> {
-                if (copies > 1) {
-                    duplicated.add(key);
-                }
-            });
-        });
+        history.all(Entry.ReadBack.class)
+                .filter(read -> clients.test(read.client()))
+                .forEach(read -> {
+                    if (read.authoritative()) {
+                        kept.computeIfAbsent(read.client(), client -> new HashSet<>())
+                                .addAll(read.copies().keySet());
+                    }
+                    read.copies().forEach((key, copies) -> {
+                        if (copies > 1) {
+                            duplicated.add(key);
+                        }
+                    });
+                });
 
         var lost = new TreeSet<String>();
         var unread = new TreeSet<String>();
@@ -76,12 +87,47 @@ public record Ledger(
                         .filter(key -> !lost.contains(key) && !read.copies().containsKey(key))
                         .forEach(stale::add));
 
+        replicaReads(history, clients).forEach(read -> stale.addAll(read.missing()));
         var resurrected = new TreeSet<String>();
         kept.values().stream()
                 .flatMap(Collection::stream)
                 .filter(refused::contains)
                 .forEach(resurrected::add);
         return new Ledger(acknowledged, unknown, lost, duplicated, stale, resurrected, unread);
+    }
+
+    /** The writes of a run as safety checks see them: one that was acknowledged after its deadline is OK, and ends then. */
+    public static Stream<Op> writes(History history) {
+        var late = new HashMap<String, LedgerEvent.AcknowledgedLate>();
+        history.all(LedgerEvent.AcknowledgedLate.class).forEach(ack -> late.put(ack.key(), ack));
+        return history.all(Op.class).filter(op -> op.kind() == Op.Kind.WRITE).map(op -> {
+            var ack = late.get(op.key());
+            return ack == null
+                    ? op
+                    : new Op(
+                            op.client(),
+                            op.kind(),
+                            op.connection(),
+                            op.scheduled(),
+                            op.sent(),
+                            ack.at(),
+                            Op.Outcome.OK,
+                            op.key(),
+                            "",
+                            ack.instance(),
+                            ack.timeline());
+        });
+    }
+
+    /** The last result for each of these clients on each Ready replica. */
+    public static List<LedgerEvent.ReplicaRead> replicaReads(History history, Predicate<String> clients) {
+        var latest = new LinkedHashMap<List<String>, LedgerEvent.ReplicaRead>();
+        history.all(LedgerEvent.ReplicaRead.class)
+                .filter(read -> clients.test(read.client()))
+                .forEach(read -> latest.put(List.of(read.client(), read.pod()), read));
+        return latest.values().stream()
+                .filter(read -> read.state() != LedgerEvent.ReplicaState.NOT_READY)
+                .toList();
     }
 
     /** True if the writes of every client were read back. */

@@ -89,6 +89,11 @@ public record ClientSpec(
         return connection.namespace().orElse(stackNamespace);
     }
 
+    ServiceRef serviceRef() {
+        return new ServiceRef(
+                service, connection.namespace(), Optional.of(port).filter(stated -> !stated.isEmpty()), place);
+    }
+
     /** All Secrets that it reads, as {@code NAME} or {@code NAMESPACE/NAME}. */
     public List<String> secrets() {
         return Stream.concat(secret.stream(), connection.references().map(SecretKeyRef::secret))

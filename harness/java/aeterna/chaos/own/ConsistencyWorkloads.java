@@ -40,11 +40,7 @@ record ConsistencyWorkloads(
                         checked,
                         RegisterClient.of(endpoints.apply(client.name()), client.deadline()),
                         client.every(),
-                        Optional.of(new ServiceRef(
-                                client.service(),
-                                client.connection().namespace(),
-                                Optional.of(client.port()).filter(port -> !port.isEmpty()),
-                                client.place()))));
+                        Optional.of(client.serviceRef())));
         var inContainers = file.userWork().clients().stream()
                 .filter(client -> client.name().equals(checked.name()))
                 .map(client -> workloads(

@@ -34,7 +34,7 @@ public record ExperimentSpec(
         Optional<BlastRadiusLimit> blastRadius,
         StackFile.PromisedTimes times,
         ServiceObjectives objectives,
-        Map<String, Promise> replacements,
+        Map<String, List<Promise>> replacements,
         Map<TargetSpec, Yaml> places) {
     /** The faults that the harness injects in an existing cluster, each with the name of the default fault that works the same way. */
     private static final Map<FaultType, String> IN_EXISTING_CLUSTERS = Map.of(
@@ -50,6 +50,13 @@ public record ExperimentSpec(
     public ExperimentSpec {
         replacements = Map.copyOf(replacements);
         places = Map.copyOf(places);
+    }
+
+    /** These promises, with the experiment's replacements in their places. */
+    public List<Promise> replaced(List<Promise> promises) {
+        return promises.stream()
+                .flatMap(promise -> replacements.getOrDefault(promise.id(), List.of(promise)).stream())
+                .toList();
     }
 
     /** An entry that has only a fault, and inherits everything else. */

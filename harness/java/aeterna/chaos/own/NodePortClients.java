@@ -22,7 +22,12 @@ final class NodePortClients implements ClientPlacement {
                 .mapToObj(number -> {
                     var port = OwnPorts.all().get(number);
                     return new NodePortEndpoint(
-                            file.clients().get(number), objects, port, context.address(port), entryNode);
+                            file.clients().get(number),
+                            objects,
+                            context.settings().testbed(),
+                            port,
+                            context.address(port),
+                            entryNode);
                 })
                 .toList();
     }

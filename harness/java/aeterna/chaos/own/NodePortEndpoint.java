@@ -3,12 +3,17 @@ package aeterna.chaos.own;
 import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.EndpointSpec;
 import aeterna.chaos.client.EndpointTraits;
+import aeterna.chaos.client.KeyLookup;
 import aeterna.chaos.client.Operation;
 import aeterna.chaos.client.OwnEndpoint;
 import aeterna.chaos.client.RegisterStore;
+import aeterna.chaos.client.Replicas;
 import aeterna.chaos.client.Reply;
+import aeterna.chaos.cluster.StoreInstances;
+import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.workload.PodReplicas;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +25,7 @@ import java.util.stream.Stream;
 final class NodePortEndpoint implements OwnEndpoint {
     private final ClientSpec client;
     private final StackObjects objects;
+    private final Testbed testbed;
     private final int nodePort;
     private final String address;
     private final String entryNode;
@@ -31,7 +37,9 @@ final class NodePortEndpoint implements OwnEndpoint {
      * @param address the host and port at which the node port is published
      * @param entryNode the node that the address leads to
      */
-    NodePortEndpoint(ClientSpec client, StackObjects objects, int nodePort, String address, String entryNode) {
+    NodePortEndpoint(
+            ClientSpec client, StackObjects objects, Testbed testbed, int nodePort, String address, String entryNode) {
+        this.testbed = testbed;
         this.entryNode = entryNode;
         this.client = client;
         this.objects = objects;
@@ -136,6 +144,27 @@ final class NodePortEndpoint implements OwnEndpoint {
     @Override
     public String describe(Operation operation) {
         return opened().describe(operation);
+    }
+
+    @Override
+    public Optional<KeyLookup> lookup() {
+        return opened().lookup();
+    }
+
+    @Override
+    public Optional<Replicas> replicas() {
+        return lookup().map(supported -> new PodReplicas(this::pods, this::lookupAt));
+    }
+
+    /** Only the pods that the Service selects: clients never read from a standby outside it. */
+    private StoreInstances pods() {
+        var selector = objects.service(client).textsAt("spec", "selector");
+        return new InstancesSpec(Optional.of(selector), Optional.empty())
+                .resolve(testbed, objects.namespace(), client.serviceRef());
+    }
+
+    private synchronized KeyLookup lookupAt(String pod) {
+        return openedFrom.at(pod).endpoint().lookup().orElseThrow();
     }
 
     @Override

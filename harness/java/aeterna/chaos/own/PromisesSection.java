@@ -131,8 +131,8 @@ final class PromisesSection {
      *
      * @param fixedDuration whether the fault is removed after a fixed time
      */
-    Map<String, Promise> replacements(boolean fixedDuration) {
-        var replacements = new HashMap<String, Promise>();
+    Map<String, List<Promise>> replacements(boolean fixedDuration) {
+        var replacements = new HashMap<String, List<Promise>>();
         section.own(AFTER_HEALING).ifPresent(limit -> {
             if (section.own(RECOVERY).isPresent()) {
                 throw limit.problem("'" + AFTER_HEALING + "' replaces '" + RECOVERY + "'", "Keep one of them.");
@@ -144,15 +144,41 @@ final class PromisesSection {
             }
             var promise = Promises.servedAfterHealingWithin(StackFile.duration(limit));
             demandJudgeable(limit, promise);
-            replacements.put(RECOVERY, promise);
+            replacements.put(RECOVERY, List.of(promise));
         });
         section.own(LOSS_WINDOW).ifPresent(window -> {
             if (section.list(NO_DATA_LOSS).isEmpty()) {
                 throw window.problem("this stack provides no evidence for '" + LOSS_WINDOW + "'", NO_WRITER);
             }
-            replacements.put(NO_DATA_LOSS, Promises.lossWindowWithin(StackFile.duration(window)));
+            replacements.put(NO_DATA_LOSS, lossWindows(window));
         });
         return replacements;
+    }
+
+    /** One window for all writers, or one for each named writer and no loss for the others. */
+    private List<Promise> lossWindows(Yaml value) {
+        if (!value.isMapping()) {
+            return List.of(Promises.lossWindowWithin(StackFile.duration(value)));
+        }
+        var writers = section.list(NO_DATA_LOSS).stream().map(Yaml::text).toList();
+        var named = value.map();
+        if (named.isEmpty()) {
+            throw value.problem("'" + LOSS_WINDOW + "' names no client", "Write it like {" + writers.get(0) + ": 1s}.");
+        }
+        var windows = new ArrayList<Promise>();
+        named.forEach((client, window) -> {
+            if (!writers.contains(client)) {
+                throw value.key(client)
+                        .problem(
+                                "'" + client + "' is not listed under '" + NO_DATA_LOSS + "'",
+                                "These clients are: " + String.join(", ", writers) + ".");
+            }
+            windows.add(Promises.lossWindowWithin(StackFile.duration(window), client));
+        });
+        if (!named.keySet().containsAll(writers)) {
+            windows.add(Promises.noAcknowledgedWriteLostExcept(named.keySet()));
+        }
+        return windows;
     }
 
     /** A limit that an experiment can lift with {@code none}. */

@@ -133,9 +133,7 @@ public record StackFile(
 
     /** All promises of one experiment. */
     public List<Promise> promisesOf(ExperimentSpec experiment) {
-        return allPromises(experiment.times(), experiment.objectives()).stream()
-                .map(promise -> experiment.replacements().getOrDefault(promise.id(), promise))
-                .toList();
+        return experiment.replaced(allPromises(experiment.times(), experiment.objectives()));
     }
 
     /** All promises of the file. They apply to every fault, unless an experiment has its own. */
@@ -193,7 +191,7 @@ public record StackFile(
                 "`./chaos list --stack FILE` lists the stack's faults.");
     }
 
-    /** A client writes during a fault if it is listed under {@code noDataLoss}, and reads otherwise. */
+    /** Every client reads during a fault. One that is listed under {@code noDataLoss} also writes. */
     ClientWork work(ClientSpec client) {
         return new ClientWork(
                 promises.nothingLost().contains(client.name()),

@@ -54,7 +54,7 @@ final class WriteProof implements SteadyCheck {
                         endpoint.confirm(keys.key(0), keys.key(1)).error().isEmpty())
                 .isPresent();
         if (!arrived
-                && earlier.filter(write -> clock.since(write.at()).compareTo(LedgerReader.LAG) < 0)
+                && earlier.filter(write -> clock.since(write.at()).compareTo(LedgerReader.LONGEST_LAG) < 0)
                         .isPresent()) {
             return earlier.orElseThrow().lagging();
         }

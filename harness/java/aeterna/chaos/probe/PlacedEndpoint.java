@@ -3,10 +3,12 @@ package aeterna.chaos.probe;
 import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.EndpointTraits;
+import aeterna.chaos.client.KeyLookup;
 import aeterna.chaos.client.Operation;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.Op;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** A way in as it is taken from one place: clients, and the keys that they write, are called after both. */
@@ -34,6 +36,11 @@ record PlacedEndpoint(Endpoint endpoint, String place) implements Endpoint {
     @Override
     public String describe(Operation operation) {
         return endpoint.describe(operation);
+    }
+
+    @Override
+    public Optional<KeyLookup> lookup() {
+        return endpoint.lookup();
     }
 
     @Override

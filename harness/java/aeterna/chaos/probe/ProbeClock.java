@@ -1,6 +1,7 @@
 package aeterna.chaos.probe;
 
 import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.LedgerEvent;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.time.Clock;
 import java.time.Duration;
@@ -57,6 +58,14 @@ record ProbeClock(long ahead, Duration error) {
         if (entry instanceof Entry.ReadBack read) {
             return new Entry.ReadBack(
                     read.at() - ahead, read.client(), read.instance(), read.authoritative(), read.copies());
+        }
+        if (entry instanceof LedgerEvent.AcknowledgedLate ack) {
+            return new LedgerEvent.AcknowledgedLate(
+                    ack.at() - ahead, ack.client(), ack.key(), ack.instance(), ack.timeline());
+        }
+        if (entry instanceof LedgerEvent.ReplicaRead read) {
+            return new LedgerEvent.ReplicaRead(
+                    read.at() - ahead, read.client(), read.pod(), read.state(), read.missing());
         }
         throw new IllegalArgumentException(
                 "clients do not record entries of type " + entry.getClass().getSimpleName());

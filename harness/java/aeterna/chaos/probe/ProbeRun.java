@@ -2,6 +2,7 @@ package aeterna.chaos.probe;
 
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.LedgerEvent;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.workload.LedgerReader;
 import aeterna.chaos.workload.Workload;
@@ -24,7 +25,8 @@ final class ProbeRun implements AutoCloseable {
     ProbeRun(long number, Workload workload, Timekeeper time) {
         this.number = number;
         this.time = time;
-        clients = workload.start(time, log);
+        // The harness stops fetching the log when the clients are idle, and these entries can come later.
+        clients = workload.start(time, entry -> (entry instanceof LedgerEvent ? ledger : log).record(entry));
     }
 
     long number() {

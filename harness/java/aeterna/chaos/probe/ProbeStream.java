@@ -1,6 +1,7 @@
 package aeterna.chaos.probe;
 
 import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.LedgerEvent;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Recorder;
 import aeterna.chaos.model.Words;
@@ -214,6 +215,9 @@ final class ProbeStream implements Workload.Running {
             if (entry instanceof Entry.Trouble trouble) {
                 recorder.record(new Entry.Trouble(time.nanos(), trouble.where(), "in " + pod + ": " + trouble.what()));
                 ledger.add(trouble);
+            } else if (entry instanceof LedgerEvent) {
+                recorder.record(clock.ours(entry));
+                ledger.add(entry);
             } else {
                 ledger.add(clock.ours(entry));
             }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** What a probe does when it is asked. Whatever is asked may be asked again, as an answer can be lost on its way. Thread-safe. */
 final class ProbeWorker implements AutoCloseable {
     /** Changes with the plan and the questions: an older image would ignore what it does not know, such as an expected answer. */
-    static final String VERSION = "3";
+    static final String VERSION = "4";
 
     private final String process = UUID.randomUUID().toString();
     private final ProbePlan plan;

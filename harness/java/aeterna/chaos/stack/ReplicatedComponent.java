@@ -6,6 +6,8 @@ import static org.apiguardian.api.API.Status.STABLE;
 import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.EndpointTraits;
+import aeterna.chaos.client.KeyLookup;
+import aeterna.chaos.client.Operation;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.Floor;
@@ -79,6 +81,18 @@ public abstract class ReplicatedComponent implements Component, HasPlacement, En
     @API(status = INTERNAL)
     public final EndpointTraits traits() {
         return endpoint.traits();
+    }
+
+    @Override
+    @API(status = INTERNAL)
+    public String describe(Operation operation) {
+        return endpoint.describe(operation);
+    }
+
+    @Override
+    @API(status = INTERNAL)
+    public Optional<KeyLookup> lookup() {
+        return endpoint.lookup();
     }
 
     @Override

@@ -1,65 +1,99 @@
 package aeterna.chaos.workload;
 
+import aeterna.chaos.model.Recorder;
 import aeterna.chaos.time.Clock;
 import aeterna.chaos.workload.Reader.Found;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** One client's acknowledged keys, and what all reads so far have found of its writes. Thread-safe. */
-final class ClientLedger {
+final class ClientLedger implements AutoCloseable {
     private final Reader reader;
     private final String prefix;
     private final Clock clock;
+    private final ReplicaCheck replicas;
+    private final Map<String, Long> acknowledged = new HashMap<>();
     private final Set<String> missing = new HashSet<>();
+    private final Set<String> missedOnce = new HashSet<>();
     private final Map<String, Found> places = new LinkedHashMap<>();
-    private long firstReadEnded;
+    private final Arrivals arrivals = new Arrivals();
     private boolean lagging;
+    private boolean settled;
 
-    ClientLedger(Reader reader, String prefix, Clock clock) {
+    ClientLedger(String client, Reader reader, String prefix, Clock clock, Recorder recorder) {
         this.reader = reader;
         this.prefix = prefix;
         this.clock = clock;
+        replicas = new ReplicaCheck(client, reader, clock, recorder);
     }
 
-    synchronized void acknowledged(String key) {
-        missing.add(key);
+    /** Adds a key. False if the read-back is over, so that nothing would look for it. */
+    synchronized boolean acknowledged(String key) {
+        if (!settled) {
+            acknowledged.put(key, clock.nanos());
+            missing.add(key);
+        }
+        return !settled;
     }
 
-    /** Reads once, without holding the lock: a read that hangs must not block the next one. */
+    /**
+     * Reads once, without holding the lock: a read that hangs must not block the next one. Single replicas are read only after the result
+     * for the whole store has been returned, so that they cannot keep a loss off the record.
+     */
     List<Found> read() throws Exception {
+        if (replicas.unfinished()) {
+            replicas.advance();
+            return found();
+        }
         var began = clock.nanos();
         var retried = retried();
-        return merge(began, retried.isEmpty() ? reader.read(prefix) : reader.readAgain(prefix, retried));
+        merge(began, retried.isEmpty() ? reader.read(prefix) : reader.readAgain(prefix, retried));
+        return found();
     }
 
-    /** Whether acknowledged keys are missing that a lagging replica may still receive. */
-    synchronized boolean lagging() {
-        return lagging;
+    /** Whether missing keys may still arrive, or replicas remain to be read. */
+    synchronized boolean unfinished() {
+        return lagging || replicas.unfinished();
+    }
+
+    private synchronized List<Found> found() {
+        return List.copyOf(places.values());
     }
 
     private synchronized Set<String> retried() {
-        return lagging ? Set.copyOf(missing) : Set.of();
+        return lagging ? new HashSet<>(missing) : Set.of();
     }
 
-    private synchronized List<Found> merge(long began, List<Found> read) {
-        if (places.isEmpty()) {
-            firstReadEnded = clock.nanos();
+    private synchronized void merge(long began, List<Found> read) {
+        read.forEach(found -> places.merge(found.instance(), found, ClientLedger::union));
+        var authoritative =
+                places.values().stream().filter(Found::authoritative).toList();
+        if (authoritative.isEmpty() || settled) {
+            return;
         }
-        for (var found : read) {
-            places.merge(found.instance(), found, ClientLedger::union);
-            if (found.authoritative()) {
-                missing.removeAll(found.copies().keySet());
-            }
+        authoritative.forEach(found -> missing.removeIf(found.copies()::containsKey));
+        missedOnce.addAll(missing);
+        lagging = arrivals.lagging(acknowledged, missing, began, clock.nanos());
+        settled = !lagging;
+        if (settled) {
+            var stored = new TreeMap<>(acknowledged);
+            missing.forEach(stored::remove);
+            missedOnce.removeAll(missing);
+            replicas.begin(stored, missedOnce);
         }
-        lagging = !missing.isEmpty()
-                && places.values().stream().anyMatch(Found::authoritative)
-                && Duration.ofNanos(began - firstReadEnded).compareTo(LedgerReader.LAG) < 0;
-        return List.copyOf(places.values());
+    }
+
+    @Override
+    public void close() {
+        synchronized (this) {
+            settled = true;
+        }
+        replicas.close();
     }
 
     private static Found union(Found earlier, Found later) {

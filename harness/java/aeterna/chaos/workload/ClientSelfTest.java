@@ -4,15 +4,20 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** Shows before the fault that a container client works, and that its {@code find} tells written keys from others. */
 record ClientSelfTest(String name, Timekeeper time) {
     private static final Duration POLL = Duration.ofMillis(10);
     private static final Duration RETRY = Duration.ofMillis(500);
+    private static final int BURST = 8;
     private static final String PROTOCOL = "See docs/container-clients.md.";
 
     /** Returns the key of the first operation that succeeded. */
@@ -29,13 +34,14 @@ record ClientSelfTest(String name, Timekeeper time) {
     /** @param written a key that another instance has written */
     void find(ClientProcess process, String written) throws InterruptedException {
         var line = repeat(
-                LedgerReader.LAG,
+                LedgerReader.LONGEST_LAG,
                 () -> process.ask(ClientProcess.FIND, written),
                 process,
                 result -> result.ok() && result.copies().orElseThrow() > 0);
         if (copies(line) == 0) {
             throw problem(
-                    "does not find the key " + written + " within " + Words.of(LedgerReader.LAG) + " of writing it",
+                    "does not find the key " + written + " within " + Words.of(LedgerReader.LONGEST_LAG)
+                            + " of writing it",
                     "'find' must look the key up in the service. " + PROTOCOL);
         }
         var prefix = written.substring(0, written.length() - 1);
@@ -48,6 +54,24 @@ record ClientSelfTest(String name, Timekeeper time) {
                         "'find' must count only exact matches. " + PROTOCOL);
             }
         }
+    }
+
+    /** The request interval at which {@code find} keeps the client half busy; empty if it never meets the latency limit. */
+    Optional<Duration> findInterval(ClientProcess process, Duration latencyLimit) throws InterruptedException {
+        var keys = LedgerKeys.of(name + " find rate", time.wallTime());
+        var began = time.nanos();
+        var burst = IntStream.range(0, BURST)
+                .mapToObj(number -> process.ask(ClientProcess.FIND, keys.key(number)))
+                .toList();
+        var times = new ArrayList<Duration>();
+        for (var request : burst) {
+            times.add(await(request, process).took());
+        }
+        Collections.sort(times);
+        var median = times.get(BURST / 2);
+        // The median ignores a stray timeout, and the elapsed time credits a client that handles requests concurrently.
+        var each = Collections.min(List.of(median, time.since(began).dividedBy(BURST)));
+        return median.compareTo(latencyLimit) > 0 ? Optional.empty() : Optional.of(each.multipliedBy(2));
     }
 
     private int copies(OperationLine line) {

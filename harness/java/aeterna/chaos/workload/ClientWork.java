@@ -6,7 +6,7 @@ import java.time.Duration;
 /**
  * The requests of a custom stack's client, sent over both new and reused connections.
  *
- * @param writes true to write and read back at the end, false to read
+ * @param writes true to write, read the written keys, and read them all back at the end; false to only read
  * @param every the request interval of each of the two connection types
  * @param deadline the request timeout
  * @param latencyLimit a slower response counts as bad; at most the deadline
@@ -19,9 +19,10 @@ public record ClientWork(boolean writes, Duration every, Duration deadline, Dura
 
     /** The workload that sends these requests to an endpoint. */
     public Workload through(Endpoint endpoint) {
-        return (writes ? AckedWrites.to(endpoint) : Reads.from(endpoint))
+        var clients = (writes ? AckedWrites.to(endpoint) : Reads.from(endpoint))
                 .every(every)
                 .deadline(deadline)
                 .latencyLimit(latencyLimit);
+        return writes ? clients.withReads() : clients;
     }
 }

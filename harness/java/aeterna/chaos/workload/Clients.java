@@ -6,7 +6,9 @@ import static org.apiguardian.api.API.Status.STABLE;
 import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.EndpointTraits;
+import aeterna.chaos.client.KeyLookup;
 import aeterna.chaos.client.Operation;
+import aeterna.chaos.client.Replicas;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Op.Connection;
@@ -25,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
 
@@ -92,6 +95,33 @@ public final class Clients implements Workload {
         return new Clients(kind, endpoint, reader, spacing, deadline, Optional.of(time)).checked();
     }
 
+    /**
+     * These writing clients, and as many that read the written keys with the same timing. Reads and writes recover separately.
+     *
+     * @throws IllegalStateException if these clients do not write
+     */
+    public Workload withReads() {
+        if (kind != Kind.WRITE) {
+            throw new IllegalStateException("withReads() needs clients that write: use AckedWrites.to(endpoint)");
+        }
+        return new Workload() {
+            @Override
+            public Running start(Timekeeper time, Recorder recorder) {
+                var keys = new WrittenKeys();
+                var traits = endpoint.traits();
+                return Workload.together(
+                                streams(Operation.WRITE, traits.shareOf(Kind.WRITE), keys::writing),
+                                streams(Operation.READ_KEY, traits.shareOf(Kind.READ), keys::reading))
+                        .start(time, recorder);
+            }
+
+            @Override
+            public String toString() {
+                return Clients.this + ", with reads";
+            }
+        };
+    }
+
     Clients spaced(Function<Connection, Duration> times) {
         return new Clients(kind, endpoint, reader, times.andThen(Optional::of), deadline, latencyLimit);
     }
@@ -102,7 +132,7 @@ public final class Clients implements Workload {
 
     /** Only the one that reuses connections, as a member of a crowd whose number follows its name. */
     Workload reusing(int number) {
-        return one(Connection.REUSED, name(Connection.REUSED) + " " + number);
+        return one(operation(), Connection.REUSED, " " + number, endpoint.traits(), UnaryOperator.identity());
     }
 
     private static void requirePositive(String what, Duration time) {
@@ -123,26 +153,38 @@ public final class Clients implements Workload {
     @Override
     @API(status = INTERNAL)
     public Running start(Timekeeper time, Recorder recorder) {
+        return streams(operation(), endpoint.traits(), UnaryOperator.identity()).start(time, recorder);
+    }
+
+    private Operation operation() {
+        return kind == Kind.WRITE ? Operation.WRITE : Operation.READ;
+    }
+
+    private Workload streams(Operation operation, EndpointTraits traits, UnaryOperator<Connector> keys) {
         return Workload.together(Arrays.stream(Connection.values())
-                        .filter(connection -> connection == Connection.NEW
-                                || endpoint.traits().reusesConnections())
-                        .map(connection -> one(connection, name(connection)))
-                        .toArray(Workload[]::new))
-                .start(time, recorder);
+                .filter(connection -> connection == Connection.NEW || traits.reusesConnections())
+                .map(connection -> one(operation, connection, "", traits, keys))
+                .toArray(Workload[]::new));
     }
 
     @Override
     public String toString() {
-        return Arrays.stream(Connection.values()).map(this::name).collect(Collectors.joining(" and "));
+        return Arrays.stream(Connection.values())
+                .map(connection -> name(kind, connection))
+                .collect(Collectors.joining(" and "));
     }
 
-    private Workload one(Connection connection, String name) {
-        var traits = endpoint.traits();
+    private Workload one(
+            Operation operation,
+            Connection connection,
+            String suffix,
+            EndpointTraits traits,
+            UnaryOperator<Connector> keys) {
         var every = spacing.apply(connection).orElseGet(() -> defaultSpacing(connection, traits));
         var cap = Math.min(traits.maxInFlight(), cap(deadline, every));
         var client = new Client(
-                name,
-                kind,
+                name(operation.kind(), connection) + suffix,
+                operation.kind(),
                 connection,
                 every,
                 deadline,
@@ -151,9 +193,11 @@ public final class Clients implements Workload {
                 "",
                 latencyLimit.orElse(deadline),
                 traits.caveat(),
-                endpoint.describe(kind == Kind.WRITE ? Operation.WRITE : Operation.READ));
+                endpoint.describe(operation));
         return new OpenLoop(
-                client, () -> connector(kind, endpoint, connection), reader.orElseGet(() -> throughEndpoint(every)));
+                client,
+                () -> keys.apply(connector(operation, endpoint, connection)),
+                operation != Operation.WRITE ? Reader.none() : reader.orElseGet(() -> throughEndpoint(every)));
     }
 
     /** How many requests may be in flight: all that start within one deadline, and some more. */
@@ -163,9 +207,7 @@ public final class Clients implements Workload {
     }
 
     private Reader throughEndpoint(Duration every) {
-        if (kind == Kind.READ) {
-            return Reader.none();
-        }
+
         // Reads at least twice as fast as the keys were written, even if every answer takes the whole deadline.
         var concurrency = (int) Math.min(MOST_READ_BACK_REQUESTS, 2 * (deadline.dividedBy(every) + 1));
         return new Reader() {
@@ -179,6 +221,16 @@ public final class Clients implements Workload {
                 return found(prefix, missing::contains);
             }
 
+            @Override
+            public Optional<KeyLookup> lookup() {
+                return endpoint.lookup();
+            }
+
+            @Override
+            public Optional<Replicas> replicas() {
+                return endpoint.replicas();
+            }
+
             private List<Found> found(String prefix, Predicate<String> wanted) throws Exception {
                 return List.of(
                         new Found("through the " + endpoint, true, endpoint.storedKeys(prefix, wanted, concurrency)));
@@ -186,8 +238,8 @@ public final class Clients implements Workload {
         };
     }
 
-    private String name(Connection connection) {
-        return endpoint + " " + kind.name().toLowerCase(Locale.ROOT) + " "
+    private String name(Kind requests, Connection connection) {
+        return endpoint + " " + requests.name().toLowerCase(Locale.ROOT) + " "
                 + connection.name().toLowerCase(Locale.ROOT);
     }
 
@@ -201,7 +253,7 @@ public final class Clients implements Workload {
         return deadline.compareTo(DEFAULT_DEADLINE) > 0 && needed.compareTo(usual) > 0 ? needed : usual;
     }
 
-    private static Connector connector(Kind kind, Endpoint endpoint, Connection connection) {
+    private static Connector connector(Operation operation, Endpoint endpoint, Connection connection) {
         ClientSession clientSession;
         try {
             clientSession = endpoint.open(connection);
@@ -214,9 +266,13 @@ public final class Clients implements Workload {
         return new Connector() {
             @Override
             public CompletionStage<Answer> send(String key, Duration deadline) {
-                return clientSession
-                        .deliver(kind == Kind.WRITE ? clientSession.write(key, deadline) : clientSession.read(deadline))
-                        .thenApply(Clients::answer);
+                var reply =
+                        switch (operation) {
+                            case WRITE -> clientSession.write(key, deadline);
+                            case READ_KEY -> clientSession.readKey(key, deadline);
+                            case READ -> clientSession.read(deadline);
+                        };
+                return clientSession.deliver(reply).thenApply(Clients::answer);
             }
 
             @Override

@@ -1,11 +1,13 @@
 package aeterna.chaos.workload;
 
+import aeterna.chaos.client.KeyLookup;
 import aeterna.chaos.time.Timekeeper;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -43,6 +45,32 @@ final class ContainerReader implements Reader, AutoCloseable {
     @Override
     public List<Found> readAgain(String prefix, Set<String> missing) throws Exception {
         return find(prefix, missing);
+    }
+
+    /** Only a new instance is certain to open a new connection. */
+    @Override
+    public Optional<KeyLookup> lookup() {
+        return Optional.of(keys -> {
+            try (var instance = nextInstance()) {
+                var sample = new KeySearch(keys);
+                sample.resume(instance);
+                while (!sample.idle()) {
+                    time.pause(POLL);
+                }
+                return sample.answers(keys);
+            }
+        });
+    }
+
+    private synchronized ClientProcess nextInstance() throws IOException {
+        if (abandoned) {
+            throw new IOException("the read-back has ended");
+        }
+        if (process != null) {
+            process.close();
+        }
+        process = instances.get();
+        return process;
     }
 
     /** Empty if the client is beyond use, so that the runner stops retrying. */

@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Asks a container client for keys until each has a definite answer. It can be resumed, also with another instance. Thread-safe. */
 final class KeySearch {
@@ -90,5 +91,12 @@ final class KeySearch {
     /** The stored keys with their numbers of copies, once the round has ended. */
     synchronized Map<String, Integer> found() {
         return found;
+    }
+
+    /** Whether each of its keys that has a definite answer is stored, once the round has ended. */
+    synchronized Map<String, Boolean> answers(Collection<String> keys) {
+        return keys.stream()
+                .filter(key -> !unasked.contains(key) && !failed.contains(key))
+                .collect(Collectors.toMap(key -> key, found::containsKey));
     }
 }

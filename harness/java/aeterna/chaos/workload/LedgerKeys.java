@@ -2,7 +2,6 @@ package aeterna.chaos.workload;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.Locale;
 import java.util.UUID;
 
 /**
@@ -25,6 +24,7 @@ public record LedgerKeys(String prefix) {
 
     /** The key with that sequence number. Eight digits last for a day at a thousand writes per second. */
     public String key(long number) {
-        return prefix + String.format(Locale.ROOT, "%08d", number);
+        var digits = Long.toString(number);
+        return prefix + "0".repeat(Math.max(0, WIDTH - digits.length())) + digits;
     }
 }

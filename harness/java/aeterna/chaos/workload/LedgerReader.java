@@ -18,8 +18,11 @@ import java.util.concurrent.TimeoutException;
  * <p>Attempts are scheduled rather than separated by pauses, so that on a single-threaded clock one client does not hold up another.
  */
 public final class LedgerReader implements AutoCloseable {
-    /** How long an acknowledged write may stay invisible before it counts as lost. */
+    /** Missing writes count as lost when none of them has arrived for this long. */
     public static final Duration LAG = Duration.ofSeconds(15);
+
+    /** How long a single test write may stay invisible. With one key, there are no other arrivals that would show progress. */
+    public static final Duration LONGEST_LAG = Duration.ofSeconds(60);
 
     private static final Duration ATTEMPT = Duration.ofSeconds(30);
     private static final Duration INTERVAL = Duration.ofMillis(500);

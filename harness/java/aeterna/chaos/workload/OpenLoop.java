@@ -2,6 +2,7 @@ package aeterna.chaos.workload;
 
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.LedgerEvent;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Op.Outcome;
 import aeterna.chaos.model.Recorder;
@@ -20,7 +21,7 @@ import java.util.function.Supplier;
  *
  * <p>At its deadline, an unanswered write becomes UNKNOWN and an unanswered read FAIL. A request is in flight until its connector
  * releases it. Requests beyond the client's in-flight limit are shed. So are requests whose deadline passed during a stall of the
- * harness, so that a stall does not cause a burst.
+ * harness, so that a stall does not cause a burst. A write that is acknowledged after its deadline still enters the ledger.
  */
 public final class OpenLoop implements Workload {
     private static final int LONGEST_ERROR = 200;
@@ -81,7 +82,7 @@ public final class OpenLoop implements Workload {
             this.connection = connection;
             origin = time.nanos();
             keys = LedgerKeys.of(client.name(), time.wallTime());
-            ledger = new ClientLedger(reader, keys.prefix(), time);
+            ledger = new ClientLedger(client.name(), reader, keys.prefix(), time, recorder);
         }
 
         void begin() {
@@ -164,13 +165,15 @@ public final class OpenLoop implements Workload {
 
         @Override
         public boolean mayFindMore() {
-            return ledger.lagging();
+            return ledger.unfinished();
         }
 
         @Override
         public void close() {
             stop();
-            connection.close();
+            try (ledger) {
+                connection.close();
+            }
         }
 
         /** One request on its way; it ends once, by its answer or by its deadline. */
@@ -204,15 +207,24 @@ public final class OpenLoop implements Workload {
                         release();
                         if (failure != null) {
                             settle(answered, Answer.unknown(said(failure)));
-                        } else if (answer.outcome() == Outcome.OK && answered > deadline) {
-                            settle(answered, late("response after " + Words.of(time.since(scheduled)) + ", not"));
                         } else {
-                            settle(answered, answer);
+                            answered(answered, answer);
                         }
                     });
                 } catch (Exception failed) {
                     release();
                     settle(time.nanos(), Answer.unknown(said(failed)));
+                }
+            }
+
+            private void answered(long at, Answer answer) {
+                var ok = answer.outcome() == Outcome.OK;
+                if (ok && at > deadline) {
+                    settle(at, late("response after " + Words.of(time.since(scheduled)) + ", not"));
+                }
+                if (!settle(at, answer) && ok && client.kind() == Op.Kind.WRITE && ledger.acknowledged(key)) {
+                    recorder.record(new LedgerEvent.AcknowledgedLate(
+                            at, client.name(), key, answer.instance(), answer.timeline()));
                 }
             }
 
@@ -231,9 +243,10 @@ public final class OpenLoop implements Workload {
                 return first;
             }
 
-            void settle(long ended, Answer answer) {
+            /** False if the request already has its outcome. */
+            boolean settle(long ended, Answer answer) {
                 if (!first()) {
-                    return;
+                    return false;
                 }
                 if (client.kind() == Op.Kind.WRITE && answer.outcome() == Outcome.OK) {
                     ledger.acknowledged(key);
@@ -253,6 +266,7 @@ public final class OpenLoop implements Workload {
                 synchronized (Stream.this) {
                     unsettled--;
                 }
+                return true;
             }
 
             private void release() {

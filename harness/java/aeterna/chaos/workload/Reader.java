@@ -1,7 +1,12 @@
 package aeterna.chaos.workload;
 
+import aeterna.chaos.client.KeyLookup;
+import aeterna.chaos.client.Replicas;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Reads a client's writes back at the end of a run. */
@@ -19,6 +24,16 @@ public interface Reader {
         return read(prefix);
     }
 
+    /** Looks keys up over a new connection; empty if the replicas cannot be sampled. */
+    default Optional<KeyLookup> lookup() {
+        return Optional.empty();
+    }
+
+    /** The store's replicas, which the caller closes; empty if single replicas cannot be reached. */
+    default Optional<Replicas> replicas() {
+        return Optional.empty();
+    }
+
     /**
      * The keys found on one instance.
      *
@@ -28,7 +43,8 @@ public interface Reader {
      */
     record Found(String instance, boolean authoritative, Map<String, Integer> copies) {
         public Found {
-            copies = Map.copyOf(copies);
+            // Map.copyOf probes linearly, which takes quadratic time for sequential keys.
+            copies = Collections.unmodifiableMap(new HashMap<>(copies));
         }
     }
 

@@ -8,6 +8,7 @@ import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Op.Outcome;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -259,7 +260,7 @@ public class OpalEndpoint implements Endpoint {
         /** As soon as they are registered: a publisher has changed the data before. */
         @Override
         public Set<String> current() {
-            return Set.copyOf(byKey.keySet());
+            return new HashSet<>(byKey.keySet());
         }
 
         @Override

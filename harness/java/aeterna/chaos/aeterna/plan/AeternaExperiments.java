@@ -73,8 +73,8 @@ record AeternaExperiments(List<ExperimentSpec> specs, String location) implement
                 Promises.noAcknowledgedWriteLost(),
                 Promises.neverTwoPrimaries()));
         all.addAll(spec.objectives().promises());
-        all.replaceAll(promise -> spec.replacements().getOrDefault(promise.id(), promise));
-        return all;
+
+        return spec.replaced(all);
     }
 
     @Override

@@ -1,0 +1,32 @@
+package aeterna.chaos.model;
+
+import java.util.List;
+
+/** Evidence about writes, beside the operations and their read-back. These entries are new in format 5. */
+public sealed interface LedgerEvent extends Entry {
+    /** A write was acknowledged after its deadline. It remains a bad request, and it must survive like any acknowledged write. */
+    record AcknowledgedLate(long at, String client, String key, String instance, int timeline) implements LedgerEvent {}
+
+    /**
+     * What one replica lacks of a client's acknowledged writes that the read-back found. It replaces earlier entries for the same two.
+     *
+     * @param pod the replica's name; empty for a sample through new connections
+     * @param missing the keys that it answered "not found" for
+     */
+    record ReplicaRead(long at, String client, String pod, ReplicaState state, List<String> missing)
+            implements LedgerEvent {
+        public ReplicaRead {
+            missing = List.copyOf(missing);
+        }
+    }
+
+    /** How far the read-back of a replica has come. */
+    enum ReplicaState {
+        /** The missing keys may still arrive. */
+        CATCHING_UP,
+        /** It has every key, or the missing ones have stopped arriving. */
+        SETTLED,
+        /** It is no longer Ready, so clients do not read from it. */
+        NOT_READY
+    }
+}

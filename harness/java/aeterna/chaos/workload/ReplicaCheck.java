@@ -1,0 +1,161 @@
+package aeterna.chaos.workload;
+
+import aeterna.chaos.client.KeyLookup;
+import aeterna.chaos.client.Replicas;
+import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.LedgerEvent.ReplicaRead;
+import aeterna.chaos.model.LedgerEvent.ReplicaState;
+import aeterna.chaos.model.Recorder;
+import aeterna.chaos.model.Words;
+import aeterna.chaos.time.Clock;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Checks that every Ready replica has the writes that the read-back found on any of them. It reads each pod if it can, and otherwise
+ * samples through new connections. Thread-safe.
+ */
+final class ReplicaCheck implements AutoCloseable {
+    /** Well below the limit of one read-back attempt. */
+    private static final Duration STEP = Duration.ofSeconds(5);
+
+    private final String client;
+    private final Reader reader;
+    private final Clock clock;
+    private final Recorder recorder;
+    private final Map<String, ReplicaScan> scans = new TreeMap<>();
+    private final Map<String, ReplicaState> recorded = new HashMap<>();
+    private final Set<String> suspects = new HashSet<>();
+    private final AtomicBoolean busy = new AtomicBoolean();
+    private Map<String, Long> stored = Map.of();
+    private ReplicaSample sample;
+    private volatile Optional<Replicas> replicas = Optional.empty();
+    private volatile boolean unfinished;
+    private volatile boolean closed;
+
+    ReplicaCheck(String client, Reader reader, Clock clock, Recorder recorder) {
+        this.client = client;
+        this.reader = reader;
+        this.clock = clock;
+        this.recorder = recorder;
+    }
+
+    /**
+     * @param keys the stored keys, and when each was acknowledged
+     * @param missedOnce those that the read-back found only on a retry
+     */
+    void begin(Map<String, Long> keys, Set<String> missedOnce) {
+        stored = keys;
+        suspects.addAll(missedOnce);
+        replicas = reader.replicas();
+        unfinished = !keys.isEmpty() && (replicas.isPresent() || startSample());
+    }
+
+    boolean unfinished() {
+        return unfinished && !closed;
+    }
+
+    /** Reads for a few seconds. Does nothing while an attempt that timed out is still running. */
+    void advance() throws Exception {
+        if (!busy.compareAndSet(false, true)) {
+            return;
+        }
+        try {
+            var until = clock.nanos() + STEP.toNanos();
+            if (sample == null) {
+                unfinished = scan(until);
+            } else {
+                sample.advance(until);
+                report("", sample.settled(), sample.missing());
+                unfinished = !sample.settled();
+            }
+        } finally {
+            busy.set(false);
+        }
+    }
+
+    /** True if there is more to read. */
+    private boolean scan(long until) throws Exception {
+        Map<String, KeyLookup> ready;
+        try {
+            ready = new TreeMap<>(replicas.orElseThrow().ready());
+        } catch (IOException | RuntimeException failed) {
+            if (!scans.isEmpty()) {
+                throw failed;
+            }
+            trouble("single pods", Words.withCause(failed));
+            return startSample();
+        }
+        for (var pod : List.copyOf(scans.keySet())) {
+            if (!ready.containsKey(pod)) {
+                scans.remove(pod);
+                recordChange(pod, ReplicaState.NOT_READY, List.of());
+            }
+        }
+        // The read-back through the Service has already read an only pod.
+        if (ready.size() > 1 || !scans.isEmpty()) {
+            for (var pod : ready.entrySet()) {
+                scanPod(pod.getKey(), pod.getValue(), until);
+            }
+        }
+        return !scans.values().stream().allMatch(ReplicaScan::finished) || (inconclusive() && startSample());
+    }
+
+    private void scanPod(String pod, KeyLookup lookup, long until) throws InterruptedException {
+        var scan = scans.computeIfAbsent(pod, name -> new ReplicaScan(stored, clock));
+        if (!scan.finished()) {
+            scan.advance(lookup, until);
+            suspects.addAll(scan.missing());
+            report(pod, scan.settled(), scan.missing());
+            scan.failure().ifPresent(why -> trouble("pod " + pod, why));
+        }
+    }
+
+    /** A key that was found only on a retry may have lagged. Or the pods are proxies, and the retry reached another replica behind them. */
+    private boolean inconclusive() {
+        return scans.values().stream().anyMatch(scan -> scan.failure().isPresent())
+                || (!suspects.isEmpty()
+                        && scans.values().stream()
+                                .allMatch(scan -> scan.missing().isEmpty()));
+    }
+
+    private boolean startSample() {
+        reader.lookup().ifPresent(lookup -> sample = new ReplicaSample(lookup, stored, suspects, clock));
+        return sample != null;
+    }
+
+    private void report(String pod, boolean settled, List<String> missing) {
+        if (settled || !missing.isEmpty()) {
+            recordChange(pod, settled ? ReplicaState.SETTLED : ReplicaState.CATCHING_UP, missing);
+        }
+    }
+
+    private void recordChange(String pod, ReplicaState state, List<String> missing) {
+        if (recorded.put(pod, state) != state && !closed) {
+            recorder.record(new ReplicaRead(clock.nanos(), client, pod, state, missing));
+        }
+    }
+
+    private void trouble(String where, String why) {
+        if (!closed) {
+            recorder.record(new Entry.Trouble(
+                    clock.nanos(),
+                    "workload",
+                    "the writes of " + client + " cannot be read from " + where + ": " + why));
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        replicas.ifPresent(Replicas::close);
+    }
+}

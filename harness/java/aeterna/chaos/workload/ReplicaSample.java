@@ -1,0 +1,103 @@
+package aeterna.chaos.workload;
+
+import aeterna.chaos.client.KeyLookup;
+import aeterna.chaos.time.Clock;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Looks for some of the stored keys over one new connection after another, to reach every replica by chance. Not thread-safe. */
+final class ReplicaSample {
+    private static final int KEYS = 16;
+
+    /** That many connections all avoid one of three replicas once in 17,000 samples. */
+    private static final int CONNECTIONS = 24;
+
+    /** A key that was missing has many tries at a lucky series, so it needs a longer one. */
+    private static final int CONNECTIONS_AFTER_MISS = 48;
+
+    private final KeyLookup lookup;
+    private final Clock clock;
+    private final Map<String, Long> sampled = new HashMap<>();
+    /** How many more connections in a row must find each key. */
+    private final SortedMap<String, Integer> needed = new TreeMap<>();
+    /** The number of the last connection that did not find each key. */
+    private final SortedMap<String, Integer> lastMiss = new TreeMap<>();
+    /** A key that is never found after a miss has expired on all replicas. */
+    private final Set<String> foundAfterMiss = new HashSet<>();
+
+    private final Arrivals arrivals = new Arrivals();
+    private int connections;
+    private int lastLagging;
+    private boolean settled;
+
+    /**
+     * @param stored when each key was acknowledged
+     * @param suspects stored keys that an earlier read did not find
+     */
+    ReplicaSample(KeyLookup lookup, Map<String, Long> stored, Set<String> suspects, Clock clock) {
+        this.lookup = lookup;
+        this.clock = clock;
+        Stream.concat(spread(stored.keySet()), spread(suspects)).forEach(key -> {
+            sampled.put(key, stored.get(key));
+            needed.put(key, CONNECTIONS);
+        });
+    }
+
+    private static Stream<String> spread(Set<String> keys) {
+        var sorted = keys.stream().sorted().toList();
+        return IntStream.range(0, sorted.isEmpty() ? 0 : KEYS)
+                .mapToObj(i -> sorted.get(i * (sorted.size() - 1) / (KEYS - 1)));
+    }
+
+    /** Opens connections until one lacks a key, the result is final, or that moment has passed. */
+    void advance(long until) throws Exception {
+        boolean missed;
+        do {
+            var began = clock.nanos();
+            var answers = lookup.find(List.copyOf(needed.keySet()));
+            if (answers.isEmpty()) {
+                throw new IOException("no key got a definite answer over a new connection");
+            }
+            connections++;
+            answers.forEach(this::note);
+            missed = answers.containsValue(false);
+            if (arrivals.lagging(sampled, lastMiss.keySet(), began, clock.nanos())) {
+                lastLagging = connections;
+            }
+            // An arrival shows only after a series of connections, so each key must be missed again once the wait is
+            // over.
+            settled = needed.isEmpty()
+                    || (missed && connections >= CONNECTIONS && Collections.min(lastMiss.values()) > lastLagging);
+        } while (!settled && !missed && clock.nanos() < until);
+    }
+
+    private void note(String key, boolean found) {
+        if (!found) {
+            needed.put(key, CONNECTIONS_AFTER_MISS);
+            lastMiss.put(key, connections);
+        } else if (needed.merge(key, -1, Integer::sum) == 0) {
+            needed.remove(key);
+            lastMiss.remove(key);
+        } else if (lastMiss.containsKey(key)) {
+            foundAfterMiss.add(key);
+        }
+    }
+
+    boolean settled() {
+        return settled;
+    }
+
+    /** The keys that some connections find and others do not. */
+    List<String> missing() {
+        return lastMiss.keySet().stream().filter(foundAfterMiss::contains).toList();
+    }
+}

@@ -1,0 +1,83 @@
+package aeterna.chaos.workload;
+
+import aeterna.chaos.client.KeyLookup;
+import aeterna.chaos.model.Words;
+import aeterna.chaos.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** Looks for all stored keys on one pod, and again for the missing ones while they keep arriving. Not thread-safe. */
+final class ReplicaScan {
+    private static final int BATCH = 250;
+    private static final int MOST_FAILURES = 5;
+
+    private final Map<String, Long> stored;
+    private final Clock clock;
+    private final SortedSet<String> unasked;
+    private final SortedSet<String> missing = new TreeSet<>();
+    private final Arrivals arrivals = new Arrivals();
+    private long passBegan;
+    private boolean settled;
+    private int failures;
+    private String error = "";
+
+    /** @param stored when each key was acknowledged */
+    ReplicaScan(Map<String, Long> stored, Clock clock) {
+        this.stored = stored;
+        this.clock = clock;
+        unasked = new TreeSet<>(stored.keySet());
+        passBegan = clock.nanos();
+    }
+
+    /** Continues the current pass over the keys. It starts at most one batch after that moment. */
+    void advance(KeyLookup pod, long until) throws InterruptedException {
+        if (unasked.isEmpty()) {
+            unasked.addAll(missing);
+            passBegan = clock.nanos();
+        }
+        do {
+            ask(pod);
+        } while (!unasked.isEmpty() && failures == 0 && clock.nanos() < until);
+        settled = unasked.isEmpty() && !arrivals.lagging(stored, missing, passBegan, clock.nanos());
+    }
+
+    private void ask(KeyLookup pod) throws InterruptedException {
+        failures++;
+        error = "no key got a definite answer";
+        try {
+            pod.find(unasked.stream().limit(BATCH).toList()).forEach((key, found) -> {
+                failures = 0;
+                unasked.remove(key);
+                if (found) {
+                    missing.remove(key);
+                } else {
+                    missing.add(key);
+                }
+            });
+        } catch (InterruptedException stopped) {
+            throw stopped;
+        } catch (Exception failed) {
+            error = Words.withCause(failed);
+        }
+    }
+
+    boolean settled() {
+        return settled;
+    }
+
+    /** Why the pod was given up, if it was. */
+    Optional<String> failure() {
+        return failures < MOST_FAILURES ? Optional.empty() : Optional.of(error);
+    }
+
+    boolean finished() {
+        return settled || failure().isPresent();
+    }
+
+    List<String> missing() {
+        return List.copyOf(missing);
+    }
+}
