@@ -9,6 +9,7 @@ import static aeterna.chaos.mutation.When.between;
 import static aeterna.chaos.mutation.When.once;
 import static java.time.Duration.ofSeconds;
 
+import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Reason;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 /** Defects and controls for container clients, background loads and custom checks. */
 final class ContainerMutants {
     private static final Ruling CLIENT_FAILED = unproven(Reason.CLIENT_FAILED);
+    private static final When READS = When.only(Op.Kind.READ);
     private static final Ruling VIOLATED = broken("check.books", Reason.VIOLATED);
     private static final Optional<Duration> AT_END = Optional.empty();
     private static final Optional<Duration> THROUGHOUT = Optional.of(ofSeconds(2));
@@ -52,6 +54,29 @@ final class ContainerMutants {
                         "container client: 40 s outage, and its clock is a minute behind",
                         broken("recoveryTime", Reason.LATE),
                         s -> s.store().refuses(between(0, 40)).inContainer().clockAhead(-60)),
+                control(
+                        "container client: the replica that is read back lags by 20 s",
+                        s -> s.store().lags(ofSeconds(20)).inContainer()),
+                control(
+                        "container client: reads fail for 12 s",
+                        s -> s.store().refuses(between(0, 12).and(READS)).inContainer()),
+                control(
+                        "container client: find is slower than the request interval",
+                        s -> s.store().takes(Duration.ofMillis(150), READS).inContainer()),
+                control(
+                        "container client: find is too slow to be measured",
+                        s -> s.store().takes(Duration.ofMillis(300), READS).inContainer()),
+                defect(
+                        "container client: reads fail for 45 s, and writes succeed",
+                        broken("recoveryTime", Reason.LATE),
+                        s -> s.store().refuses(between(0, 45).and(READS)).inContainer()),
+                defect(
+                        "container client: writes that were acknowledged after their deadline are lost",
+                        broken("noDataLoss", Reason.DATA_LOST),
+                        s -> s.store()
+                                .hangs(between(0, 10))
+                                .stores(0, between(10, 10.5))
+                                .inContainer()),
                 defect(
                         "container client: one write is lost",
                         broken("noDataLoss", Reason.DATA_LOST),

@@ -5,6 +5,7 @@ import static aeterna.chaos.check.Promises.neverTwoPrimaries;
 import static aeterna.chaos.check.Promises.nothingAcknowledgedDuringFault;
 import static aeterna.chaos.check.Promises.restoredExactly;
 import static aeterna.chaos.check.Promises.servedAgainWithin;
+import static aeterna.chaos.mutation.Mutant.control;
 import static aeterna.chaos.mutation.Mutant.defect;
 import static aeterna.chaos.mutation.Ruling.broken;
 import static aeterna.chaos.mutation.Ruling.unproven;
@@ -73,6 +74,33 @@ final class SafetyMutants {
                         s -> s.promise(lossWindowWithin(ofSeconds(1)))
                                 .store()
                                 .stores(0, moment -> moment.number() == 3)),
+                control("the read-back lags by 20 s", s -> s.store().lags(ofSeconds(20))),
+                control(
+                        "the read-back lags by 50 s, and repeats an outage of 25 s",
+                        s -> s.store().refuses(between(0, 25)).lags(ofSeconds(50))),
+                control(
+                        "the cache loses writes within its window, and the database none",
+                        s -> cacheWithWindow(s).stores(0, between(0, 0.5))),
+                defect("the cache has a loss window, and the database loses writes", lost(), s -> {
+                    cacheWithWindow(s);
+                    s.store().stores(0, between(0, 0.5));
+                }),
+                defect(
+                        "the cache loses more than its own window",
+                        broken("lossWindow.cache", Reason.DATA_LOST),
+                        s -> cacheWithWindow(s).stores(0, between(0, 3))),
+                control(
+                        "two failovers lose 0.3 s each, with a loss window of 1 s",
+                        s -> twoFailovers(s).stores(0, between(0, 0.3).or(between(39.7, 40)))),
+                defect(
+                        "the second of two failovers loses 3 s",
+                        broken("lossWindow", Reason.DATA_LOST),
+                        s -> twoFailovers(s).stores(0, between(0, 0.3).or(between(38, 41)))),
+                defect(
+                        "writes are also lost between two failovers",
+                        broken("lossWindow", Reason.DATA_LOST),
+                        s -> twoFailovers(s)
+                                .stores(0, between(0, 0.3).or(once(20)).or(between(40, 40.3)))),
                 defect(
                         "a proxy repeats writes",
                         broken("noDuplicateWrites", Reason.DUPLICATED),
@@ -113,6 +141,16 @@ final class SafetyMutants {
                         "a restore keeps writes from after its point",
                         broken("exactRestore", Reason.WRONG_RESTORE),
                         SafetyMutants::restoresTooMuch));
+    }
+
+    private static SimulatedStore cacheWithWindow(Simulation simulation) {
+        simulation.promise(lossWindowWithin(ofSeconds(1), "cache")).store();
+        return simulation.store("cache");
+    }
+
+    private static SimulatedStore twoFailovers(Simulation simulation) {
+        simulation.fault().repeated(2, ofSeconds(40));
+        return simulation.promise(lossWindowWithin(ofSeconds(1))).store();
     }
 
     private static Ruling lost() {

@@ -20,6 +20,7 @@ public final class SimulatedContainerClient implements UserProgram {
     private final Timekeeper time;
     private final SplittableRandom chance = new SplittableRandom(1);
     private int rate = 10;
+    private int instances;
     private long clockOffset;
     private When exits = NEVER;
     private When freezes = NEVER;
@@ -72,7 +73,7 @@ public final class SimulatedContainerClient implements UserProgram {
         return this;
     }
 
-    /** Each instance exits with code 0 after it has answered that many finds. */
+    /** Each instance of the read-back exits with code 0 after it has answered that many finds. */
     public SimulatedContainerClient exitsAfterFinds(int finds) {
         findsBeforeExit = finds;
         return this;
@@ -88,6 +89,9 @@ public final class SimulatedContainerClient implements UserProgram {
 
         private final ProgramListener listener;
         private final Deque<String> requests = new ArrayDeque<>();
+        /** The first two instances are the writer and the reader. */
+        private final boolean readsBack = ++instances > 2;
+
         private boolean busy;
         private boolean ended;
         private long operations;
@@ -107,10 +111,11 @@ public final class SimulatedContainerClient implements UserProgram {
         }
 
         private void next() {
-            var moment = fault.moment(operations, Op.Connection.REUSED, Op.Kind.WRITE, chance.nextDouble());
+            var kind = !requests.isEmpty() && requests.peek().startsWith("write") ? Op.Kind.WRITE : Op.Kind.READ;
+            var moment = fault.moment(operations, Op.Connection.REUSED, kind, chance.nextDouble());
             if (ended || requests.isEmpty()) {
                 busy = false;
-            } else if (exits.test(moment) || finds == findsBeforeExit) {
+            } else if (exits.test(moment) || (readsBack && finds == findsBeforeExit)) {
                 ended = true;
                 listener.exited(0);
             } else if (freezes.test(moment)) {
@@ -128,7 +133,9 @@ public final class SimulatedContainerClient implements UserProgram {
                 finds++;
                 var copies = findsAnything.test(moment) ? 1 : store.copies(key);
                 var result = store.readable() ? "\"ok\", \"copies\": " + copies : "\"fail\"";
-                time.at(start + MILLISECOND, () -> print(key, start, result, moment));
+                var unused = store.send(key, moment)
+                        .thenAccept(answer ->
+                                print(key, start, answer.outcome() == Op.Outcome.OK ? result : "\"fail\"", moment));
             } else {
                 var unused = store.send(key, moment).thenAccept(answer -> {
                     var result = "\"" + answer.outcome().name().toLowerCase(Locale.ROOT) + "\"";

@@ -11,12 +11,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Looks for some of the stored keys over one new connection after another, to reach every replica by chance. Not thread-safe. */
 final class ReplicaSample {
     private static final int KEYS = 16;
+
+    /** Between few keys, a replica that catches up slowly would seem to stand still. */
+    private static final int KEYS_AFTER_MISS = 61;
 
     /** That many connections all avoid one of three replicas once in 17,000 samples. */
     private static final int CONNECTIONS = 24;
@@ -26,6 +27,7 @@ final class ReplicaSample {
 
     private final KeyLookup lookup;
     private final Clock clock;
+    private final Map<String, Long> stored;
     private final Map<String, Long> sampled = new HashMap<>();
     /** How many more connections in a row must find each key. */
     private final SortedMap<String, Integer> needed = new TreeMap<>();
@@ -46,16 +48,20 @@ final class ReplicaSample {
     ReplicaSample(KeyLookup lookup, Map<String, Long> stored, Set<String> suspects, Clock clock) {
         this.lookup = lookup;
         this.clock = clock;
-        Stream.concat(spread(stored.keySet()), spread(suspects)).forEach(key -> {
-            sampled.put(key, stored.get(key));
-            needed.put(key, CONNECTIONS);
-        });
+        this.stored = stored;
+        add(stored.keySet(), KEYS);
+        add(suspects, KEYS);
     }
 
-    private static Stream<String> spread(Set<String> keys) {
+    /** Adds that many evenly spaced keys, including the first and the last. */
+    private void add(Set<String> keys, int count) {
         var sorted = keys.stream().sorted().toList();
-        return IntStream.range(0, sorted.isEmpty() ? 0 : KEYS)
-                .mapToObj(i -> sorted.get(i * (sorted.size() - 1) / (KEYS - 1)));
+        for (var i = 0; i < count && !sorted.isEmpty(); i++) {
+            var key = sorted.get(i * (sorted.size() - 1) / (count - 1));
+            if (sampled.put(key, stored.get(key)) == null) {
+                needed.put(key, CONNECTIONS);
+            }
+        }
     }
 
     /** Opens connections until one lacks a key, the result is final, or that moment has passed. */
@@ -68,8 +74,11 @@ final class ReplicaSample {
                 throw new IOException("no key got a definite answer over a new connection");
             }
             connections++;
-            answers.forEach(this::note);
             missed = answers.containsValue(false);
+            if (missed && lastMiss.isEmpty()) {
+                add(stored.keySet(), KEYS_AFTER_MISS);
+            }
+            answers.forEach(this::note);
             if (arrivals.lagging(sampled, lastMiss.keySet(), began, clock.nanos())) {
                 lastLagging = connections;
             }

@@ -3,6 +3,7 @@ package aeterna.chaos.aeterna.client;
 import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.HttpOnce;
+import aeterna.chaos.client.Operation;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.Op;
 import java.io.IOException;
@@ -68,6 +69,11 @@ public class HttpEndpoint implements Endpoint {
             });
             return keys;
         }
+    }
+
+    @Override
+    public String describe(Operation operation) {
+        return operation == Operation.WRITE ? "POST /api/v1/admin/tenants" : "GET /api/v1/admin/tenants/{key}";
     }
 
     @Override

@@ -3,6 +3,7 @@ package aeterna.chaos.aeterna.client;
 import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.HttpOnce;
+import aeterna.chaos.client.Operation;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.Op;
 import java.io.IOException;
@@ -106,6 +107,11 @@ public class QdrantEndpoint implements Endpoint {
     }
 
     /** Searches; an empty result is an answer too. */
+    @Override
+    public String describe(Operation operation) {
+        return operation == Operation.WRITE ? "Qdrant upsert" : "Qdrant search";
+    }
+
     @Override
     public Reply ping() {
         try (var http = new HttpOnce(Op.Connection.NEW)) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.cluster.PodStatus;
 import aeterna.chaos.fakes.FakeCluster;
+import aeterna.chaos.fakes.FakeTestbed;
 import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.fakes.ForeignTestbed;
 import aeterna.chaos.model.Image;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import mockwebserver3.MockResponse;
 import mockwebserver3.MockWebServer;
 import org.junit.jupiter.api.Test;
@@ -43,6 +45,7 @@ class ClientRoutingTest {
         var endpoint = new NodePortEndpoint(
                 file(client).clients().get(0),
                 new StackObjects(cluster, "shop", "kubectl"),
+                new FakeTestbed(null, Set.of()),
                 30800,
                 "127.0.0.1:" + port,
                 "node-0");

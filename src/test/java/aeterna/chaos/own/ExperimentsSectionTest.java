@@ -179,6 +179,16 @@ class ExperimentsSectionTest {
     }
 
     @Test
+    void aLossWindowCanNameItsClient() {
+        var file = read(entry("fault: control-plane-outage, promises: {noDataLoss: orders, lossWindow: {orders: 2s}}"));
+
+        assertThat(file.promisesOf(file.experiments().get(0)))
+                .extracting(Promise::id)
+                .contains("lossWindow.orders")
+                .doesNotContain("noDataLoss");
+    }
+
+    @Test
     void twoPromisesTakeThePlaceOfOthers() {
         var file = read(entry("fault: {freeze-pod: {leader: db}, duration: 9s}, "
                 + "promises: {recoveryAfterHealing: 5s, noDataLoss: orders, lossWindow: 2s}"));
@@ -241,6 +251,8 @@ class ExperimentsSectionTest {
         fault: {schedule: {steps: [{at: 2s, fault: &f {roll-out: {workload: a}}}, {at: 1s, fault: *f}]}} | before the previous
         fault: control-plane-outage, promises: {recoveryAfterHealing: 5s}         | after a fixed time
         fault: control-plane-outage, promises: {lossWindow: 5s}                   | no evidence
+        fault: control-plane-outage, promises: {noDataLoss: orders, lossWindow: {web: 5s}} | is not listed
+        fault: control-plane-outage, promises: {noDataLoss: orders, lossWindow: {}} | names no client
         fault: control-plane-outage, promises: {noDataLoss: []}                   | cannot turn
         fault: control-plane-outage, promises: {noDataLoss: web}                  | not a client that writes
         fault: control-plane-outage, promises: {recoveryTime: 50ms}               | cannot be judged

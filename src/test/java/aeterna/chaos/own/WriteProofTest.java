@@ -36,7 +36,7 @@ class WriteProofTest {
 
         shop.answer = key -> "[]";
         assertThat(proof.look().steady()).isTrue();
-        time.pass(LedgerReader.LAG);
+        time.pass(LedgerReader.LONGEST_LAG);
         assertThat(proof.look()).isEqualTo(new SteadyCheck.Look(false, "shop.yaml:1: " + OwnEndpoint.NOT_FOUND));
         assertThat(proof.look().steady()).isFalse();
     }

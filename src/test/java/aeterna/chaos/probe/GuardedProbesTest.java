@@ -30,7 +30,7 @@ class GuardedProbesTest {
                 rig.time.pass(Duration.ofSeconds(3));
                 running.stop();
                 rig.time.pass(Duration.ofSeconds(5));
-                assertThat(rig.ops()).hasSizeGreaterThan(30).allMatch(Op::acknowledged);
+                assertThat(rig.ops()).hasSizeGreaterThan(30).allMatch(Op::ok);
                 assertThat(rig.voided()).isEmpty();
                 running.close();
             }

@@ -11,6 +11,7 @@ import aeterna.chaos.cluster.Prober.Reached;
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Ledger;
+import aeterna.chaos.model.LedgerEvent;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Place;
 import aeterna.chaos.model.Problem;
@@ -62,12 +63,16 @@ class ProbesTest {
         var byClient = rig.ops().stream().collect(Collectors.groupingBy(Op::client));
         assertThat(byClient)
                 .containsOnlyKeys(
+                        "orders from zone-a read new",
+                        "orders from zone-a read reused",
+                        "orders from zone-b read new",
+                        "orders from zone-b read reused",
                         "orders from zone-a write new",
                         "orders from zone-a write reused",
                         "orders from zone-b write new",
                         "orders from zone-b write reused");
         byClient.forEach((client, ops) -> {
-            assertThat(ops).as(client).hasSizeGreaterThan(least).allMatch(Op::acknowledged);
+            assertThat(ops).as(client).hasSizeGreaterThan(least).allMatch(Op::ok);
             for (var number = 1; number < ops.size(); number++) {
                 assertThat(ops.get(number).scheduled() - ops.get(number - 1).scheduled())
                         .isEqualTo(rig.every.toNanos());
@@ -88,7 +93,7 @@ class ProbesTest {
                         .filter(Entry.ClientBegan.class::isInstance)
                         .map(entry -> ((Entry.ClientBegan) entry).client().process()))
                 .containsOnly("probe in zone-a", "probe in zone-b")
-                .hasSize(4);
+                .hasSize(8);
         assertThat(running.readBack()).hasSize(4).allSatisfy(read -> {
             assertThat(read.at()).isBetween(began, rig.time.nanos());
             assertThat(read.copies().keySet())
@@ -99,6 +104,21 @@ class ProbesTest {
         });
         assertThat(rig.voided()).isEmpty();
         running.close();
+    }
+
+    @Test
+    void theSamplesOfReplicasReachTheHistory() throws Exception {
+        try (var running = start(rig.opened())) {
+            finish(running, Duration.ofMillis(300));
+            while (running.mayFindMore()) {
+                running.readBack();
+            }
+
+            assertThat(rig.entries)
+                    .filteredOn(LedgerEvent.ReplicaRead.class::isInstance)
+                    .hasSize(4)
+                    .allMatch(read -> read.at() > 0 && read.at() <= rig.time.nanos());
+        }
     }
 
     @Test
