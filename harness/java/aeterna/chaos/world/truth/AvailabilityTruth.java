@@ -140,7 +140,7 @@ final class AvailabilityTruth {
 
     /** It takes a whole window of the client to show that sparse errors have ended. */
     private static double latestClean(TrueOutage outage) {
-        return outage.latestEvidence() + (outage.share() < 1 ? outage.window() : TrueOutage.WINDOW) + EVENT_DELAY;
+        return outage.latestEnd() + (outage.share() < 1 ? outage.window() : TrueOutage.WINDOW) + EVENT_DELAY;
     }
 
     /** The clock starts with an outage, and restarts only at an event that follows a clean window. */
@@ -172,11 +172,11 @@ final class AvailabilityTruth {
                 .toList();
         var blip = close.stream()
                 .allMatch(outage ->
-                        outage.latestEvidence() < Math.min(removal, close.get(0).earliestStart() + BLIP));
+                        outage.latestEnd() < Math.min(removal, close.get(0).earliestStart() + BLIP));
         var independent = step.unrelated()
                 && close.stream()
                         .allMatch(outage -> outage.latestStart() < step.at()
-                                && (outage.latestEvidence() < removal
+                                && (outage.latestEnd() < removal
                                         || outage.earliestEnd() > removal + EFFECT_OF_REMOVAL + EVENT_DELAY));
         return GroundTruth.unproven(
                 !step.unrelated()

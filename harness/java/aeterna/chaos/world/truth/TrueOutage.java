@@ -109,11 +109,6 @@ record TrueOutage(WorldClient client, Symptom symptom, double from, double until
         return until + client.spacing() + client.latency() + backlog();
     }
 
-    /** When the client knows the outcome of its last bad request. */
-    double latestEvidence() {
-        return Math.max(latestEnd(), until + responseTime());
-    }
-
     private double harmlessWait() {
         return symptom == Symptom.BLOCKED ? Math.min(BLOCKING, client.latencyLimit()) : 0;
     }

@@ -1,0 +1,47 @@
+package aeterna.chaos.world;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import aeterna.chaos.model.Verdict;
+import aeterna.chaos.mutation.Ruling;
+import aeterna.chaos.world.truth.GroundTruth;
+import aeterna.chaos.world.truth.GroundTruth.WorldClass;
+import aeterna.chaos.world.truth.WorldGenerator;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class WorldScoreTest {
+    @ParameterizedTest
+    @CsvSource({
+        "BROKEN, HELD, 1, false",
+        "UNPROVEN, HELD, 1, false",
+        "BROKEN, VOID, 1, true",
+        "BORDERLINE, BROKEN, 99, true",
+        "SOUND, BROKEN, 5, true",
+        "SOUND, BROKEN, 6, false",
+        "SOUND, VOID, 20, true",
+        "SOUND, VOID, 21, false"
+    })
+    void checksEachTarget(WorldClass truth, Verdict verdict, int ofAThousand, boolean met) {
+        var score = new WorldScore();
+        for (var number = 0; number < 1000; number++) {
+            score.add(number < ofAThousand ? judged(truth, verdict) : judged(WorldClass.SOUND, Verdict.HELD));
+        }
+        assertThat(score.met()).isEqualTo(met);
+    }
+
+    @Test
+    void aSeedAlwaysGivesTheSameResult() {
+        for (var seed = 1; seed <= 5; seed++) {
+            var first = JudgedWorld.of(WorldGenerator.generate(seed));
+            assertThat(JudgedWorld.of(WorldGenerator.generate(seed))).isEqualTo(first);
+        }
+    }
+
+    private static JudgedWorld judged(WorldClass truth, Verdict verdict) {
+        return new JudgedWorld(
+                WorldGenerator.generate(1), new GroundTruth(truth, ""), new Ruling(verdict, ""), List.of());
+    }
+}
