@@ -115,7 +115,7 @@ final class WorldExperiment {
                     new WorldClient(ClientType.BUILT_IN, true, world.client().rate(), 2, 2, 0.003);
             workloads.add(client(
                     CACHE, new World(world.seed(), 1, client, world.fault(), List.of(new OnlyThroughService()))));
-            promises.add(Promises.lossWindowWithin(seconds(cache.seconds())));
+            promises.add(Promises.lossWindowWithin(seconds(cache.seconds()), CACHE));
         } else if (trait instanceof Invariant invariant) {
             CustomCheck check = () -> new CustomCheck.CheckResult(
                     invariant.violated() && fault.now() >= 0 ? Verdict.BROKEN : Verdict.HELD, "as simulated");
