@@ -1,11 +1,13 @@
 package aeterna.chaos.check;
 
+import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.RunEvent;
+import aeterna.chaos.model.ServiceLevels;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
@@ -33,6 +35,11 @@ record CheckPasses(String name, Optional<Duration> every) implements Promise {
     }
 
     @Override
+    public boolean safety() {
+        return true;
+    }
+
+    @Override
     public Finding judge(History history) {
         if (history.injectedAt().isEmpty() || history.began(Phase.READ_BACK).isEmpty()) {
             return Finding.of(this, Verdict.VOID, "no fault was injected, or the run is incomplete");
@@ -52,14 +59,34 @@ record CheckPasses(String name, Optional<Duration> every) implements Promise {
         var judged = all.stream()
                 .filter(result -> every.isPresent() ? result.at() > fault : result.began() >= end)
                 .toList();
-        return first(Verdict.BROKEN, judged, fault)
+        var valid = validUntil(history);
+        return first(
+                        Verdict.BROKEN,
+                        judged.stream().filter(result -> result.began() < valid).toList(),
+                        fault)
+                .or(() -> first(Verdict.BROKEN, judged, fault)
+                        .map(failed -> failed.excusedBy("before the stack had settled, ")))
                 .or(() -> first(Verdict.VOID, judged, fault))
                 .or(() -> missing(judged, fault, end))
+                .or(() -> outdated(judged.get(judged.size() - 1), history))
                 .orElseGet(() -> Finding.of(
                         this,
                         Verdict.HELD,
                         (every.isPresent() ? "all " + judged.size() + " evaluations passed; at the end, " : "")
                                 + judged.get(judged.size() - 1).seen()));
+    }
+
+    /** An experiment that is cut short does not wait for the recovery. A later failure may only show the outage, or the missing load. */
+    private static long validUntil(History history) {
+        return history.first(Entry.Voided.class)
+                .filter(why -> why.reason() == Reason.LOAD_FAILED || !settled(history))
+                .map(Entry::at)
+                .orElse(Long.MAX_VALUE);
+    }
+
+    private static boolean settled(History history) {
+        return history.last(Entry.Looked.class).filter(Entry.Looked::steady).isPresent()
+                && ServiceMeter.of(history).map(ServiceLevels::recovered).orElse(true);
     }
 
     private Optional<Finding> first(Verdict verdict, List<RunEvent.CheckEvaluated> judged, long fault) {
@@ -91,6 +118,21 @@ record CheckPasses(String name, Optional<Duration> every) implements Promise {
             previous = Math.max(previous, result.at());
         }
         return Optional.empty();
+    }
+
+    private Optional<Finding> outdated(RunEvent.CheckEvaluated last, History history) {
+        var over = history.healedAt()
+                .orElseGet(() -> history.last(Entry.InjectionDone.class)
+                        .map(Entry::at)
+                        .orElse(history.injectedAt().orElseThrow()));
+        return last.began() - last.age().toNanos() >= over
+                ? Optional.empty()
+                : Optional.of(Finding.of(
+                        this,
+                        Verdict.VOID,
+                        "its last evaluation used a sample that was " + Words.of(last.age())
+                                + " old, from before the end of the fault;"
+                                + " scrape more often, or set observation.quiet above the scrape interval"));
     }
 
     private Optional<Finding> gap(long nanos) {

@@ -83,6 +83,22 @@ final class KeyCoverage {
         return instances.stream().flatMap(ops -> instanceGap(ops).stream()).findFirst();
     }
 
+    /** A VOID finding unless each written key has a final read. The processes move on to new keys, and may not notice a lost one. */
+    Optional<Finding> unreadKey(List<KeyOps> clients) {
+        return clients.stream()
+                .flatMap(client -> client.byKey().stream())
+                .filter(ops -> ops.stream().anyMatch(op -> op.ok() && !op.reads()))
+                .filter(ops ->
+                        ops.stream().noneMatch(op -> op.function() == KeyFunction.FINAL_READ && readsAfterFault(op)))
+                .findFirst()
+                .map(ops -> unread(ops.get(0)));
+    }
+
+    Finding unread(KeyOp op) {
+        return unproven("the key " + op.key() + " of " + op.client() + " has no successful final read")
+                .withReason(Reason.UNREADABLE);
+    }
+
     /** The operations that watch each instance. */
     private static List<List<KeyOp>> instances(KeyOps client) {
         var watching = client.ops().stream()

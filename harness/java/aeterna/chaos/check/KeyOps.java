@@ -5,6 +5,7 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.KeyOp;
 import aeterna.chaos.model.KeyOp.KeyOutcome;
 import aeterna.chaos.model.KeyOp.KeyWorkload;
+import aeterna.chaos.model.Reason;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,10 +39,14 @@ record KeyOps(String client, KeyWorkload workload, List<KeyOp> ops) {
 
     /**
      * The moment until which every write is on record. In an experiment that was cut short, a writer may have sent one more write
-     * after its last entry, and a read of that value is no violation.
+     * after its last entry, and a read of that value is no violation. Final reads begin only after every writer has recorded its
+     * last operation.
      */
     long completeUntil(History history) {
-        if (history.first(Entry.Voided.class).isEmpty()) {
+        // A client that lost records voids the run without a reason code.
+        var closed = ops.stream().anyMatch(op -> op.function() == KeyOp.KeyFunction.FINAL_READ)
+                && history.all(Entry.Voided.class).noneMatch(why -> why.reason() == Reason.NONE);
+        if (closed || history.voided().isEmpty()) {
             return Long.MAX_VALUE;
         }
         var writers = ops.stream().filter(op -> !op.reads()).map(KeyOp::process).collect(Collectors.toSet());

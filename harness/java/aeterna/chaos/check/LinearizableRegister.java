@@ -60,6 +60,7 @@ record LinearizableRegister(String client, long steps, long maxBytes) implements
         var coverage = new KeyCoverage(this, history);
         return undecided
                 .or(() -> coverage.gap(clients))
+                .or(() -> coverage.unreadKey(clients))
                 .orElseGet(() -> Finding.of(
                         this,
                         Verdict.HELD,

@@ -52,9 +52,7 @@ record NoSeenValueLost(String client) implements KeyPromise {
                         .filter(last -> last.sent() > coverage.over())
                         .isEmpty())
                 .findFirst()
-                .map(key -> coverage.unproven("the key " + key.reads().get(0).key() + " of " + client.client()
-                                + " has no successful final read")
-                        .withReason(Reason.UNREADABLE));
+                .map(key -> coverage.unread(key.reads().get(0)));
     }
 
     @Override

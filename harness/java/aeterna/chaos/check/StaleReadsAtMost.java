@@ -47,8 +47,10 @@ record StaleReadsAtMost(String client, Duration most) implements KeyPromise {
         }
         var finalReads =
                 reads.orderly().flatMap(key -> key.finalRead().stream()).collect(Collectors.toSet());
-        var forever = stale.stream()
-                .filter(read -> read.read().function() == KeyFunction.FINAL_READ && finalReads.contains(read.read()))
+        var behind =
+                stale.stream().filter(read -> finalReads.contains(read.read())).toList();
+        var forever = behind.stream()
+                .filter(read -> overtaken(reads, read, finalReads))
                 .findFirst();
         if (forever.isPresent()) {
             return broken(reads, forever.get(), measured, "a key stays stale, because its newer value is lost: ");
@@ -62,6 +64,12 @@ record StaleReadsAtMost(String client, Duration most) implements KeyPromise {
                         .flatMap(each -> byInstance(each).stream())
                         .flatMap(instance -> unmeasured(reads, instance, missedKeys).stream())
                         .findFirst())
+                .or(() -> reads.coverage().unreadKey(reads.clients()))
+                .or(() -> behind.stream()
+                        .findFirst()
+                        .map(read -> reads.coverage()
+                                .unproven("the final read was stale, but not yet for longer than the limit: "
+                                        + SequenceReads.describe(read))))
                 .map(unproven -> worst.isEmpty()
                         ? unproven
                         : Finding.of(this, Verdict.VOID, measured, unproven.because())
@@ -71,6 +79,14 @@ record StaleReadsAtMost(String client, Duration most) implements KeyPromise {
                         Verdict.HELD,
                         measured,
                         stale.size() + " stale of " + reads.coverage().extent(reads.clients())));
+    }
+
+    /** A store that has a later write, and still lacks this one, has lost it. Otherwise it may only lag. */
+    private static boolean overtaken(SequenceReads reads, Anomaly stale, Set<KeyOp> finalReads) {
+        return finalReads.stream()
+                .filter(read -> read.client().equals(stale.read().client()))
+                .flatMap(read -> reads.writeOf(read).stream())
+                .anyMatch(write -> write.sent() >= stale.newer().ended());
     }
 
     private Finding broken(SequenceReads reads, Anomaly anomaly, Duration measured, String summary) {

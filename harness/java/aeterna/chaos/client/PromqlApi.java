@@ -4,6 +4,7 @@ import aeterna.chaos.download.ProxyVariables;
 import aeterna.chaos.model.Problem;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -21,8 +22,17 @@ public final class PromqlApi {
 
     private final Function<String, JsonNode> ask;
 
-    /** The current value of one series. A scalar has no labels. */
-    public record SeriesValue(SortedMap<String, String> labels, double value) {}
+    /**
+     * The current value of one series. A scalar has no labels.
+     *
+     * @param age the age of the oldest current sample that the query selects; zero if it is unknown
+     */
+    public record SeriesValue(SortedMap<String, String> labels, double value, Duration age) {
+        /** One of unknown age. */
+        public SeriesValue(SortedMap<String, String> labels, double value) {
+            this(labels, value, Duration.ZERO);
+        }
+    }
 
     private PromqlApi(Function<String, JsonNode> ask) {
         this.ask = ask;
@@ -73,6 +83,22 @@ public final class PromqlApi {
             case "vector" -> result.valueStream().map(PromqlApi::series).toList();
             default -> throw new Problem("the query returns a " + type + ", not an instant vector or a scalar", REMEDY);
         };
+    }
+
+    /** The {@link #values} with their age. A result has the time of the query, however old its samples are. */
+    public List<SeriesValue> datedValues(String query) {
+        // The ages come first, so that a scrape in between cannot make an old value look fresh.
+        var seconds = PromqlSelectors.of(query).stream()
+                // timestamp() fails on series that differ only in their names. For those, the oldest scrape of any
+                // target counts.
+                .map(selector -> selector.startsWith("{") ? "up" : selector)
+                .flatMap(selector -> values("time() - min(timestamp(" + selector + "))").stream())
+                .mapToDouble(SeriesValue::value)
+                .reduce(0, Math::max);
+        var age = Duration.ofMillis((long) Math.ceil(seconds * 1000));
+        return values(query).stream()
+                .map(series -> new SeriesValue(series.labels(), series.value(), age))
+                .toList();
     }
 
     private static SeriesValue series(JsonNode series) {

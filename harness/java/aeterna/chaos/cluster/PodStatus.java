@@ -52,6 +52,11 @@ public record PodStatus(
         return !kind.isEmpty() && !BOUND_OR_ONCE.contains(kind);
     }
 
+    /** Whether a container has exited, and has not been started again yet. */
+    public boolean awaitsRestart() {
+        return trouble.contains("exit code") || trouble.startsWith("CrashLoopBackOff");
+    }
+
     /** {@code namespace/name}. */
     public String id() {
         return namespace + "/" + name;

@@ -9,21 +9,38 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.apiguardian.api.API;
 
-/** The pods of a store, for reads from every instance. It includes pods that are not Ready, and those that are created later. */
+/** The pods of a store, for reads from every instance. It includes pods that are no longer Ready, and later ones. */
 @API(status = STABLE)
 public final class StoreInstances {
     private final Testbed testbed;
     private final String namespace;
     private final Predicate<PodStatus> member;
     private final int port;
+    private final boolean starting;
 
     /** @param port the port on which each pod serves clients */
     @API(status = INTERNAL)
     public StoreInstances(Testbed testbed, String namespace, Predicate<PodStatus> member, int port) {
+        this(testbed, namespace, member, port, false);
+    }
+
+    private StoreInstances(Testbed testbed, String namespace, Predicate<PodStatus> member, int port, boolean starting) {
+        this.starting = starting;
         this.testbed = testbed;
         this.namespace = namespace;
         this.member = member;
         this.port = port;
+    }
+
+    /** A copy that sets whether a new or restarted pod is read before it is Ready. By default it is not, as a Service sends it nothing. */
+    public StoreInstances whileStarting(boolean read) {
+        return new StoreInstances(testbed, namespace, member, port, read);
+    }
+
+    /** Whether a new or restarted pod is read before it is Ready. */
+    @API(status = INTERNAL)
+    public boolean readWhileStarting() {
+        return starting;
     }
 
     /** Matches the pods that have all these labels. */

@@ -21,6 +21,7 @@ import org.apiguardian.api.API;
  * @param id the promise's {@linkplain Promise#id() id}
  * @param reason the reason code if it is not HELD
  * @param proof the operations that prove a consistency violation, in the order of sending; otherwise empty
+ * @param excused whether the promise was not kept, in an experiment that proves nothing
  */
 @API(status = STABLE)
 public record Finding(
@@ -33,7 +34,8 @@ public record Finding(
         @API(status = INTERNAL) List<Outage> outages,
         String id,
         @API(status = INTERNAL) Reason reason,
-        @API(status = INTERNAL) List<KeyOp> proof)
+        @API(status = INTERNAL) List<KeyOp> proof,
+        @API(status = INTERNAL) Boolean excused)
         implements Entry {
     public Finding {
         outages = List.copyOf(outages);
@@ -41,6 +43,23 @@ public record Finding(
         id = id == null ? PromiseIds.ofText(promise) : id;
         reason = reason == null ? Reason.NONE : reason;
         proof = proof == null ? List.of() : List.copyOf(proof);
+        excused = excused != null && excused;
+    }
+
+    /** A finding that excuses nothing. */
+    @API(status = INTERNAL)
+    public Finding(
+            String promise,
+            Verdict verdict,
+            Optional<Duration> limit,
+            Optional<Duration> measured,
+            Duration error,
+            String because,
+            List<Outage> outages,
+            String id,
+            Reason reason,
+            List<KeyOp> proof) {
+        this(promise, verdict, limit, measured, error, because, outages, id, reason, proof, false);
     }
 
     /** A finding without a proof. */
@@ -79,7 +98,7 @@ public record Finding(
     /** A copy with another verdict, and with {@code more} appended to its reason. */
     public Finding but(Verdict another, String more) {
         var why = another == verdict ? reason : Reason.usualFor(another);
-        return new Finding(promise, another, limit, measured, error, because + more, outages, id, why, proof);
+        return new Finding(promise, another, limit, measured, error, because + more, outages, id, why, proof, excused);
     }
 
     /** A finding without numbers. */
@@ -111,10 +130,33 @@ public record Finding(
         return measured.isPresent() && limit.isPresent() && measured.get().compareTo(limit.get()) > 0;
     }
 
+    /** Whether the promise was not kept, whatever excuses it. */
+    @API(status = INTERNAL)
+    public boolean missed() {
+        return verdict == Verdict.BROKEN || excused || overLimit();
+    }
+
+    /** This miss as a VOID that keeps its attempt in the series. */
+    @API(status = INTERNAL)
+    public Finding excusedBy(String excuse) {
+        return new Finding(
+                promise,
+                Verdict.VOID,
+                limit,
+                measured,
+                Duration.ZERO,
+                excuse + because,
+                List.of(),
+                id,
+                Reason.NO_EVIDENCE,
+                List.of(),
+                true);
+    }
+
     /** The same with that reason. */
     @API(status = INTERNAL)
     public Finding withReason(Reason why) {
-        return new Finding(promise, verdict, limit, measured, error, because, outages, id, why, proof);
+        return new Finding(promise, verdict, limit, measured, error, because, outages, id, why, proof, excused);
     }
 
     /** The same with that reason if it is BROKEN. */
@@ -125,18 +167,18 @@ public record Finding(
 
     /** The same with the ± of its number. */
     public Finding withError(Duration other) {
-        return new Finding(promise, verdict, limit, measured, other, because, outages, id, reason, proof);
+        return new Finding(promise, verdict, limit, measured, other, because, outages, id, reason, proof, excused);
     }
 
     /** The same with the outages that it rests on. */
     @API(status = INTERNAL)
     public Finding withOutages(List<Outage> others) {
-        return new Finding(promise, verdict, limit, measured, error, because, others, id, reason, proof);
+        return new Finding(promise, verdict, limit, measured, error, because, others, id, reason, proof, excused);
     }
 
     /** The same with the operations that prove its violation. */
     @API(status = INTERNAL)
     public Finding withProof(List<KeyOp> operations) {
-        return new Finding(promise, verdict, limit, measured, error, because, outages, id, reason, operations);
+        return new Finding(promise, verdict, limit, measured, error, because, outages, id, reason, operations, excused);
     }
 }

@@ -16,7 +16,7 @@ public record History(List<Entry> entries) {
      * @throws IllegalArgumentException unless it begins where a run begins
      */
     public History {
-        entries = List.copyOf(entries);
+        entries = entries instanceof StoredEntries ? entries : List.copyOf(entries);
         if (entries.isEmpty() || !(entries.get(0) instanceof Entry.Began)) {
             throw new IllegalArgumentException("a history must start with a Began entry");
         }
@@ -29,7 +29,15 @@ public record History(List<Entry> entries) {
 
     /** All entries of a kind, in order. */
     public <E extends Entry> Stream<E> all(Class<E> kind) {
-        return entries.stream().filter(kind::isInstance).map(kind::cast);
+        var candidates = entries instanceof StoredEntries stored ? stored.having(kind) : entries;
+        return candidates.stream().filter(kind::isInstance).map(kind::cast);
+    }
+
+    /** The end of the record. A history that was cut off has one too. */
+    public long lastMoment() {
+        return entries instanceof StoredEntries stored
+                ? stored.lastMoment()
+                : all(Entry.Timed.class).mapToLong(Entry::at).max().orElseThrow();
     }
 
     /** The first entry of a kind. */
@@ -139,9 +147,9 @@ public record History(List<Entry> entries) {
                                         .orElse("none")));
     }
 
-    /** Whether a promised limit was exceeded, whatever excuses it and even if the run died before it was judged. */
+    /** Whether any promise was missed, whatever excuses it and even if the run died before it was judged. */
     public boolean missedLimit() {
-        return all(Finding.class).anyMatch(Finding::overLimit)
+        return all(Finding.class).anyMatch(Finding::missed)
                 || first(RunEvent.RecoveryOverdue.class).isPresent();
     }
 

@@ -53,8 +53,19 @@ public sealed interface RunEvent extends Entry {
      * A custom check was evaluated from {@code began} until {@code at}.
      *
      * @param verdict HELD if it passed, BROKEN if it failed, VOID if it had no usable result
+     * @param age how old the data was when the evaluation began; zero before format 5
      */
-    record CheckEvaluated(long began, long at, String check, Verdict verdict, String seen) implements RunEvent {}
+    record CheckEvaluated(long began, long at, String check, Verdict verdict, String seen, Duration age)
+            implements RunEvent {
+        public CheckEvaluated {
+            age = age == null ? Duration.ZERO : age;
+        }
+
+        /** One that looked at the present state. */
+        public CheckEvaluated(long began, long at, String check, Verdict verdict, String seen) {
+            this(began, at, check, verdict, seen, Duration.ZERO);
+        }
+    }
 
     /** The run spent that time on an activity before this experiment began, and after the one before it ended. */
     record Prepared(long at, Activity activity, Duration took) implements RunEvent {}

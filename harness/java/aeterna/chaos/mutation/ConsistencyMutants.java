@@ -116,6 +116,19 @@ final class ConsistencyMutants {
                         "reads are promised, and none is recorded",
                         noEvidence,
                         s -> s.promise(stale(0), MONOTONIC, DURABLE, WRITTEN)),
+                defect(
+                        "a register's key is gone after the witness fails, and stays if repeated",
+                        illegal,
+                        s -> register(EvidenceMutants.witnessFailsOnce(s))
+                                .reports(moment -> s.attempt() == 1, finalReads(KeyOutcome.OK))),
+                defect(
+                        "a register's final reads fail",
+                        unproven(Reason.UNREADABLE),
+                        s -> register(s).reports(ALWAYS, finalReads(KeyOutcome.FAIL))),
+                defect(
+                        "reads are fresh, and the final reads fail",
+                        unproven(Reason.UNREADABLE),
+                        s -> reads(s, stale(2)).reports(ALWAYS, finalReads(KeyOutcome.FAIL))),
                 defect("a register loses writes", illegal, s -> register(s).rollsBack(once(1))),
                 defect(
                         "a register is read from a stale replica",
@@ -125,6 +138,25 @@ final class ConsistencyMutants {
                         "a register's client stops at the fault",
                         noEvidence,
                         s -> register(s).reports(after(0), op -> List.of())));
+    }
+
+    /** The final reads return no value. */
+    private static Function<KeyOp, List<KeyOp>> finalReads(KeyOutcome outcome) {
+        return op -> List.of(
+                op.function() != KeyFunction.FINAL_READ
+                        ? op
+                        : new KeyOp(
+                                op.client(),
+                                op.workload(),
+                                op.process(),
+                                op.key(),
+                                op.function(),
+                                0,
+                                KeyOp.ABSENT,
+                                op.sent(),
+                                op.ended(),
+                                outcome,
+                                op.instance()));
     }
 
     private static Promise stale(int seconds) {

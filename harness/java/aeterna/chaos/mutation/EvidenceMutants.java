@@ -17,16 +17,27 @@ import static aeterna.chaos.mutation.When.oneIn;
 import static aeterna.chaos.mutation.When.untilRemoval;
 import static java.time.Duration.ofSeconds;
 
+import aeterna.chaos.check.Promises;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.RunEvent;
 import java.util.List;
+import java.util.Optional;
 
 /** Defects that an excuse, a repetition or missing evidence could hide. */
 final class EvidenceMutants {
     private EvidenceMutants() {}
+
+    /** The witness of the first attempt loses sight of the fault at second 40. */
+    static Simulation witnessFailsOnce(Simulation simulation) {
+        simulation
+                .hold(Hold.holdFor(ofSeconds(45)))
+                .fault()
+                .seenAs(Observation.Extent.NOTHING, after(simulation.attempt() == 1 ? 40 : 999));
+        return simulation;
+    }
 
     static List<Mutant> all() {
         return List.of(
@@ -70,6 +81,33 @@ final class EvidenceMutants {
                             .seenAs(Observation.Extent.NOTHING, after(s.attempt() == 1 ? 40 : 999));
                     s.store().refuses(between(0, s.attempt() == 1 ? 60 : 5));
                 }),
+                defect(
+                        "too many errors while the witness fails, none if repeated",
+                        unproven(Reason.FAULT_MISSED),
+                        s -> witnessFailsOnce(s)
+                                .promise(Promises.errorRateAtMost(0.01))
+                                .store()
+                                .refuses(between(0, s.attempt() == 1 ? 10 : 0))),
+                defect(
+                        "too few Ready pods while the witness fails, enough if repeated",
+                        unproven(Reason.FAULT_MISSED),
+                        s -> witnessFailsOnce(s)
+                                .promise(neverFewerReady("db", 1))
+                                .pod(5, "db-1", "first", 0, s.attempt() > 1)),
+                defect(
+                        "a check fails after the witness, and passes if repeated",
+                        broken("check.books", Reason.VIOLATED),
+                        s -> witnessFailsOnce(s)
+                                .command("books", Optional.empty(), s.attempt() == 1 ? 1 : 0, after(0))),
+                defect(
+                        "a check fails before the stack has settled, and passes if repeated",
+                        unproven(Reason.FAULT_MISSED),
+                        s -> witnessFailsOnce(s)
+                                .unhealthy(untilRemoval())
+                                .command("books", Optional.empty(), s.attempt() == 1 ? 1 : 0, after(0))),
+                Mutant.control(
+                        "the witness fails once, and nothing is missed",
+                        s -> witnessFailsOnce(s).promise(Promises.errorRateAtMost(0.01))),
                 defect(
                         "the load generator stalls across the limit",
                         unproven(Reason.PROBER_STALLED),

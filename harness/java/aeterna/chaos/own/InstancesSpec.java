@@ -16,20 +16,22 @@ import java.util.stream.Collectors;
  *
  * @param labels empty for the pods of the workloads behind the client's Service
  * @param port empty for the Service's target port
+ * @param whileStarting whether a new or restarted pod is read before it is Ready
  */
-record InstancesSpec(Optional<Map<String, String>> labels, Optional<Integer> port) {
+record InstancesSpec(Optional<Map<String, String>> labels, Optional<Integer> port, boolean whileStarting) {
     static final String KEY = "instances";
-    static final Set<String> KEYS = Set.of("label", "port");
-    static final InstancesSpec DEFAULT = new InstancesSpec(Optional.empty(), Optional.empty());
+    static final Set<String> KEYS = Set.of("label", "port", "whileStarting");
+    static final InstancesSpec DEFAULT = new InstancesSpec(Optional.empty(), Optional.empty(), false);
 
     static InstancesSpec read(Yaml value) {
         if (!value.isMapping()) {
-            return new InstancesSpec(Optional.of(labels(value)), Optional.empty());
+            return new InstancesSpec(Optional.of(labels(value)), Optional.empty(), false);
         }
         var section = Section.of(value, KEYS);
         return new InstancesSpec(
                 section.find("label").map(InstancesSpec::labels),
-                section.find("port").map(port -> port.number(1, 65_535)));
+                section.find("port").map(port -> port.number(1, 65_535)),
+                section.find("whileStarting").map(ClientSection::flag).orElse(false));
     }
 
     private static Map<String, String> labels(Yaml selector) {
@@ -57,10 +59,11 @@ record InstancesSpec(Optional<Map<String, String>> labels, Optional<Integer> por
                 .filter(name -> labels.isEmpty() && !name.isEmpty())
                 .collect(Collectors.toSet());
         return new StoreInstances(
-                testbed,
-                namespace,
-                StoreInstances.labelled(selector).or(pod -> workloads.contains(pod.controller())),
-                port.orElseGet(() -> targetPort(cluster, reference, reference.port(service), pods)));
+                        testbed,
+                        namespace,
+                        StoreInstances.labelled(selector).or(pod -> workloads.contains(pod.controller())),
+                        port.orElseGet(() -> targetPort(cluster, reference, reference.port(service), pods)))
+                .whileStarting(whileStarting);
     }
 
     private static int targetPort(Cluster cluster, ServiceRef reference, Yaml port, List<PodStatus> pods) {

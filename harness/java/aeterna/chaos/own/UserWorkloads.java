@@ -83,7 +83,7 @@ record UserWorkloads(UserWork work, Testbed testbed, String namespace, Map<Strin
                     return PromqlApi.through(path -> service.get(testbed.cluster(), namespace, path));
                 })
                 .orElseGet(() -> PromqlApi.at(query.url().orElseThrow(), ProxyVariables.ofProcess()));
-        return new QueryCheck(() -> api.values(query.text()), query.atLeast(), query.atMost());
+        return new QueryCheck(() -> api.datedValues(query.text()), query.atLeast(), query.atMost());
     }
 
     /** A client's program, with the given variables in the place of its own. */

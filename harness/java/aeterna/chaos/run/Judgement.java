@@ -4,12 +4,14 @@ import aeterna.chaos.check.ImplicitChecks;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.PromiseIds;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.StepEvent;
 import aeterna.chaos.model.Verdict;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,6 +20,9 @@ import java.util.stream.Collectors;
 
 /** What became of every promise, and of the whole: one that is broken outweighs one that cannot be judged. */
 record Judgement(Verdict verdict, Reason reason, String because, List<Finding> findings) {
+    /** The time for a reaction whose promise has no limit. */
+    private static final Duration USUAL_REACTION = Duration.ofSeconds(30);
+
     /** The declared promises in their order, then the implicit checks that are BROKEN. */
     static Judgement of(Experiment experiment, History history) {
         var voided = history.first(Entry.Voided.class);
@@ -33,10 +38,10 @@ record Judgement(Verdict verdict, Reason reason, String because, List<Finding> f
                     var finding = judge(promise, history);
                     var unproven = promise.safety() ? voided : voided.or(() -> stuck);
                     if (unproven.isPresent()) {
-                        return onlyFacts(promise, finding, unproven.get());
+                        return onlyFacts(promise, finding, unproven.get(), history);
                     }
                     if (missed.isPresent() && finding.verdict() == Verdict.HELD) {
-                        return onlyFacts(promise, finding, missed.get());
+                        return onlyFacts(promise, finding, missed.get(), history);
                     }
                     return promise.safety() ? finding : starvation.weigh(finding);
                 })
@@ -58,20 +63,29 @@ record Judgement(Verdict verdict, Reason reason, String because, List<Finding> f
                 .orElseGet(() -> new Judgement(Verdict.HELD, Reason.NONE, "every promise was kept", findings));
     }
 
-    /** In an experiment that proves nothing, a safety violation still stands, and a missed limit stays on record. */
-    private static Finding onlyFacts(Promise promise, Finding finding, Entry.Voided why) {
+    /** In an experiment that proves nothing, a safety violation still stands, and any other miss stays on record. */
+    private static Finding onlyFacts(Promise promise, Finding finding, Entry.Voided why, History history) {
         if (promise.safety() && finding.verdict() == Verdict.BROKEN) {
             return finding;
         }
         var because = "not judged: " + why.because();
-        var unproven = finding.overLimit()
-                ? Finding.of(
-                        promise,
-                        Verdict.VOID,
-                        finding.measured().orElseThrow(),
-                        because + "; until then: " + finding.because())
+        var unproven = finding.overLimit() || (finding.missed() && hadItsChance(finding, why, history))
+                ? finding.excusedBy(because + "; until then: ")
                 : Finding.of(promise, Verdict.VOID, because);
         return unproven.withReason(reason(why));
+    }
+
+    /** A reaction to the fault, such as a promotion, is not missed unless the fault landed and the time for it passed. */
+    private static boolean hadItsChance(Finding finding, Entry.Voided why, History history) {
+        if (why.reason() == Reason.STUCK || history.injectedAt().isEmpty()) {
+            return false;
+        }
+        if (finding.reason() != Reason.NEVER_HAPPENED) {
+            return true;
+        }
+        var allowed = finding.limit().orElse(USUAL_REACTION);
+        return history.began(Phase.HOLD).isPresent()
+                && why.at() - history.injectedAt().orElseThrow() > allowed.toNanos();
     }
 
     /** Clients in pods of their own void a run without a code, when their records are lost. */

@@ -30,25 +30,32 @@ public record CheckSchedule(String name, CustomCheck check, Duration timeout, Op
     @Override
     public Running start(Timekeeper time, Recorder recorder) {
         try {
-            var first = time.until(FIRST_PASS, RETRY, () -> evaluate(time), result -> result.verdict() == Verdict.HELD);
+            var passed = time.until(
+                    FIRST_PASS,
+                    RETRY,
+                    () -> evaluate(time, check),
+                    evaluation -> evaluation.result().verdict() == Verdict.HELD);
+            var first = passed.entry();
             recorder.record(first);
             if (first.verdict() != Verdict.HELD) {
                 throw new Problem(
                         "the check '" + name + "' does not pass before the fault: " + first.seen(),
                         "A check must pass in the steady state. See docs/load-and-checks.md.");
             }
+            return new RunningCheck(this, time, recorder, passed.result());
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new Problem("interrupted while evaluating the check '" + name + "'", "Run it again.", stopped);
         }
-        return new RunningCheck(this, time, recorder);
     }
 
-    private RunEvent.CheckEvaluated evaluate(Timekeeper time) throws InterruptedException {
+    private record CheckEvaluation(CustomCheck.CheckResult result, RunEvent.CheckEvaluated entry) {}
+
+    private CheckEvaluation evaluate(Timekeeper time, CustomCheck how) throws InterruptedException {
         var began = time.nanos();
         CustomCheck.CheckResult result;
         try {
-            result = time.within(timeout, check::evaluate);
+            result = time.within(timeout, how::evaluate);
         } catch (InterruptedException stopped) {
             throw stopped;
         } catch (TimeoutException late) {
@@ -56,7 +63,9 @@ public record CheckSchedule(String name, CustomCheck check, Duration timeout, Op
         } catch (Exception failed) {
             result = new CustomCheck.CheckResult(Verdict.VOID, Words.of(failed));
         }
-        return new RunEvent.CheckEvaluated(began, time.nanos(), name, result.verdict(), result.seen());
+        return new CheckEvaluation(
+                result,
+                new RunEvent.CheckEvaluated(began, time.nanos(), name, result.verdict(), result.seen(), result.age()));
     }
 
     @Override
@@ -68,25 +77,27 @@ public record CheckSchedule(String name, CustomCheck check, Duration timeout, Op
         private final CheckSchedule schedule;
         private final Timekeeper time;
         private final Recorder recorder;
+        private final CustomCheck.CheckResult before;
         private final Timekeeper.Repeating repeating;
         private final AtomicBoolean lastBegun = new AtomicBoolean();
         private final AtomicInteger underWay = new AtomicInteger();
 
-        RunningCheck(CheckSchedule schedule, Timekeeper time, Recorder recorder) {
+        RunningCheck(CheckSchedule schedule, Timekeeper time, Recorder recorder, CustomCheck.CheckResult before) {
+            this.before = before;
             this.schedule = schedule;
             this.time = time;
             this.recorder = recorder;
             repeating = schedule.every()
                     .map(pause -> time.every(pause, pause, () -> {
                         underWay.incrementAndGet();
-                        evaluate();
+                        evaluate(schedule.check());
                     }))
                     .orElse(() -> {});
         }
 
-        private void evaluate() {
+        private void evaluate(CustomCheck how) {
             try {
-                recorder.record(schedule.evaluate(time));
+                recorder.record(schedule.evaluate(time, how).entry());
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
             } finally {
@@ -109,7 +120,7 @@ public record CheckSchedule(String name, CustomCheck check, Duration timeout, Op
         public List<Entry.ReadBack> readBack() {
             if (!lastBegun.getAndSet(true)) {
                 underWay.incrementAndGet();
-                time.at(time.nanos(), this::evaluate);
+                time.at(time.nanos(), () -> evaluate(() -> schedule.check().evaluateAtEnd(before)));
             }
             return List.of();
         }

@@ -9,6 +9,7 @@ import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Problem;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,8 @@ import java.util.OptionalLong;
 
 /**
  * Reads each key of a workload once more, after its processes have stopped. {@link LedgerReader} repeats the attempt. A value below the
- * highest known one is read again for {@link LedgerReader#LAG}, because a lagging replica is not a loss. Thread-safe.
+ * highest known one is read again until no key has advanced for {@link LedgerReader#LAG}, because
+ * a lagging replica is not a loss. Thread-safe.
  */
 final class FinalReads {
     /** How long failing reads are repeated. */
@@ -30,6 +32,8 @@ final class FinalReads {
     private RegisterConnector connector;
     private OptionalLong began = OptionalLong.empty();
     private long firstAnswer = Long.MAX_VALUE;
+    private long lastAdvance = Long.MIN_VALUE;
+    private final Map<String, Long> highest = new HashMap<>();
     private boolean closed;
 
     FinalReads(RegisterProcess.ProcessContext context, int process) {
@@ -95,7 +99,7 @@ final class FinalReads {
         if (!pending.containsKey(read.key())) {
             return;
         }
-        var waited = Duration.ofNanos(read.sent() - began.orElseThrow());
+        var waited = Duration.ofNanos(read.sent() - Math.max(began.orElseThrow(), lastAdvance));
         if (!read.ok()) {
             if (waited.compareTo(PATIENCE) < 0) {
                 throw new IOException("the final read of " + context.client() + " failed: " + error);
@@ -105,8 +109,14 @@ final class FinalReads {
             return;
         }
         firstAnswer = Math.min(firstAnswer, read.sent());
+        if (read.value() > highest.getOrDefault(read.key(), Long.MAX_VALUE)) {
+            lastAdvance = read.sent();
+        }
+        highest.merge(read.key(), read.value(), Math::max);
         if (read.value() < pending.get(read.key())
-                && Duration.ofNanos(read.sent() - firstAnswer).compareTo(LedgerReader.LAG) < 0) {
+                && Duration.ofNanos(read.sent() - Math.max(firstAnswer, lastAdvance))
+                                .compareTo(LedgerReader.LAG)
+                        < 0) {
             tooLow.put(read.key(), read);
         } else {
             context.recorder().record(read);
@@ -115,9 +125,11 @@ final class FinalReads {
         }
     }
 
-    /** A low value stands unless a later read replaced it. */
+    /** A low value stands unless a later read replaced it, or values were still arriving. Such a key has no final read. */
     private synchronized void giveUp() {
-        tooLow.values().forEach(context.recorder()::record);
+        tooLow.values().stream()
+                .filter(read -> read.sent() - LedgerReader.LAG.toNanos() >= lastAdvance)
+                .forEach(context.recorder()::record);
         tooLow.clear();
         pending.clear();
     }

@@ -53,9 +53,23 @@ final class InstanceReaders implements PodListener {
             readers.add(running.add(pod.name(), connector, keys.reader()));
         }
         if (connector != null) {
-            // A pod that has ended keeps its address in its status, although another pod may have it by now.
-            connector.pod = pod.phase().matches("Succeeded|Failed") ? null : pod;
+            connector.pod = readable(pod, connector.pod) ? pod : null;
         }
+    }
+
+    /**
+     * A pod that only stops being Ready is still read, because its clients keep their connections.
+     *
+     * @param before its previous status if it was readable then, otherwise null
+     */
+    private boolean readable(PodStatus pod, PodStatus before) {
+        var keptRunning = before != null
+                && before.uid().equals(pod.uid())
+                && before.restarts() == pod.restarts()
+                && !pod.awaitsRestart();
+        // A pod that has ended keeps its address in its status, although another pod may have it by now.
+        return !pod.phase().matches("Succeeded|Failed")
+                && (pod.ready() || keptRunning || instances.readWhileStarting());
     }
 
     @Override
@@ -84,7 +98,7 @@ final class InstanceReaders implements PodListener {
             return at(latest == null ? "" : latest.address())
                     .map(connector -> connector.send(request))
                     .orElseGet(() -> CompletableFuture.completedFuture(
-                            RegisterReply.of(Reply.fail("the pod is gone, or has no address"))));
+                            RegisterReply.of(Reply.fail("the pod is gone, or has not been Ready since it started"))));
         }
 
         private synchronized Optional<RegisterConnector> at(String wanted) {

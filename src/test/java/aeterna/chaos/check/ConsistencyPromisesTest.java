@@ -110,7 +110,8 @@ class ConsistencyPromisesTest {
                     new Entry.PodSeen(3 * SECOND, "shop/db-1", "uid", 0, "", "node", false, gone),
                     op(SEQUENCE, 0, WRITE, 2, 4),
                     op(SEQUENCE, 2, READ, 2, 6),
-                    new Entry.PhaseBegan(8 * SECOND, Phase.READ_BACK));
+                    new Entry.PhaseBegan(8 * SECOND, Phase.READ_BACK),
+                    op(SEQUENCE, 3, KeyOp.KeyFunction.FINAL_READ, 2, 9));
 
             assertThat(Promises.staleReadsAtMost("db", Duration.ZERO)
                             .judge(history)
@@ -135,7 +136,8 @@ class ConsistencyPromisesTest {
                 new Entry.PhaseBegan(5 * SECOND, Phase.HEAL),
                 op(SEQUENCE, 0, WRITE, 2, 6),
                 op(SEQUENCE, 1, READ, 2, 8),
-                new Entry.PhaseBegan(10 * SECOND, Phase.READ_BACK));
+                new Entry.PhaseBegan(10 * SECOND, Phase.READ_BACK),
+                op(SEQUENCE, 3, KeyOp.KeyFunction.FINAL_READ, 2, 11));
 
         var finding = Promises.staleReadsAtMost("db", Duration.ZERO).judge(history);
 

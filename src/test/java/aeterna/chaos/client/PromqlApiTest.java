@@ -10,8 +10,10 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +49,25 @@ class PromqlApiTest {
             })
     void anythingElseIsNoResult(String response) {
         assertThatThrownBy(() -> values(response)).isInstanceOf(Problem.class);
+    }
+
+    @Test
+    void theAgeIsThatOfTheOldestSelector() {
+        var api = PromqlApi.through(
+                path -> SCALAR.replace('\'', '"').replace("0.5", path.contains("timestamp%28old") ? "42" : "1"));
+
+        assertThat(api.datedValues("fresh / old"))
+                .containsExactly(new PromqlApi.SeriesValue(new TreeMap<>(), 1, Duration.ofSeconds(42)));
+    }
+
+    @Test
+    void selectorsAreToldFromFunctionsLabelsAndKeywords() {
+        assertThat(PromqlSelectors.of(
+                        "sum by (pod) (rate(a:b{c=~\"}\"}[5m:1m] offset 1h)) > bool 1e3 or on(x) orders # note"))
+                .containsExactly("a:b{c=~\"}\"}", "orders");
+        assertThat(PromqlSelectors.of(
+                        "label_replace({job='a'}, 'b', 'c', 'd', 'e') * ignoring(f) group_left info < Inf"))
+                .containsExactly("{job='a'}", "info");
     }
 
     @Test

@@ -48,6 +48,7 @@ class ConsistencyWorkloadsTest {
     private final FakeCluster cluster = new FakeCluster();
     private final List<Entry> entries = new ArrayList<>(List.of(Histories.began()));
     private boolean compares = true;
+    private boolean whileStarting;
 
     ConsistencyWorkloadsTest() {
         store.synchronize(REPLICA);
@@ -76,7 +77,7 @@ class ConsistencyWorkloadsTest {
         var client = RegisterClient.of("db", store::program, ofSeconds(1), compares);
         var instances = new StoreInstances(
                 cluster.on(new FakeMachines("node-1")), "aeterna", StoreInstances.labelled(Map.of("app", "db")), 7000);
-        var reads = new InstanceReads(client, instances, ofMillis(100));
+        var reads = new InstanceReads(client, instances.whileStarting(whileStarting), ofMillis(100));
         return (compares ? Workload.together(reads, new CasRegister(client, ofMillis(100))) : reads)
                 .start(time, entries::add);
     }
@@ -157,8 +158,56 @@ class ConsistencyWorkloadsTest {
         assertVerdict(history, Verdict.BROKEN, FRESH, MONOTONIC, KEPT, LINEARIZABLE);
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, HELD", "true, BROKEN"})
+    void anEmptyReplacementCountsOnceItIsReady(boolean ready, Verdict verdict) {
+        var history = run(
+                () -> {
+                    store.copies.put("10.0.0.3", new HashMap<>());
+                    store.cutOff.add("10.0.0.3");
+                    cluster.listener.seen(pod("db-1", "10.0.0.3", ready));
+                },
+                () -> {
+                    store.synchronize("10.0.0.3");
+                    cluster.listener.seen(pod("db-1", "10.0.0.3", true));
+                });
+
+        assertVerdict(history, verdict, MONOTONIC, FRESH);
+    }
+
     @Test
-    void aReplacedPodIsReadAtItsNewAddressBeforeItIsReady() {
+    void aPodThatOnlyStopsBeingReadyIsStillRead() {
+        var history = run(
+                () -> {
+                    store.cutOff.add(REPLICA);
+                    cluster.listener.seen(pod("db-1", REPLICA, false));
+                },
+                () -> store.synchronize(REPLICA));
+
+        assertVerdict(history, Verdict.BROKEN, FRESH);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, HELD, HELD", "10, BROKEN, VOID", "0, BROKEN, VOID"})
+    void finalReadsWaitWhileValuesArrive(int arriving, Verdict kept, Verdict fresh) {
+        compares = false;
+        // After the writer has stopped, the Service is 20 writes behind, and gets one of them each second.
+        var history = run(() -> {}, () -> {
+            for (var second = 0; second <= arriving; second++) {
+                var change = second == 0 ? -20 : 1;
+                time.at(
+                        time.nanos() + ofMillis(3_500).plusSeconds(second).toNanos(),
+                        () -> store.copies.get(ReplicatedStore.PRIMARY).replaceAll((key, value) -> value + change));
+            }
+        });
+
+        assertVerdict(history, kept, KEPT);
+        assertVerdict(history, fresh, Promises.staleReadsAtMost("db", ofSeconds(60)));
+    }
+
+    @Test
+    void aReplacedPodCanBeReadAtItsNewAddressBeforeItIsReady() {
+        whileStarting = true;
         var history = run(() -> cluster.listener.gone(cluster.pods.get("db-1")), () -> {
             store.copies.put("10.0.0.3", new HashMap<>());
             cluster.listener.seen(pod("db-1", "10.0.0.3", false));
