@@ -142,7 +142,7 @@ final class ExperimentComparison {
         var line = line(what + " in " + now + " trials, compared with " + was + " in the baseline");
         if (chance <= rateLevel) {
             worse.add(line);
-        } else if (chance <= SUSPECT_RATE_LEVEL || now.of() < Slowdown.TRIALS) {
+        } else if (chance <= SUSPECT_RATE_LEVEL || now.farBelow(was) || now.of() < Slowdown.TRIALS) {
             unproven.add(line + ": too few trials to rule out chance");
             needsTrials = true;
         }

@@ -34,6 +34,13 @@ public record KeptRate(int kept, int of) {
         return missed() > 0 && (other.missed() == 0 || (long) kept * other.of < (long) other.kept * of);
     }
 
+    /** Whether it misses at least twice as often as the other, or holds at most half as often. A single miss shows neither. */
+    boolean farBelow(KeptRate other) {
+        return missed() > 1
+                && ((long) missed() * other.of >= 2L * other.missed() * of
+                        || 2L * kept * other.of <= (long) other.kept * of);
+    }
+
     /** Fisher's exact test: the probability of at least this many misses here, if the true rate is the same in both. */
     double chanceGiven(KeptRate before) {
         return missed() == 0

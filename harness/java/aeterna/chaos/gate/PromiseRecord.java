@@ -36,7 +36,7 @@ public record PromiseRecord(String text, KeptRate trials, List<Long> measuredMs,
         for (var attempt : attempts) {
             var own = new TreeMap<String, PromiseRecord>();
             attempt.all(Finding.class)
-                    .filter(finding -> finding.verdict() != Verdict.VOID || finding.overLimit())
+                    .filter(finding -> finding.verdict() != Verdict.VOID || finding.missed())
                     .forEach(finding -> own.merge(finding.id(), of(finding), PromiseRecord::stricter));
             own.forEach((id, promise) -> all.merge(id, promise, PromiseRecord::and));
         }

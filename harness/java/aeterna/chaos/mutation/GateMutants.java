@@ -12,6 +12,7 @@ import aeterna.chaos.expect.Tally;
 import aeterna.chaos.gate.Baseline;
 import aeterna.chaos.gate.Gate;
 import aeterna.chaos.gate.GatePolicy;
+import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Series;
 import aeterna.chaos.model.Verdict;
@@ -65,6 +66,54 @@ final class GateMutants {
                         Ruling.HELD,
                         UNDER_90S,
                         s -> s.store().refuses(between(0, 50))),
+                expecting(
+                        "expected under 90 s, and never fails over",
+                        DEVIATES,
+                        UNDER_90S,
+                        s -> held(s, When.untilRemoval())),
+                expecting(
+                        "expected to be late, and never recovers",
+                        DEVIATES,
+                        "BROKEN (recoveryTime): known",
+                        s -> s.store().refuses(after(0))),
+                expecting(
+                        "expected to be late, and flaps for ever",
+                        DEVIATES,
+                        "BROKEN (recoveryTime): known",
+                        s -> s.store().refuses(When.cycling(3, 7))),
+                expecting(
+                        "expected to be BROKEN, and never recovers",
+                        DEVIATES,
+                        "BROKEN: known",
+                        s -> s.store().refuses(after(0))),
+                expecting(
+                        "expected to be redundant late, and never is",
+                        DEVIATES,
+                        "BROKEN (redundancyTime): known",
+                        s -> s.unhealthy(after(0))),
+                expecting(
+                        "expected until healed, and never recovers",
+                        DEVIATES,
+                        "BROKEN (recoveryTime until healed): known",
+                        s -> held(s, after(0))),
+                expecting(
+                        "expected until healed under 40 s, and takes 45 s",
+                        DEVIATES,
+                        "BROKEN (recoveryTime until healed under 40s): known",
+                        s -> held(s, When.untilRemoval())),
+                expecting(
+                        "expected until healed, and is",
+                        Ruling.HELD,
+                        "BROKEN (recoveryTime until healed under 90s): known",
+                        s -> held(s, When.untilRemoval())),
+                expecting(
+                        "expected never to recover, and does not",
+                        Ruling.HELD,
+                        "BROKEN (recoveryTime under 40s or never): known",
+                        s -> held(s, after(0))),
+                losing("loses data in 3 of 5 trials, up from 1", UNPROVEN, 1, 3),
+                losing("loses data in 5 of 5 trials, up from 3", UNPROVEN, 3, 5),
+                losing("loses data in 1 of 5 trials, as before", Ruling.HELD, 1, 1),
                 gated(
                         "four of five trials are six times slower",
                         WORSE,
@@ -98,6 +147,24 @@ final class GateMutants {
                             WORSE);
                 }),
                 gated("as fast as the baseline", Ruling.HELD, 10, 10, GateMutants::usual));
+    }
+
+    private static void held(Simulation simulation, When down) {
+        simulation.hold(Hold.holdFor(ofSeconds(45))).store().refuses(down);
+    }
+
+    private static Mutant losing(String name, Ruling right, int before, int now) {
+        return new Mutant(
+                name,
+                right,
+                runs -> ruling(
+                        Gate.of(Baseline.of(runs.trials(5, losesIn(before))), runs.trials(5, losesIn(now)))
+                                .exitCode(),
+                        WORSE));
+    }
+
+    private static Consumer<Simulation> losesIn(int trials) {
+        return s -> s.promise(noAcknowledgedWriteLost()).store().stores(s.attempt() <= trials ? 0 : 1, between(0, 1));
     }
 
     private static void usual(Simulation simulation) {
