@@ -11,7 +11,7 @@ public final class Discovery {
     private final String foundBy;
     private final MoveSchedule original;
     private final Shrinker shrinker;
-    private final List<String> promises;
+    private final List<Violation> violations;
     private final List<Verdict> replays = new ArrayList<>();
     private int repeats;
 
@@ -21,7 +21,7 @@ public final class Discovery {
         this.foundBy = foundBy;
         original = schedule;
         shrinker = new Shrinker(schedule, violations.get(0));
-        promises = violations.stream().map(Violation::promise).toList();
+        this.violations = new ArrayList<>(violations);
     }
 
     /** The name of its experiment and its file. */
@@ -56,7 +56,25 @@ public final class Discovery {
     }
 
     boolean covers(Violation broken) {
-        return promises.contains(broken.promise());
+        return violations.stream().anyMatch(known -> known.promise().equals(broken.promise()));
+    }
+
+    /** Takes the result of a smaller schedule. If that becomes the finding, returns the safety violations that it no longer has. */
+    List<Violation> shrink(MoveSchedule candidate, ScheduleAttempt attempt) {
+        shrinker.record(candidate, attempt);
+        if (attempt.violation(violation().promise()).isEmpty()) {
+            return List.of();
+        }
+        var separate = violations.stream()
+                .filter(known ->
+                        known.safety() && attempt.violation(known.promise()).isEmpty())
+                .toList();
+        violations.removeAll(separate);
+        return separate;
+    }
+
+    String foundBy() {
+        return foundBy;
     }
 
     void repeated() {
@@ -80,6 +98,10 @@ public final class Discovery {
     public List<String> facts() {
         var facts = new ArrayList<String>();
         facts.add(violation().promise() + " is BROKEN: " + violation().because());
+        violations.stream()
+                .skip(1)
+                .filter(Violation::safety)
+                .forEach(other -> facts.add(other.promise() + " is BROKEN too"));
         var steps = schedule().steps().size();
         facts.add("found by " + foundBy + "; "
                 + (steps < original.steps().size()

@@ -6,8 +6,11 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.Ledger;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Outage;
+import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.RunEvent;
+import aeterna.chaos.model.StepEvent;
 import aeterna.chaos.model.Verdict;
 import java.time.Duration;
 import java.util.Comparator;
@@ -62,7 +65,8 @@ public record ScheduleAttempt(
                         && history.judged().verdict() == Verdict.VOID
                         && findings(history, Verdict.VOID)
                                 .allMatch(finding -> finding.reason() == Reason.ENDED_BY_HEALING),
-                findings(history, Verdict.HELD).map(Finding::id).collect(Collectors.toSet()),
+                Stream.concat(findings(history, Verdict.HELD).map(Finding::id), implicitlyHeld(history))
+                        .collect(Collectors.toSet()),
                 findings(history, Verdict.BROKEN)
                         .map(finding -> new Violation(
                                 finding.id(),
@@ -70,6 +74,23 @@ public record ScheduleAttempt(
                                 finding.because(),
                                 after(finding, history)))
                         .toList());
+    }
+
+    /** A history lists an implicit check only if it is BROKEN, so the others are judged again. */
+    private static Stream<String> implicitlyHeld(History history) {
+        if (history.began(Phase.READ_BACK).isEmpty()
+                || history.voided().isPresent()
+                || history.first(StepEvent.StepMissed.class).isPresent()
+                || history.first(RunEvent.FaultStuck.class).isPresent()) {
+            return Stream.empty();
+        }
+        var listed = history.all(Finding.class).toList();
+        return Stream.concat(
+                        ImplicitChecks.safety(history, listed).stream(), ImplicitChecks.finalState(listed).stream())
+                .filter(check ->
+                        listed.stream().noneMatch(finding -> finding.id().equals(check.id())))
+                .filter(check -> check.judge(history).verdict() == Verdict.HELD)
+                .map(Promise::id);
     }
 
     private static Stream<Finding> findings(History history, Verdict verdict) {
@@ -108,7 +129,7 @@ public record ScheduleAttempt(
 
     /**
      * Whether the schedule reproduces a violation of that promise. An outage that ended with its fault, within the limit, counts as HELD:
-     * leaving such runs out would count only the replays that broke. An implicit check is listed only if it is BROKEN.
+     * leaving such runs out would count only the replays that broke.
      */
     Verdict on(String promise) {
         if (violation(promise).isPresent()) {

@@ -175,7 +175,11 @@ public final class ScheduleSearch {
         var candidate = shrinker.next();
         for (var number = 1; candidate.isPresent() && mayGoOn(finding, start); number++) {
             var name = finding.name() + "-shrink-" + number;
-            shrinker.record(candidate.get(), attempt(name, candidate.get(), Optional.of(finding)));
+            var larger = finding.schedule();
+            note(
+                    finding.foundBy(),
+                    larger,
+                    finding.shrink(candidate.get(), attempt(name, candidate.get(), Optional.of(finding))));
             save.accept(finding);
             candidate = shrinker.next();
         }

@@ -11,10 +11,15 @@ import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
+import aeterna.chaos.mutation.SimulatedRuns;
+import aeterna.chaos.mutation.When;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ScheduleAttemptTest {
     private static final Promise RECOVERY = Promises.servedAgainWithin(Duration.ofSeconds(30));
@@ -43,6 +48,31 @@ class ScheduleAttemptTest {
                 .containsExactly("noDataLoss", "recoveryTime");
         assertThat(attempt.violations().get(0).after()).contains(Duration.ofSeconds(7));
         assertThat(attempt.unsafe()).isTrue();
+    }
+
+    @Test
+    void aFailedCheckComesBeforeATimeAndCleanImplicitChecksAreHeld(@TempDir Path folder) {
+        var check = Promises.checkPassesAtEnd("balanced");
+        var attempts = new SimulatedRuns(folder)
+                        .trials(2, s -> {
+                            s.command("balanced", Optional.empty(), 1, When.after(0))
+                                    .promise(RECOVERY, check)
+                                    .store()
+                                    .refuses(When.between(0, 40));
+                            if (s.attempt() == 2) {
+                                s.store().unreadable();
+                            }
+                        })
+                        .stream()
+                        .map(history -> ScheduleAttempt.of(history, List.of(RECOVERY, check)))
+                        .toList();
+
+        assertThat(attempts.get(0).violations())
+                .extracting(ScheduleAttempt.Violation::promise)
+                .containsExactly("check.balanced", "recoveryTime");
+        assertThat(attempts)
+                .extracting(attempt -> attempt.on("noDuplicateWrites"))
+                .containsExactly(Verdict.HELD, Verdict.VOID);
     }
 
     @Test

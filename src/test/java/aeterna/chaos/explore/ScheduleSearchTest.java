@@ -124,6 +124,21 @@ class ScheduleSearchTest {
     }
 
     @Test
+    void aSafetyViolationWithAnotherCauseBecomesItsOwnFinding() {
+        var corrupt = new Violation("check.balanced", true, "exit code 1", Optional.empty());
+        var result = search(
+                untilFound(ofHours(2), 0),
+                () -> SIX,
+                (name, schedule) -> schedule.moves().contains(FREEZE)
+                        ? (overlap(schedule) ? broken(LOSS, corrupt) : broken(corrupt))
+                        : (overlap(schedule) ? broken(LOSS) : HELD));
+
+        assertThat(result.findings())
+                .extracting(finding -> finding.schedule().moves())
+                .containsExactly(List.of(CUT, KILL), List.of(FREEZE));
+    }
+
+    @Test
     void whatFollowsTheViolationIsCutFirst() {
         var early = new Violation("noDataLoss", true, "lost", Optional.of(Duration.ofSeconds(1)));
 
