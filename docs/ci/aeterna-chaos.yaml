@@ -43,7 +43,15 @@ jobs:
           docker image prune --all --force
           df -h /
       - uses: actions/checkout@v4
+      # A rerun resumes the earlier attempt, so that it cannot replace a BROKEN result with a luckier one.
+      - name: Download the earlier attempt
+        if: github.run_attempt != '1'
+        uses: actions/download-artifact@v4 # Fails if that attempt left no artifact. Start a new workflow run then.
+        with:
+          name: chaos-shard-${{ matrix.shard }}
+          path: reports
       - name: Run the shard
+        id: run
         timeout-minutes: 340 # Leaves time to upload partial results.
         env:
           SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}
@@ -54,14 +62,15 @@ jobs:
             gate) set -- "${SCENARIO:-gate}" --trials auto --gate ;;
             baseline) set -- "${SCENARIO:-gate}" --trials auto ;;
           esac
+          if [ "$GITHUB_RUN_ATTEMPT" != 1 ]; then set -- "$@" --resume latest; fi
           ./chaos run "$@" --shard "$SHARD" --seed "$GITHUB_RUN_ID"
       - name: Upload the shard
-        if: always()
+        if: always() && steps.run.outcome != 'skipped'
         uses: actions/upload-artifact@v4
         with:
           name: chaos-shard-${{ matrix.shard }}
           path: reports/2*/
-          overwrite: true # A job that is run again replaces its shard.
+          overwrite: true # A resumed shard includes its earlier attempts.
           retention-days: 7
 
   merge:
