@@ -32,8 +32,9 @@ public final class Main {
 
     /** Runs one command and ends the process with its exit code. */
     public static void main(String[] arguments) {
+        var memory = MemoryGuard.install(Console.ofSystem().err());
         var cliContext = CliContext.ofProcess();
-        System.exit(new Main(cliContext.console(), asked(cliContext, arguments)).run(arguments));
+        System.exit(memory.exitCode(new Main(cliContext.console(), asked(cliContext, arguments)).run(arguments)));
     }
 
     /** The audit alone where that is asked for: to make all the others would take a tenth of its time. */
@@ -85,7 +86,12 @@ public final class Main {
         commandLine.setCaseInsensitiveEnumValuesAllowed(true);
         commandLine.setParameterExceptionHandler((exception, args) -> usage(exception));
         commandLine.setExecutionExceptionHandler((exception, line, parsed) -> failed(exception, root, parsed));
-        return commandLine.execute(arguments);
+        try {
+            return commandLine.execute(arguments);
+        } catch (Error fatal) {
+            // Uncaught, it would end the JVM with exit code 1, which means BROKEN.
+            return failed(fatal, root, commandLine.getParseResult());
+        }
     }
 
     private static PrintWriter writer(PrintStream stream) {
@@ -137,7 +143,7 @@ public final class Main {
                 .toList();
     }
 
-    private int failed(Exception exception, RootCommand root, ParseResult parsed) {
+    private int failed(Throwable exception, RootCommand root, ParseResult parsed) {
         if (root.debug()) {
             exception.printStackTrace(console.err());
         }
@@ -145,11 +151,16 @@ public final class Main {
             console.say(problem);
             return ExitCode.PROBLEM;
         }
+        if (MemoryGuard.explains(exception)) {
+            console.say(MemoryGuard.problem());
+            return ExitCode.PROBLEM;
+        }
         if (exception instanceof CancellationException) {
             return ExitCode.INTERRUPTED;
         }
-        String command =
-                parsed.hasSubcommand() ? parsed.subcommand().commandSpec().name() : "";
+        String command = parsed != null && parsed.hasSubcommand()
+                ? parsed.subcommand().commandSpec().name()
+                : "";
         console.say(new Problem(
                 "unexpected " + exception.getClass().getSimpleName()
                         + (exception.getMessage() == null ? "" : ": " + exception.getMessage()),

@@ -3,15 +3,13 @@ package aeterna.chaos.history;
 import aeterna.chaos.jsonl.JsonLines;
 import aeterna.chaos.jsonl.LineWriter;
 import aeterna.chaos.model.Entry;
-import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.model.Verdict;
+import aeterna.chaos.model.StoredEntries.HistoryCache;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The file that holds the histories of a whole run, one scenario's after the other. */
@@ -20,33 +18,44 @@ public final class HistoryFile implements AutoCloseable {
 
     private final Supplier<List<Entry>> preceding;
 
-    private HistoryFile(LineWriter<Entry> lines, Supplier<List<Entry>> preceding) {
+    /** Gives each new recording the function that makes its finished history. */
+    private final Supplier<Function<List<Entry>, History>> finishing;
+
+    private HistoryFile(
+            LineWriter<Entry> lines,
+            Supplier<List<Entry>> preceding,
+            Supplier<Function<List<Entry>, History>> finishing) {
+        this.finishing = finishing;
         this.lines = lines;
         this.preceding = preceding;
     }
 
-    /** Opens a run's file, new or to be continued. */
+    /** Opens a file, new or to be continued. Its finished histories stay in memory for as long as they are in use. */
     public static HistoryFile open(Path file) {
-        return open(file, List::of);
+        return new HistoryFile(JsonLines.append(file, Entry.class), List::of, () -> History::new);
     }
 
     /**
-     * Opens a run's file, new or to be continued.
+     * Opens a run's file, new or to be continued. Its finished histories are read from the file again when they are needed.
      *
      * @param preceding what happened since the last history; it is recorded at the start of the next one
      */
     public static HistoryFile open(Path file, Supplier<List<Entry>> preceding) {
-        return new HistoryFile(JsonLines.append(file, Entry.class), preceding);
+        var cache = new HistoryCache();
+        return new HistoryFile(JsonLines.append(file, Entry.class), preceding, () -> {
+            var from = file.toFile().length();
+            return entries -> HistoryLocation.history(file, from, entries, Optional.empty(), cache);
+        });
     }
 
     /** Stores nothing, for simulations. Each run still returns its history. */
     public static HistoryFile discarding() {
-        return new HistoryFile(entry -> {}, List::of);
+        return new HistoryFile(entry -> {}, List::of, () -> History::new);
     }
 
     /** Begins the next scenario's history; the one before is closed by then. */
     public Recording begin(Entry.Began began) {
-        var recording = new Recording(lines);
+        var recording = new Recording(lines, finishing.get());
         recording.record(began);
         preceding.get().forEach(recording::record);
         return recording;
@@ -58,24 +67,11 @@ public final class HistoryFile implements AutoCloseable {
      * @throws Problem when it is no file of ours
      */
     public static List<History> read(Path file) {
-        var histories = new ArrayList<History>();
-        var entries = new ArrayList<Entry>();
-        for (var entry : JsonLines.read(file, Entry.class)) {
-            if (entry instanceof Entry.Began began) {
-                end(entries, histories);
-                tooNew(file, began).ifPresent(problem -> {
-                    throw problem;
-                });
-            }
-            if (entries.isEmpty() && !(entry instanceof Entry.Began)) {
-                throw new Problem(
-                        file + " does not start with the first entry of a run",
-                        "The start of the file is missing. Copy the complete file again.");
-            }
-            entries.add(entry);
+        var salvaged = salvage(file);
+        if (!salvaged.damage().isEmpty()) {
+            throw salvaged.damage().get(0);
         }
-        end(entries, histories);
-        return histories;
+        return salvaged.histories();
     }
 
     /**
@@ -92,70 +88,18 @@ public final class HistoryFile implements AutoCloseable {
     }
 
     /**
-     * Every history in a file as far as it can be read; damage in one of them leaves the others whole.
+     * Every history in a file as far as it can be read; damage in one of them leaves the others whole. Only one of them is in
+     * memory at a time, so the file must stay while they are in use.
      *
      * @throws Problem when there is no such file
      */
     public static Salvaged salvage(Path file) {
-        var histories = new ArrayList<History>();
-        var damage = new ArrayList<Problem>();
-        var entries = new ArrayList<Entry>();
-        var lost = new AtomicBoolean();
-        JsonLines.eachLine(file, Entry.class, readLine -> {
-            var began = readLine.value().filter(Entry.Began.class::isInstance).map(Entry.Began.class::cast);
-            if (began.isPresent()) {
-                end(entries, histories);
-                var tooNew = tooNew(file, began.get());
-                tooNew.ifPresent(damage::add);
-                lost.set(tooNew.isPresent());
-            } else if (!lost.get() && readLine.damage().isPresent()) {
-                damage.add(readLine.damage().get());
-                breakOff(entries, readLine.damage().get());
-                lost.set(true);
-            } else if (!lost.get() && entries.isEmpty()) {
-                damage.add(new Problem(
-                        file + " does not start with the first entry of a run",
-                        "The start of the file is missing. Copy the complete file again."));
-                lost.set(true);
-            }
-            if (!lost.get()) {
-                readLine.value().ifPresent(entries::add);
-            }
-        });
-        end(entries, histories);
-        return new Salvaged(histories, damage);
+        return salvage(file, new HistoryCache());
     }
 
-    /** Why a history cannot be read by this version; empty when it can. */
-    private static Optional<Problem> tooNew(Path file, Entry.Began began) {
-        return began.format() <= Entry.FORMAT
-                ? Optional.empty()
-                : Optional.of(new Problem(
-                        file + " has a history of format " + began.format() + ", and this version reads formats up to "
-                                + Entry.FORMAT,
-                        "Read it with the version that wrote it, or a later one."));
-    }
-
-    /** Ends a history; one of an earlier format is translated to today's. */
-    private static void end(List<Entry> entries, List<History> histories) {
-        if (!entries.isEmpty()) {
-            var format = ((Entry.Began) entries.get(0)).format();
-            histories.add(new History(format == 1 ? FirstFormat.translated(entries) : entries));
-            entries.clear();
-        }
-    }
-
-    /** The entries behind the damage are missing, and could change the verdict: it is VOID. */
-    private static void breakOff(List<Entry> entries, Problem damage) {
-        if (!entries.isEmpty()) {
-            var at = entries.stream()
-                    .filter(entry -> !(entry instanceof Finding))
-                    .mapToLong(Entry::at)
-                    .max()
-                    .orElseThrow();
-            entries.removeIf(entry -> entry instanceof Finding || entry instanceof Entry.Judged);
-            entries.add(new Entry.Judged(at, Verdict.VOID, "its history is damaged: " + damage.getMessage()));
-        }
+    /** The same for one of several files that share a cache. */
+    public static Salvaged salvage(Path file, HistoryCache cache) {
+        return HistoryScan.of(file, cache);
     }
 
     @Override

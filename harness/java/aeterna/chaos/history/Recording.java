@@ -8,15 +8,18 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** One scenario's history as it is written. Thread-safe. */
 public final class Recording implements Recorder, AutoCloseable {
     private final LineWriter<Entry> lines;
     private final List<Entry> entries = new ArrayList<>();
+    private final Function<List<Entry>, History> finish;
     private IOException failure;
     private boolean closed;
 
-    Recording(LineWriter<Entry> lines) {
+    Recording(LineWriter<Entry> lines, Function<List<Entry>, History> finish) {
+        this.finish = finish;
         this.lines = lines;
     }
 
@@ -49,7 +52,7 @@ public final class Recording implements Recorder, AutoCloseable {
 
     /** Everything recorded so far. */
     public synchronized History history() {
-        return new History(entries);
+        return closed && failure == null ? finish.apply(entries) : new History(entries);
     }
 
     /** Takes no further entries. */

@@ -49,6 +49,11 @@ public final class Html {
         return raw("<a href=\"" + escape(address(relative)) + "\">").text(text).raw("</a>");
     }
 
+    /** The number of characters so far. */
+    public int length() {
+        return out.length();
+    }
+
     @Override
     public String toString() {
         return out.toString();

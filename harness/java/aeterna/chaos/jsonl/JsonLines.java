@@ -71,8 +71,9 @@ public final class JsonLines<T> implements LineWriter<T> {
      *
      * @param value empty when the line is no record of ours
      * @param damage what is wrong with it, and where; empty for a record
+     * @param end the position in the file after its line feed
      */
-    public record ReadLine<T>(Optional<T> value, Optional<Problem> damage) {}
+    public record ReadLine<T>(Optional<T> value, Optional<Problem> damage, long end) {}
 
     /**
      * Reads every complete line.
@@ -94,17 +95,28 @@ public final class JsonLines<T> implements LineWriter<T> {
      * @throws Problem when there is no such file
      */
     public static <T> void eachLine(Path file, Class<T> type, Consumer<ReadLine<T>> lines) {
+        eachLine(file, type, 0, Long.MAX_VALUE, lines);
+    }
+
+    /** The same for at most that many lines from a position in the file. Line numbers count from there. */
+    public static <T> void eachLine(Path file, Class<T> type, long from, long most, Consumer<ReadLine<T>> lines) {
+        var position = from;
         ObjectReader reader = MAPPER.readerFor(type);
         var line = new ByteArrayOutputStream();
         var chunk = new byte[CHUNK];
         var number = 0;
         try (var in = Files.newInputStream(file)) {
+            in.skipNBytes(from);
             for (var length = in.read(chunk); length >= 0; length = in.read(chunk)) {
                 var start = 0;
                 for (var end = 0; end < length; end++) {
                     if (chunk[end] == '\n') {
                         line.write(chunk, start, end - start);
-                        lines.accept(parse(reader, line.toByteArray(), file, ++number));
+                        position += line.size() + 1;
+                        lines.accept(parse(reader, line.toByteArray(), file, ++number, position));
+                        if (number == most) {
+                            return;
+                        }
                         line.reset();
                         start = end + 1;
                     }
@@ -119,12 +131,12 @@ public final class JsonLines<T> implements LineWriter<T> {
         }
     }
 
-    private static <T> ReadLine<T> parse(ObjectReader reader, byte[] line, Path file, int number) {
+    private static <T> ReadLine<T> parse(ObjectReader reader, byte[] line, Path file, int number, long end) {
         try {
             T value = reader.readValue(line);
-            return new ReadLine<>(Optional.of(value), Optional.empty());
+            return new ReadLine<>(Optional.of(value), Optional.empty(), end);
         } catch (JacksonException malformed) {
-            return new ReadLine<>(Optional.empty(), Optional.of(damage(file, number, malformed)));
+            return new ReadLine<>(Optional.empty(), Optional.of(damage(file, number, malformed)), end);
         }
     }
 

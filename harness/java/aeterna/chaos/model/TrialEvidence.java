@@ -1,5 +1,7 @@
 package aeterna.chaos.model;
 
+import java.util.List;
+import java.util.Optional;
 import org.apache.commons.statistics.distribution.BetaDistribution;
 
 /**
@@ -27,14 +29,38 @@ public record TrialEvidence(int kept, int broken, int counted) {
     /** Such as {@code kept in 29 of 29: the failure rate is at most 10 % (95 % confidence)}. */
     @Override
     public String toString() {
-        var rate = "kept in " + kept + " of " + counted + ": ";
-        if (kept == 0 && broken == 0) {
-            return rate + "nothing is proven";
-        }
-        var bound = kept > 0
-                ? "at most " + percent(failureRateBelow())
-                : "at least " + (100 - percent(upperBound(counted - broken)));
-        return rate + "the failure rate is " + bound + " % (95 % confidence)";
+        return count() + ": "
+                + (judged() ? "the failure rate is " + bound() + " (95 % confidence)" : "nothing is proven");
+    }
+
+    /** Such as {@code kept in 4 of 5}. */
+    public String count() {
+        return "kept in " + kept + " of " + counted;
+    }
+
+    /** One sentence for a whole run, with the bound for each count that occurs; empty if nothing was judged. */
+    public static Optional<String> sentence(List<Series> run) {
+        return run.stream()
+                .map(Series::evidence)
+                .filter(TrialEvidence::judged)
+                .map(evidence -> evidence.bound() + " if " + evidence.count()
+                        + (evidence.kept == 0 && evidence.broken < evidence.counted
+                                ? " with " + evidence.broken + " BROKEN"
+                                : ""))
+                .distinct()
+                .reduce((one, other) -> one + "; " + other)
+                .map(bounds -> "With 95 % confidence, the failure rate is " + bounds + ".");
+    }
+
+    private boolean judged() {
+        return kept > 0 || broken > 0;
+    }
+
+    private String bound() {
+        return (kept > 0
+                        ? "at most " + percent(failureRateBelow())
+                        : "at least " + (100 - percent(upperBound(counted - broken))))
+                + " %";
     }
 
     /** Rounded up, apart from the error of the numerical inversion. */

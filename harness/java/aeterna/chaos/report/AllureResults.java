@@ -92,12 +92,13 @@ final class AllureResults {
     }
 
     private String environment() {
-        var summary = Summary.of(report.histories());
+        var setting = report.histories().get(0).began().setting();
         var environment = new LinkedHashMap<String, String>();
-        environment.put("Provider", summary.provider());
-        environment.put("Topology", summary.topology());
-        environment.put("Profile", summary.profile());
-        summary.flavours().forEach((component, flavour) -> environment.put("Flavour." + component, flavour));
+        environment.put("Provider", setting.provider());
+        environment.put("Topology", setting.topology());
+        environment.put("Profile", setting.profile());
+        Summary.flavours(report.histories())
+                .forEach((component, flavour) -> environment.put("Flavour." + component, flavour));
         return environment.entrySet().stream()
                 .map(entry -> entry.getKey() + "=" + entry.getValue().replace("\\", "\\\\") + "\n")
                 .collect(Collectors.joining());
@@ -274,7 +275,7 @@ final class AllureResults {
         }
 
         long last() {
-            return history.all(Entry.Timed.class).mapToLong(Entry::at).max().orElseThrow();
+            return history.lastMoment();
         }
     }
 }

@@ -1,7 +1,6 @@
 package aeterna.chaos.report;
 
 import aeterna.chaos.html.Html;
-import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Reason;
@@ -161,7 +160,7 @@ final class ExperimentSection {
     }
 
     private void phases(History history) {
-        var last = history.all(Entry.Timed.class).mapToLong(Entry::at).max().orElseThrow();
+        var last = history.lastMoment();
         page.raw("<details><summary>").text("Phases and their durations");
         page.raw("</summary><div class=\"wide\"><table class=\"phases\"><thead>");
         page.row("th", List.of("Phase", "Start (s)", "Duration")).raw("</thead><tbody>\n");

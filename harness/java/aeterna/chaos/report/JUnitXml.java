@@ -1,6 +1,5 @@
 package aeterna.chaos.report;
 
-import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Problem;
@@ -66,7 +65,7 @@ final class JUnitXml {
         property(xml, "profile", setting.profile());
         property(xml, "nodeTimers", setting.conditions().nodeTimers());
         property(xml, "substitutes", String.join(", ", setting.conditions().substitutes()));
-        for (var flavour : Summary.of(histories).flavours().entrySet()) {
+        for (var flavour : Summary.flavours(histories).entrySet()) {
             property(xml, "flavour." + flavour.getKey(), flavour.getValue());
         }
         xml.writeCharacters("\n  ");
@@ -162,7 +161,7 @@ final class JUnitXml {
     }
 
     private static BigDecimal seconds(History history) {
-        var end = history.all(Entry.Timed.class).mapToLong(Entry::at).max().orElseThrow();
+        var end = history.lastMoment();
         return BigDecimal.valueOf(end - history.began().at(), 9).setScale(3, RoundingMode.HALF_UP);
     }
 

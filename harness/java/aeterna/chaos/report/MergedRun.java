@@ -11,10 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 
 /** Writes the histories and the evidence of shards into the folder of one run. */
 final class MergedRun {
@@ -24,10 +22,8 @@ final class MergedRun {
     static Report write(List<StoredShard> shards, MergeFile merge, Reports reports) {
         reports.demandWritable();
         var folder = reports.begin(name(shards));
-        var histories = shards.stream()
-                .flatMap(shard -> shard.histories().stream())
-                .map(history -> renamed(history, folder.name()))
-                .toList();
+        var histories =
+                shards.stream().flatMap(shard -> shard.histories().stream()).toList();
         try {
             removeEarlier(folder);
             // If this process dies, what it has written must not pass for a complete run.
@@ -46,7 +42,7 @@ final class MergedRun {
         }
         RecordFile.write(folder.merge(), merge);
         reports.markLatest(folder);
-        return new Report(folder, histories, List.of(), Optional.of(merge));
+        return Report.read(folder);
     }
 
     /** The same shards always get the same name, so that a baseline does not count their trials twice. */
@@ -59,22 +55,17 @@ final class MergedRun {
         return earliest.replaceFirst("-shard-\\d+-of-\\d+$", "").replaceAll("[^A-Za-z0-9_-]", "_") + "-merged";
     }
 
-    private static History renamed(History history, String run) {
-        var began = history.began();
-        var entries = new ArrayList<>(history.entries());
-        entries.set(
-                0,
-                new Entry.Began(
-                        began.at(),
-                        began.wallTime(),
-                        began.setting().in(run),
-                        began.experiment(),
-                        began.fault(),
-                        began.hold(),
-                        began.promises(),
-                        began.format(),
-                        began.judging()));
-        return new History(entries);
+    private static Entry.Began renamed(Entry.Began began, String run) {
+        return new Entry.Began(
+                began.at(),
+                began.wallTime(),
+                began.setting().in(run),
+                began.experiment(),
+                began.fault(),
+                began.hold(),
+                began.promises(),
+                began.format(),
+                began.judging());
     }
 
     private static void removeEarlier(RunFolder folder) throws IOException {
@@ -100,7 +91,7 @@ final class MergedRun {
     private static void store(List<History> histories, RunFolder folder) throws IOException {
         try (var file = HistoryFile.open(folder.history())) {
             for (var history : histories) {
-                try (var recording = file.begin(history.began())) {
+                try (var recording = file.begin(renamed(history.began(), folder.name()))) {
                     history.entries().stream().skip(1).forEach(recording::record);
                     if (recording.failure().isPresent()) {
                         throw recording.failure().get();

@@ -3,6 +3,7 @@ package aeterna.chaos.report;
 import aeterna.chaos.html.Html;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Series;
+import aeterna.chaos.model.TrialEvidence;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
@@ -75,12 +76,19 @@ final class Page {
         if (histories.size() > 1) {
             new Overview(report, page).write();
         }
+        TrialEvidence.sentence(report.series())
+                .ifPresent(sentence ->
+                        page.element("p", "class=\"quiet\"", sentence).raw("\n"));
         TimeSpent.of(histories).write(page);
         var experimentSection = new ExperimentSection(report, detail, page);
         for (var series : report.series()) {
             for (var history : series.histories()) {
                 var open = histories.size() <= FEW || (!asExpected(history) && !series.repeated(history));
                 experimentSection.write(series, history, histories.indexOf(history) + 1, open);
+                if (page.length() > BYTES && !detail.least()) {
+                    // This page will be discarded, so the remaining histories need not be read for it.
+                    return page.toString();
+                }
             }
         }
         page.raw("</main>\n<footer>").text("Generated from ").raw("<a href=\"history.jsonl\">history.jsonl</a>");
@@ -166,7 +174,7 @@ final class Page {
                 .distinct()
                 .forEach(ids -> fact("Deployed", String.join(", ", ids)));
         page.raw("</dl>\n<p class=\"flavours\">");
-        var flavours = Summary.of(histories).flavours();
+        var flavours = Summary.flavours(histories);
         var standIns = components(flavours, "offline");
         var real = components(flavours, "real");
         if (!standIns.isEmpty()) {

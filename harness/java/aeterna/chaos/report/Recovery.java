@@ -54,9 +54,9 @@ final class Recovery {
         });
     }
 
-    /** What the number of trials proves, and every trial's times if there were several. */
+    /** How many trials were HELD, and every trial's times if there were several. */
     void trials(Series series) {
-        page.element("p", "class=\"quiet\"", "Trials: " + series.evidence() + ".")
+        page.element("p", "class=\"quiet\"", "Trials: " + series.evidence().count() + ".")
                 .raw("\n");
         series.measured()
                 .forEach((promise, times) -> Spread.of(times).ifPresent(spread -> {

@@ -2,6 +2,7 @@ package aeterna.chaos.report;
 
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Shard;
+import aeterna.chaos.model.StoredEntries;
 import aeterna.chaos.model.Words;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,8 +38,9 @@ public final class ShardSet {
     public static ShardSet read(List<Path> directories) {
         var shards = new ArrayList<StoredShard>();
         var withoutShard = new ArrayList<Path>();
+        var cache = new StoredEntries.HistoryCache();
         for (var directory : directories) {
-            var found = StoredShard.in(directory);
+            var found = StoredShard.in(directory, cache);
             shards.addAll(found);
             if (found.isEmpty()) {
                 withoutShard.add(directory);

@@ -8,6 +8,7 @@ import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Series;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Shard;
+import aeterna.chaos.model.StoredEntries;
 import aeterna.chaos.model.Trial;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -32,10 +33,10 @@ record StoredShard(RunFolder folder, ShardFile file, List<History> histories, Li
      *
      * @throws Problem when the directory is a run that is not a shard
      */
-    static List<StoredShard> in(Path directory) {
+    static List<StoredShard> in(Path directory, StoredEntries.HistoryCache cache) {
         var folder = new RunFolder(directory);
         if (Files.exists(folder.shard())) {
-            return List.of(read(folder));
+            return List.of(read(folder, cache));
         }
         if (Files.exists(folder.history())) {
             throw new Problem(
@@ -52,19 +53,19 @@ record StoredShard(RunFolder folder, ShardFile file, List<History> histories, Li
                     .map(path -> new RunFolder(
                             directory.resolve(directory.resolve(".").relativize(path))))
                     .filter(below -> Files.exists(below.shard()))
-                    .map(StoredShard::read)
+                    .map(below -> read(below, cache))
                     .toList();
         } catch (IOException | UncheckedIOException unreadable) {
             throw new Problem("cannot read " + directory + ": " + unreadable, "Check its permissions.", unreadable);
         }
     }
 
-    private static StoredShard read(RunFolder folder) {
+    private static StoredShard read(RunFolder folder, StoredEntries.HistoryCache cache) {
         var file = ShardFile.read(folder).orElseThrow();
         if (Files.notExists(folder.history())) {
             return new StoredShard(folder, file, List.of(), List.of());
         }
-        var salvaged = HistoryFile.salvage(folder.history());
+        var salvaged = HistoryFile.salvage(folder.history(), cache);
         return new StoredShard(folder, file, salvaged.histories(), salvaged.damage());
     }
 

@@ -217,19 +217,24 @@ public record Summary(
 
     static Summary of(List<History> histories, Optional<MergeFile> merge) {
         var setting = histories.get(0).began().setting();
-        var flavours = new TreeMap<String, String>();
-        histories.forEach(history -> flavours.putAll(history.began().setting().flavours()));
+
         return new Summary(
                 setting.run(),
                 setting.seed(),
                 setting.provider(),
                 setting.topology(),
                 setting.profile(),
-                flavours,
+                flavours(histories),
                 Series.of(histories).stream().map(Summary::scenario).toList(),
                 ownersEnds(histories).reduce((earlier, last) -> last).orElse(null),
                 TimeSpent.of(histories).millis(),
                 merge.orElse(null));
+    }
+
+    static SortedMap<String, String> flavours(List<History> histories) {
+        var flavours = new TreeMap<String, String>();
+        histories.forEach(history -> flavours.putAll(history.began().setting().flavours()));
+        return flavours;
     }
 
     /** Those commands, each once: a run that was gone on with has several. */

@@ -26,17 +26,12 @@ record TimeSpent(Map<Activity, Duration> activities) {
                     .forEach(prepared -> spent.merge(prepared.activity(), prepared.took(), Duration::plus));
             var phases = history.all(Entry.PhaseBegan.class).toList();
             for (var i = 0; i < phases.size(); i++) {
-                var end = i + 1 < phases.size() ? phases.get(i + 1).at() : end(history);
+                var end = i + 1 < phases.size() ? phases.get(i + 1).at() : history.lastMoment();
                 var phase = phases.get(i);
                 spent.merge(Activity.of(phase.phase()), Duration.ofNanos(end - phase.at()), Duration::plus);
             }
         }
         return new TimeSpent(spent);
-    }
-
-    /** Not the time of the verdict: a history that was cut off has none. */
-    private static long end(History history) {
-        return history.all(Entry.Timed.class).mapToLong(Entry::at).max().orElseThrow();
     }
 
     private Duration total() {

@@ -5,6 +5,7 @@ import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Series;
 import aeterna.chaos.model.Setting;
+import aeterna.chaos.model.TrialEvidence;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
@@ -47,8 +48,18 @@ public final class VerdictTable {
                     judged.verdict().toString(),
                     setting.expected().word() + (series.asExpected() ? "" : "\n<- UNEXPECTED"),
                     String.join("\n", numbers),
-                    notes(history) + Html.shorten(because, BECAUSE) + "\n" + series.evidence());
+                    notes(history)
+                            + Html.shorten(because, BECAUSE)
+                            + series.expected().unacceptedEndings(history).stream()
+                                    .map(hint -> "\n" + hint)
+                                    .collect(Collectors.joining())
+                            + (series.counted().size() > 1
+                                    ? "\n" + series.evidence().count()
+                                    : ""));
         }
+        TrialEvidence.sentence(Series.of(histories))
+                .ifPresent(sentence ->
+                        wrap(sentence, WIDTH).forEach(line -> text.append(line).append('\n')));
         VerdictConditions.of(histories)
                 .forEach(conditions -> wrap("Conditions: " + conditions, WIDTH)
                         .forEach(line -> text.append(line).append('\n')));
