@@ -102,7 +102,7 @@ public record ScheduleAttempt(
         var moment = finding.outages().stream().map(Outage::from).min(Comparator.naturalOrder());
         if (finding.reason() == Reason.DATA_LOST) {
             var lost = Ledger.of(history).lost();
-            moment = history.all(Op.class)
+            moment = Ledger.writes(history)
                     .filter(op -> op.acknowledged() && lost.contains(op.key()))
                     .map(Op::ended)
                     .max(Comparator.naturalOrder());

@@ -159,7 +159,7 @@ final class NodePortEndpoint implements OwnEndpoint {
     /** Only the pods that the Service selects: clients never read from a standby outside it. */
     private StoreInstances pods() {
         var selector = objects.service(client).textsAt("spec", "selector");
-        return new InstancesSpec(Optional.of(selector), Optional.empty())
+        return new InstancesSpec(Optional.of(selector), Optional.empty(), false)
                 .resolve(testbed, objects.namespace(), client.serviceRef());
     }
 
