@@ -48,18 +48,20 @@ final class WorldPods {
         return new StoreInstances(testbed, NAMESPACE, pod -> pod.controller().equals(statefulSet), 80);
     }
 
-    /** Adds a pod, or changes its readiness. */
+    /** Adds a pod, or changes its readiness. A pod stops being Ready by restarting. */
     void set(String name, boolean ready) {
         var owner = "StatefulSet/" + name.substring(0, name.lastIndexOf('-'));
-        var pod = new PodStatus(NAMESPACE, name, "node-1", "Running", ready, false, name, 0, name, Map.of(), owner, "");
+        var restarts = (pods.containsKey(name) ? pods.get(name).restarts() : 0) + (ready ? 0 : 1);
+        var pod = new PodStatus(
+                NAMESPACE, name, "node-1", "Running", ready, false, name, restarts, name, Map.of(), owner, "");
         pods.put(name, pod);
         listeners.forEach(listener -> listener.accept(pod));
     }
 
     Observer observer(Clock clock) {
-        return recorder ->
-                listen(pod -> recorder.record(new Entry.PodSeen(
-                        clock.nanos(), pod.id(), pod.uid(), 0, pod.owner(), pod.node(), pod.ready(), false)))::close;
+        return recorder -> listen(pod -> recorder.record(new Entry.PodSeen(
+                clock.nanos(), pod.id(), pod.uid(), pod.restarts(), pod.owner(), pod.node(), pod.ready(), false)))
+                ::close;
     }
 
     private Subscription listen(Consumer<PodStatus> listener) {
