@@ -81,7 +81,7 @@ final class BenchReportCommand implements Callable<Integer> {
                         simulation -> simulation
                                 .hold(Hold.holdFor(Duration.ofSeconds(50)))
                                 .store()
-                                .askedEvery(Duration.ofMillis(50))
+                                .askedEvery(Duration.ofMillis(38))
                                 .refuses(When.between(0, 10)))
                 .get(0);
         var first = history.began();

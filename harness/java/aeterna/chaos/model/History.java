@@ -16,7 +16,7 @@ public record History(List<Entry> entries) {
      * @throws IllegalArgumentException unless it begins where a run begins
      */
     public History {
-        entries = entries instanceof StoredEntries ? entries : List.copyOf(entries);
+        entries = entries instanceof StoredEntries ? entries : new LoadedEntries(entries);
         if (entries.isEmpty() || !(entries.get(0) instanceof Entry.Began)) {
             throw new IllegalArgumentException("a history must start with a Began entry");
         }
@@ -29,7 +29,8 @@ public record History(List<Entry> entries) {
 
     /** All entries of a kind, in order. */
     public <E extends Entry> Stream<E> all(Class<E> kind) {
-        var candidates = entries instanceof StoredEntries stored ? stored.having(kind) : entries;
+        var candidates =
+                entries instanceof StoredEntries stored ? stored.having(kind) : ((LoadedEntries) entries).having(kind);
         return candidates.stream().filter(kind::isInstance).map(kind::cast);
     }
 

@@ -1,0 +1,33 @@
+package aeterna.chaos.model;
+
+import java.util.AbstractList;
+import java.util.List;
+import java.util.RandomAccess;
+
+/** The entries of a history in memory. Nearly all are operations, which a search for another kind skips. Immutable. */
+final class LoadedEntries extends AbstractList<Entry> implements RandomAccess {
+    private final List<Entry> all;
+    private final List<Entry> events;
+
+    LoadedEntries(List<Entry> entries) {
+        all = List.copyOf(entries);
+        events = all.stream()
+                .filter(entry -> !(entry instanceof Op || entry instanceof KeyOp))
+                .toList();
+    }
+
+    /** A list that has at least all entries of that kind. */
+    List<Entry> having(Class<? extends Entry> kind) {
+        return kind.isAssignableFrom(Op.class) || kind.isAssignableFrom(KeyOp.class) ? all : events;
+    }
+
+    @Override
+    public Entry get(int index) {
+        return all.get(index);
+    }
+
+    @Override
+    public int size() {
+        return all.size();
+    }
+}
