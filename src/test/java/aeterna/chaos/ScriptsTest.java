@@ -59,7 +59,15 @@ class ScriptsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"chaos", ".ci/run", "src/test/environments.sh", "src/test/package.sh", "src/test/project.sh"})
+            strings = {
+                "chaos",
+                ".ci/run",
+                ".ci/full",
+                ".ci/common",
+                "src/test/environments.sh",
+                "src/test/package.sh",
+                "src/test/project.sh"
+            })
     void macOsRunsIt(String script) throws IOException {
         var lines = lines(script);
         assertThat(lines).hasSizeGreaterThan(10);
@@ -74,7 +82,15 @@ class ScriptsTest {
     /** Under {@code set -u}, bash 3.2 takes an array without elements for one that was never set. */
     @ParameterizedTest
     @ValueSource(
-            strings = {"chaos", ".ci/run", "src/test/environments.sh", "src/test/package.sh", "src/test/project.sh"})
+            strings = {
+                "chaos",
+                ".ci/run",
+                ".ci/full",
+                ".ci/common",
+                "src/test/environments.sh",
+                "src/test/package.sh",
+                "src/test/project.sh"
+            })
     void anEmptyArrayIsNoMistake(String script) throws IOException {
         var lines = lines(script);
         var mayBeEmpty = lines.stream()
