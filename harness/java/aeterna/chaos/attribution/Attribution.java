@@ -136,6 +136,11 @@ public record Attribution(Outage outage, List<Share> shares) {
             return "no pod failure or failover was observed during the outage";
         }
         var dominant = dominant();
+        // The last share is the remainder. Nothing shows that the client was reconnecting in it.
+        if (dominant.stages().contains(Stage.RECONNECT)) {
+            return Words.of(dominant.took()) + " of it after the last observed step ("
+                    + shares.get(shares.size() - 2).end() + ")";
+        }
         return Words.of(dominant.took()) + " of it to " + dominant.name()
                 + (dominant.timers().isEmpty() ? "" : " (" + dominant.timers() + ")");
     }

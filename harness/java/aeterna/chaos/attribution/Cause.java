@@ -15,9 +15,9 @@ public final class Cause {
 
     private Cause() {}
 
-    /** What a broken promise's reason begins with: {@link #of}, or nothing. */
-    public static String lead(History history, Outage outage) {
-        return of(history, outage).map(cause -> cause + "; ").orElse("");
+    /** The clause that follows the symptom in a reason: {@link #of}, or nothing. */
+    public static String clause(History history, Outage outage) {
+        return of(history, outage).map(cause -> "; " + cause).orElse("");
     }
 
     /**
@@ -37,11 +37,11 @@ public final class Cause {
                 .map(Entry.Waiting::what);
     }
 
-    /** Why the stack was not whole again, as {@link #lead(History, Outage)}: by what was waited for since that moment. */
-    public static String lead(History history, long since) {
+    /** Why the stack was not whole again, as {@link #clause(History, Outage)}: by what was waited for since that moment. */
+    public static String clause(History history, long since) {
         return telling(history, since, Long.MAX_VALUE)
                 .min(MOST_TELLING)
-                .map(waiting -> waiting.what() + "; ")
+                .map(waiting -> "; " + waiting.what())
                 .orElse("");
     }
 

@@ -4,6 +4,7 @@ import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.JudgeSettings;
+import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
@@ -11,14 +12,22 @@ import aeterna.chaos.model.Words;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
- * Judges each client's share of bad requests during the observation; the worst client decides.
+ * Judges each client's share of failed requests in its worst period; the worst client decides. The period has a fixed length, so
+ * that a long wait for the stack does not dilute the errors.
  *
  * @param share from 0 to below 1
  */
 record ErrorRateAtMost(double share) implements Promise {
+    /** The period is the planned duration of the fault plus this. */
+    private static final Duration AFTERWARDS = Duration.ofSeconds(30);
+
     ErrorRateAtMost {
         if (!(share >= 0 && share < 1)) {
             throw new IllegalArgumentException(
@@ -26,21 +35,30 @@ record ErrorRateAtMost(double share) implements Promise {
         }
     }
 
-    /** @param unseen failures that a stall of the prober explains */
-    private record Failures(Client client, int requests, long bad, long unseen) {
-        static Failures of(Outages requests) {
+    /** The requests of one period, and those among them that failed. */
+    private record Failures(Client client, int requests, List<Op> failed) {
+        static Failures worst(Outages requests, Duration period, Predicate<Op> fails) {
             var observed = requests.observed();
+            var length = (int)
+                    Math.min(observed.size(), period.dividedBy(requests.client().spacing()));
+            var before = new int[observed.size() + 1];
+            for (var i = 0; i < observed.size(); i++) {
+                before[i + 1] = before[i] + (fails.test(observed.get(i)) ? 1 : 0);
+            }
+            int first = IntStream.rangeClosed(0, observed.size() - length)
+                    .boxed()
+                    .max(Comparator.comparingInt(i -> before[i + length] - before[i]))
+                    .orElseThrow();
             return new Failures(
                     requests.client(),
-                    observed.size(),
-                    observed.stream().filter(requests::bad).count(),
-                    observed.stream()
-                            .filter(op -> !op.ok() && !requests.bad(op))
-                            .count());
+                    length,
+                    observed.subList(first, first + length).stream()
+                            .filter(fails)
+                            .toList());
         }
 
-        double rate(long count) {
-            return (double) count / Math.max(1, requests);
+        double rate() {
+            return (double) failed.size() / Math.max(1, requests);
         }
     }
 
@@ -61,7 +79,7 @@ record ErrorRateAtMost(double share) implements Promise {
 
     @Override
     public Duration observation(Client client, JudgeSettings settings) {
-        return client.spacing().multipliedBy(needed());
+        return Collections.max(List.of(AFTERWARDS, client.spacing().multipliedBy(needed())));
     }
 
     @Override
@@ -75,18 +93,36 @@ record ErrorRateAtMost(double share) implements Promise {
     }
 
     private Finding measure(History history) {
-        var all = Outages.each(history).stream().map(Failures::of).toList();
-        var worst = Collections.max(all, Comparator.comparingDouble(failures -> failures.rate(failures.bad())));
-        var rate = worst.rate(worst.bad());
-        var because = worst.bad() + " of " + worst.requests() + " requests of " + worst.client() + " failed ("
-                + Words.percent(rate) + "), promised " + Words.percent(share);
-        if (rate > share) {
+        var worst = worst(history, requests -> requests::failed);
+        var because = (worst.failed().isEmpty()
+                        ? worst.client().operation() + " failed"
+                        : Symptom.of(worst.client(), worst.failed()))
+                + " in " + worst.failed().size() + " of " + worst.requests() + " requests of " + worst.client() + ": "
+                + Words.percent(worst.rate()) + " (limit " + Words.percent(share) + ")";
+        if (worst.rate() > share) {
             return Finding.of(this, Verdict.BROKEN, because).withReason(Reason.ERRORS);
         }
-        return all.stream().anyMatch(failures -> failures.rate(failures.bad() + failures.unseen()) > share)
+        return worst(history, requests -> op -> !op.ok() || requests.failed(op)).rate() > share
                 ? Finding.of(this, Verdict.VOID, because + "; more requests failed while the load generator stalled")
                         .withReason(Reason.PROBER_STALLED)
                 : Finding.of(this, Verdict.HELD, because);
+    }
+
+    private Failures worst(History history, Function<Outages, Predicate<Op>> fails) {
+        var events = FaultEvent.of(history).stream()
+                .filter(event -> !event.removal() || history.scheduled())
+                .mapToLong(FaultEvent::at)
+                .summaryStatistics();
+        var planned = Collections.max(
+                List.of(history.began().hold().minimum(), Duration.ofNanos(events.getMax() - events.getMin())));
+        return Outages.each(history).stream()
+                .map(requests -> Failures.worst(
+                        requests,
+                        planned.plus(
+                                observation(requests.client(), history.began().judging())),
+                        fails.apply(requests)))
+                .max(Comparator.comparingDouble(Failures::rate))
+                .orElseThrow();
     }
 
     @Override

@@ -7,6 +7,7 @@ import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
+import aeterna.chaos.model.Words;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -38,13 +39,15 @@ record HealthyAtEnd(boolean checks, boolean clients) implements Promise {
     }
 
     private Optional<String> failingClient(History history) {
-        var fault = history.injectedAt().orElseThrow();
+
         var end = history.began(Phase.READ_BACK).orElseThrow();
-        return Outages.each(history).stream()
-                .filter(requests -> clients && requests.judgedUntil() == end)
-                .filter(requests -> new ErrorBudget(requests, history.began().judging()).exceededAtEnd(fault))
-                .map(requests -> requests.client() + " was over its error budget in the last window")
-                .findFirst();
+        return ServedTime.of(history).stream()
+                .filter(served -> clients && served.requests().judgedUntil() == end)
+                .flatMap(served -> served.unfinished().stream())
+                .map(ServedTime.Disruption::outage)
+                .findFirst()
+                .map(outage -> Symptom.of(history, outage) + " for " + Words.of(outage.measured())
+                        + ", and had not recovered when the clients stopped");
     }
 
     /** After a relapse one good look is not enough: a pod in a crash loop is Ready now and then. */
@@ -58,7 +61,7 @@ record HealthyAtEnd(boolean checks, boolean clients) implements Promise {
                         .filter(look -> !look.steady() && look.began() > since && look.at() <= end)
                         .findFirst())
                 .filter(look -> checks)
-                .map(look -> look.check() + ": " + look.seen());
+                .map(Symptom::of);
     }
 
     @Override

@@ -51,11 +51,18 @@ public final class ImplicitChecks {
 
     /** The checks of the final state, without what a BROKEN promise reports already. */
     public static List<Promise> finalState(List<Finding> declared) {
-        var healthy = new HealthyAtEnd(
-                !broken(declared, "redundancyTime"), !broken(declared, "recoveryTime", "recoveryAfterHealing"));
+        var down = broken(declared, "recoveryTime", "recoveryAfterHealing");
+        // The runner may give up on the clients before the time that is promised for redundancy has passed.
+        var pending = down && named(declared, "redundancyTime").anyMatch(finding -> finding.verdict() == Verdict.VOID);
+        var healthy = new HealthyAtEnd(!broken(declared, "redundancyTime") && !pending, !down);
         return named(declared, "latency").findAny().isPresent()
                 ? List.of(healthy)
                 : List.of(healthy, new LatencyRestored());
+    }
+
+    /** Whether latency is not back near its baseline when the history ends. */
+    public static boolean stillSlow(History history) {
+        return new LatencyRestored().judge(history).verdict() == Verdict.BROKEN;
     }
 
     private static boolean broken(List<Finding> declared, String... ids) {

@@ -27,15 +27,14 @@ record LatencyRestored() implements Promise {
     @Override
     public Finding judge(History history) {
         var settings = history.began().judging();
-        for (var requests : Outages.each(history)) {
+        for (var served : ServedTime.of(history)) {
+            var requests = served.requests();
             var end = requests.judgedUntil();
             var before = median(requests, LatencyPeriod.baseline(requests, history));
             var last = median(requests, requests.due(end - settings.window().toNanos(), end));
             // A client that joined after the fault has no baseline, and one that is not served is the subject of other
             // promises.
-            if (before.isZero()
-                    || new ErrorBudget(requests, settings)
-                            .exceededAtEnd(history.injectedAt().orElseThrow())) {
+            if (before.isZero() || served.unfinished().isPresent()) {
                 continue;
             }
             if (last.toNanos() > settings.slowFactor() * before.toNanos()

@@ -6,10 +6,14 @@ import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Outage;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The outages of one client, measured.
@@ -18,7 +22,7 @@ import java.util.Map;
  * stream of other answers: slow service is service. It is <i>dark</i> when it was not, or when it waited while no request was
  * answered: it waited in the dark, so it is part of the outage and not its end. It is <i>blind</i> when the prober's own
  * stall explains that as well; it widens the error and does not count against the stack. An outage reaches from the last light
- * before it to the first light after it from which on every request was OK for the client's settled window:
+ * before it to the first light after it:
  *
  * <pre>
  *   light   light | dark   dark  …  dark   dark | light   light  …
@@ -35,6 +39,12 @@ public final class Outages {
         BLIND
     }
 
+    /** A blocked request is bad after the default deadline, so that a longer deadline hides no outage. */
+    private static final long BLOCKED = Duration.ofSeconds(2).toNanos();
+
+    /** Fewer responses may arrive together by chance. */
+    private static final int RELEASED_TOGETHER = 3;
+
     private final Client client;
     private final List<Op> ops;
     private final Stalls stalls;
@@ -43,13 +53,14 @@ public final class Outages {
     /** When its requests were due, in order. */
     private final long[] due;
 
-    /** The requests that were sent, and when they were due: a fast client sheds thousands in a row. */
-    private final List<Op> unshed;
-
-    private final long[] unshedDue;
-
-    /** When they were answered well, in order. */
+    /** When they were answered well, in order: all of them, and those that waited long enough to count as blocked. */
     private final long[] answers;
+
+    private final long[] slowAnswers;
+
+    private final RequestLight[] evidence;
+    private final boolean[] bad;
+    private final List<Outage> unbroken = new ArrayList<>();
 
     private final long injectedAt;
     private final long judgedUntil;
@@ -62,28 +73,58 @@ public final class Outages {
         this.stalls = stalls;
         var latencies = latencies(ops, injectedAt);
         due = ops.stream().mapToLong(Op::scheduled).toArray();
-        unshed = ops.stream().filter(op -> op.outcome() != Op.Outcome.SHED).toList();
-        unshedDue = unshed.stream().mapToLong(Op::scheduled).toArray();
+        slowAnswers = ops.stream()
+                .filter(op -> op.ok() && waited(op) > BLOCKED)
+                .mapToLong(Op::ended)
+                .sorted()
+                .toArray();
         answers = ops.stream().filter(Op::ok).mapToLong(Op::ended).sorted().toArray();
         this.prompt = Math.max(client.spacing().toNanos(), 4 * quantile(latencies, 0.5));
-        // Nearly every request was answered in this time while all was well: one that was not shows the outage from
-        // then
-        // on, long before it is too late to count as light.
+        // A request that takes longer than nearly all in the baseline shows an outage long before its deadline.
         this.usual = latencies.length == 0 ? prompt : Math.min(prompt, quantile(latencies, 0.99));
+        evidence = new RequestLight[ops.size()];
+        bad = new boolean[ops.size()];
+        classify();
+        for (var i = 0; i < ops.size() && due[i] < judgedUntil; i++) {
+            if (evidence[i] != RequestLight.LIGHT) {
+                Optional.of(spanning(i, i))
+                        .filter(outage -> outage.to() >= injectedAt)
+                        .ifPresent(unbroken::add);
+                i = nextLight(i);
+            }
+        }
     }
 
-    /**
-     * Every user's outages that end after the act began and begin before the ledger's turn, in order. The clients work
-     * on for a moment after that, so that what began before it is seen to its end.
-     */
+    private void classify() {
+        var hungUntil = Long.MIN_VALUE;
+        var blocked = false;
+        for (var i = 0; i < ops.size(); i++) {
+            var op = ops.get(i);
+            evidence[i] = classify(op, hungUntil > op.scheduled());
+            var dark = evidence[i] == RequestLight.DARK;
+            hungUntil = dark ? Math.max(hungUntil, op.ended()) : hungUntil;
+            // The requests that join a pause later wait less, and belong to it.
+            blocked = dark && (blocked || waited(op) > Math.max(BLOCKED, prompt));
+            bad[i] = dark && (blocked || !op.ok() || tooSlow(op));
+        }
+    }
+
+    /** Each client's disruptions, and its unbroken outages outside them, in order. */
     public static Map<Client, List<Outage>> of(History history) {
         Map<Client, List<Outage>> outages = new LinkedHashMap<>();
-        each(history)
-                .forEach(one -> outages.put(
-                        one.client,
-                        one.episodes().stream()
-                                .filter(outage -> outage.to() >= one.injectedAt)
-                                .toList()));
+        for (var served : ServedTime.of(history)) {
+            var disruptions = served.disruptions().stream()
+                    .map(ServedTime.Disruption::outage)
+                    .toList();
+            var others = served.requests().unbroken.stream()
+                    .filter(gap ->
+                            disruptions.stream().noneMatch(each -> each.from() <= gap.from() && gap.to() <= each.to()));
+            outages.put(
+                    served.client(),
+                    Stream.concat(disruptions.stream(), others)
+                            .sorted(Comparator.comparingLong(Outage::from))
+                            .toList());
+        }
         return outages;
     }
 
@@ -108,12 +149,12 @@ public final class Outages {
     }
 
     /** When the client's observation ended. */
-    long judgedUntil() {
+    public long judgedUntil() {
         return judgedUntil;
     }
 
     /** The requests that were due in an interval. */
-    List<Op> due(long from, long until) {
+    public List<Op> due(long from, long until) {
         var first = by(from - 1, due);
         return ops.subList(first, Math.max(first, by(until - 1, due)));
     }
@@ -126,12 +167,39 @@ public final class Outages {
     }
 
     /** Whether a request failed or exceeded the latency limit, and no stall of the prober explains it. */
-    boolean bad(Op op) {
+    boolean failed(Op op) {
         return (!op.ok() || tooSlow(op)) && evidence(op) == RequestLight.DARK;
     }
 
+    Op get(int number) {
+        return ops.get(number);
+    }
+
+    /** The numbers of the observed requests that were evidently bad in an interval: they failed, or they blocked. */
+    int[] badBetween(long from, long until) {
+        return IntStream.range(0, by(judgedUntil - 1, due))
+                .filter(i -> bad[i] && evident(ops.get(i)) >= from && evident(ops.get(i)) < until)
+                .toArray();
+    }
+
+    /** Whether a request succeeded shortly before the observation ended. */
+    public boolean answering() {
+        return answers.length > 0
+                && answers[answers.length - 1] >= judgedUntil - client.settled().toNanos();
+    }
+
+    /** Whether every request that was due before a moment has ended, and a later one was served. A gap in the schedule is a request in flight. */
+    public boolean decided(long moment) {
+        var served = nextLight(by(moment, due));
+        var first = Math.max(
+                1, by(judgedUntil - client.deadline().plus(client.settled()).toNanos(), due));
+        return served < ops.size()
+                && IntStream.rangeClosed(first, served)
+                        .allMatch(i -> due[i] - due[i - 1] <= client.spacing().toNanos() * 3 / 2);
+    }
+
     private boolean tooSlow(Op op) {
-        return latency(op) > client.latencyLimit().toNanos();
+        return waited(op) > client.latencyLimit().toNanos();
     }
 
     /** How long a request took without the prober's stalls; the deadline for one that the client had no room for. */
@@ -139,6 +207,10 @@ public final class Outages {
         if (op.outcome() == Op.Outcome.SHED) {
             return evidence(op) == RequestLight.DARK ? client.deadline().toNanos() : 0;
         }
+        return waited(op);
+    }
+
+    private long waited(Op op) {
         return op.ended() - op.sent() - stalls.within(op.sent(), op.ended());
     }
 
@@ -149,24 +221,13 @@ public final class Outages {
 
     /** The unbroken outages during the observation, in order: each ends with the first request that is served. */
     List<Outage> unbroken() {
-        var outages = new ArrayList<Outage>();
-        for (var i = 0; i < ops.size() && due[i] < judgedUntil; i++) {
-            if (evidence(ops.get(i)) != RequestLight.LIGHT) {
-                outages.add(spanning(i, i));
-                i = nextLight(i);
-            }
-        }
-        return outages.stream().filter(outage -> outage.to() >= injectedAt).toList();
+        return unbroken;
     }
 
     /** The outage that contains both requests, and whatever was served between them. */
-    Outage spanning(Op first, Op last) {
-        return spanning(by(first.scheduled(), due) - 1, by(last.scheduled(), due) - 1);
-    }
-
-    private Outage spanning(int first, int last) {
+    Outage spanning(int first, int last) {
         var from = first;
-        while (from > 0 && evidence(ops.get(from - 1)) != RequestLight.LIGHT) {
+        while (from > 0 && evidence[from - 1] != RequestLight.LIGHT) {
             from--;
         }
         var end = nextLight(last);
@@ -176,55 +237,10 @@ public final class Outages {
 
     private int nextLight(int from) {
         var next = from;
-        while (next < ops.size() && evidence(ops.get(next)) != RequestLight.LIGHT) {
+        while (next < ops.size() && evidence[next] != RequestLight.LIGHT) {
             next++;
         }
         return next;
-    }
-
-    private List<Outage> episodes() {
-
-        var outages = new ArrayList<Outage>();
-        Op lastLight = null;
-        for (var i = 0; i < ops.size() && ops.get(i).scheduled() < judgedUntil; i++) {
-            if (evidence(ops.get(i)) == RequestLight.LIGHT) {
-                lastLight = ops.get(i);
-                continue;
-            }
-            var first = i;
-            var end = settledFrom(first);
-            outages.add(measure(lastLight, ops.subList(first, end), end < ops.size() ? ops.get(end) : null));
-            lastLight = end < ops.size() ? ops.get(end) : lastLight;
-            i = end;
-        }
-        return outages;
-    }
-
-    /**
-     * The first light after that which ends it. Where requests failed, all has to be OK from there on for a settled
-     * window, or until the clients stopped; answers that were merely late ask for none.
-     */
-    private int settledFrom(int start) {
-        var window = client.settled().toNanos();
-        var failed = false;
-        var light = -1;
-        for (var i = start; i < ops.size(); i++) {
-            var op = ops.get(i);
-            if (light >= 0 && op.scheduled() - ops.get(light).scheduled() > window) {
-                return light;
-            }
-            var requestLight = evidence(op);
-            if (requestLight == RequestLight.DARK && !op.ok()) {
-                failed = true;
-                light = -1;
-            } else if (requestLight == RequestLight.LIGHT && light < 0) {
-                light = i;
-            }
-            if (light >= 0 && !failed) {
-                return light;
-            }
-        }
-        return light >= 0 ? light : ops.size();
     }
 
     private Outage measure(Op before, List<Op> region, Op after) {
@@ -282,41 +298,41 @@ public final class Outages {
     }
 
     private RequestLight evidence(Op op) {
+        return evidence[by(op.scheduled(), due) - 1];
+    }
+
+    /** @param hung whether an earlier request still hangs that no stall explains: then the stack causes any shedding */
+    private RequestLight classify(Op op, boolean hung) {
         if (client.late(op)) {
             return RequestLight.BLIND;
         }
         if (op.outcome() == Op.Outcome.SHED) {
             // What fills the client's room after a stall is what the stall held up.
             var held = stalls.within(op.scheduled() - client.deadline().toNanos(), op.scheduled());
-            return held > 0 && !hungAt(op.scheduled()) ? RequestLight.BLIND : RequestLight.DARK;
+            return held > 0 && !hung ? RequestLight.BLIND : RequestLight.DARK;
         }
         var stalled = stalls.within(op.sent(), op.ended());
         var prompt = op.ended() - op.sent() - stalled <= this.prompt;
-        if (op.ok() && !tooSlow(op) && (prompt || !waitedInSilence(op))) {
+        if (op.ok() && !tooSlow(op) && (prompt || !(waitedInSilence(op, answers) || heldBack(op)))) {
             return RequestLight.LIGHT;
         }
         return prompt && stalled > 0 ? RequestLight.BLIND : RequestLight.DARK;
     }
 
-    /** Whether no request was answered for more than half of the time that this one waited. */
-    private boolean waitedInSilence(Op op) {
+    /** Whether it was blocked while other requests passed, as on one replica: it was then released together with others. */
+    private boolean heldBack(Op op) {
+        return waited(op) > BLOCKED
+                && waitedInSilence(op, slowAnswers)
+                && by(op.ended() + usual, slowAnswers) - by(op.ended() - usual, slowAnswers) >= RELEASED_TOGETHER;
+    }
+
+    /** Whether none of these answers arrived for more than half of the time that this request waited. */
+    private static boolean waitedInSilence(Op op, long[] answers) {
         // Such a silence contains the middle of the wait.
         var half = (op.ended() - op.sent()) / 2;
         var next = by(op.sent() + half, answers);
         var from = next == 0 ? op.sent() : Math.max(op.sent(), answers[next - 1]);
         return next < answers.length && answers[next] <= op.ended() && answers[next] - from > half;
-    }
-
-    /** Whether a request hung at that moment that no stall explains: then it is the stack that fills the client's room. */
-    private boolean hungAt(long moment) {
-        var earliest = moment - client.deadline().toNanos();
-        for (var i = by(moment, unshedDue) - 1; i >= 0 && unshedDue[i] >= earliest; i--) {
-            var op = unshed.get(i);
-            if (op.sent() <= moment && op.ended() > moment && evidence(op) == RequestLight.DARK) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /** How many of these moments, which are in order, have come by then. */

@@ -65,7 +65,8 @@ record RedundantAgainWithin(Duration within) implements Promise {
                                 + Words.of(within)
                                 + (history.healedAt().isPresent() ? " from the removal of the fault" : "")
                                 + (relapsed(history, from, looks.subList(0, lastBad))
-                                        ? "; a health check passed and then failed again: " + said(looks.get(lastBad))
+                                        ? "; a health check passed and then failed again: "
+                                                + Symptom.of(looks.get(lastBad))
                                         : ""))
                 .withError(error);
     }
@@ -101,13 +102,10 @@ record RedundantAgainWithin(Duration within) implements Promise {
         return Finding.of(
                         this,
                         broken ? Verdict.BROKEN : Verdict.VOID,
-                        (broken ? Cause.lead(history, from + within.toNanos()) : "")
-                                + "still not fully redundant after " + Words.of(looked) + ": " + said(last))
+                        Symptom.of(last) + "; still not fully redundant after " + Words.of(looked) + " (limit "
+                                + Words.of(within) + ")"
+                                + (broken ? Cause.clause(history, from + within.toNanos()) : ""))
                 .whenBroken(Reason.UNHEALTHY);
-    }
-
-    private static String said(Entry.Looked look) {
-        return look.check() + ": " + look.seen();
     }
 
     @Override

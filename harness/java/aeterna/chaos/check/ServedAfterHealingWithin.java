@@ -17,6 +17,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /**
  * Judges how long each client went unserved after healing: for faults during which no client can be served, such as the loss of a quorum.
@@ -56,8 +58,15 @@ record ServedAfterHealingWithin(Duration within) implements Promise {
     private Finding measure(History history, long healed) {
         var recoveries = ServiceRecovery.of(history, client -> true);
         var recovery = recoveries.get(recoveries.size() - 1);
-        var byWeight = Comparator.<Outage>comparingLong(outage -> after(outage, healed))
-                .thenComparing(Outage::measured);
+        var disrupted = recoveries.stream()
+                .flatMap(each -> each.disruptions().stream())
+                .map(each -> each.outage().to())
+                .collect(Collectors.toSet());
+        // A disruption counts from the removal, whenever it begins. A stray error or a short pause counts only with its
+        // own length.
+        ToLongFunction<Outage> after = outage ->
+                Math.max(0, outage.to() - (disrupted.contains(outage.to()) ? healed : Math.max(healed, outage.from())));
+        var byWeight = Comparator.comparingLong(after).thenComparing(Outage::measured);
         var worstOfEach = new LinkedHashMap<String, Outage>();
         recoveries.forEach(each -> each.outages()
                 .forEach(outage -> worstOfEach.merge(outage.client(), outage, BinaryOperator.maxBy(byWeight))));
@@ -65,36 +74,26 @@ record ServedAfterHealingWithin(Duration within) implements Promise {
             return Finding.of(this, Verdict.HELD, Duration.ZERO, "no client saw an outage");
         }
         var outage = Collections.max(worstOfEach.values(), byWeight);
-        var took = Duration.ofNanos(after(outage, healed));
+        var took = Duration.ofNanos(after.applyAsLong(outage));
         var late = took.compareTo(within) > 0;
-        var cause = late ? Cause.lead(history, outage) : "";
-        Finding finding;
-        if (recovery.ending() == ServiceRecovery.Ending.NOT_RECOVERED
-                || recovery.outages().stream().anyMatch(Outage::open)) {
-            finding = Finding.of(
-                            this,
-                            late ? Verdict.BROKEN : Verdict.VOID,
-                            took,
-                            cause + outage.client() + " had not recovered when the clients stopped, " + Words.of(took)
-                                    + " after the fault was removed")
-                    .whenBroken(recovery.pattern(within));
-        } else {
-            var stalled = late && outage.stalled() && took.minus(outage.error()).compareTo(within) <= 0;
-            finding = Finding.of(
-                    this,
-                    stalled ? Verdict.VOID : late ? Verdict.BROKEN : Verdict.HELD,
-                    took,
-                    cause + outage.client() + " recovered " + Words.of(took) + " after the fault was removed, promised "
-                            + Words.of(within) + "; the outage lasted " + Words.of(outage.measured()));
-            finding =
-                    stalled ? finding.withReason(Reason.PROBER_STALLED) : finding.whenBroken(recovery.pattern(within));
-        }
-        return finding.withError(outage.error()).withOutages(List.copyOf(worstOfEach.values()));
-    }
-
-    /** How much of it was after that moment. */
-    private static long after(Outage outage, long healed) {
-        return Math.max(0, outage.to() - Math.max(outage.from(), healed));
+        var open = recovery.ending() == ServiceRecovery.Ending.NOT_RECOVERED
+                || recovery.outages().stream().anyMatch(Outage::open);
+        var stalled =
+                late && !open && outage.stalled() && took.minus(outage.error()).compareTo(within) <= 0;
+        var when = Words.of(took) + " after the fault was removed";
+        var ended = open
+                ? "; " + outage.client() + " had not recovered when the clients stopped"
+                : "; the outage lasted " + Words.of(outage.measured());
+        var because = late || open
+                ? Symptom.of(history, outage) + " until " + when + " (limit " + Words.of(within) + ")" + ended
+                        + Cause.clause(history, outage)
+                : outage.client() + " recovered " + when + ", promised " + Words.of(within) + ended;
+        var verdict = late && !stalled ? Verdict.BROKEN : stalled || open ? Verdict.VOID : Verdict.HELD;
+        var finding = Finding.of(this, verdict, took, because)
+                .whenBroken(recovery.pattern(within))
+                .withError(outage.error())
+                .withOutages(List.copyOf(worstOfEach.values()));
+        return stalled ? finding.withReason(Reason.PROBER_STALLED) : finding;
     }
 
     @Override

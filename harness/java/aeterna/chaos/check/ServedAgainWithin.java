@@ -16,8 +16,10 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Judges the {@linkplain ServiceRecovery recovery} from the fault and from its removal; the worst decides.
@@ -76,13 +78,20 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Pro
     private Finding measure(History history) {
         // In a schedule, an outage may begin just before a removal. Only its own length shows that it was too long.
         var heldForTheLimit = !history.scheduled()
-                && history.removalBegan().orElse(0) - history.injectedAt().orElseThrow() >= within.toNanos();
+                && history.removalBegan().stream()
+                        .anyMatch(at -> at - history.injectedAt().orElseThrow() >= within.toNanos());
         var worstOfEach = new LinkedHashMap<String, JudgedOutage>();
         for (var recovery : ServiceRecovery.of(history, this::concerns)) {
+            var pattern = recovery.pattern(within);
+            // An outage that began just before the removal had no time to end by itself.
+            var hadTime = heldForTheLimit
+                    && recovery.disruptions().stream()
+                            .anyMatch(each -> history.removalBegan().orElseThrow() - each.began()
+                                    >= history.began().judging().window().toNanos());
             recovery.outages()
                     .forEach(outage -> worstOfEach.merge(
                             outage.client(),
-                            judged(recovery, outage, heldForTheLimit),
+                            judged(recovery, outage, pattern, hadTime),
                             BinaryOperator.maxBy(BY_WEIGHT)));
         }
         if (worstOfEach.isEmpty()) {
@@ -96,18 +105,17 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Pro
         var worst = Collections.max(worstOfEach.values(), BY_WEIGHT);
         var outage = worst.outage();
         var late = worst.verdict() == Verdict.BROKEN;
-        var reason = late && worst.reason() == Reason.LATE ? worst.recovery().pattern(within) : worst.reason();
-        var because = (late ? Cause.lead(history, outage) : "")
-                + because(worst, reason)
-                + (late ? stages(history, outage, reason) + chained(history, worst) : "");
+        var reason = worst.reason();
+        var outages = worstOfEach.values().stream().map(JudgedOutage::outage).toList();
+        var because =
+                (late ? missed(history, worst, reason) : because(worst, reason)) + otherKind(history, outage, outages);
         return Finding.of(this, worst.verdict(), outage.measured(), because)
                 .withReason(reason)
                 .withError(outage.error())
-                .withOutages(
-                        worstOfEach.values().stream().map(JudgedOutage::outage).toList());
+                .withOutages(outages);
     }
 
-    private JudgedOutage judged(ServiceRecovery recovery, Outage outage, boolean heldForTheLimit) {
+    private JudgedOutage judged(ServiceRecovery recovery, Outage outage, Reason pattern, boolean hadTime) {
         var uncertain = outage.stalled()
                 && outage.atLeast().compareTo(within) <= 0
                 && outage.atMost().compareTo(within) > 0;
@@ -116,12 +124,15 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Pro
         if (ending == ServiceRecovery.Ending.DOWN_AT_REMOVAL) {
             // A fault shorter than the limit does not show whether the stack would have recovered in time.
             return new JudgedOutage(
-                    recovery, outage, late || heldForTheLimit ? Verdict.BROKEN : Verdict.VOID, Reason.ENDED_BY_HEALING);
+                    recovery, outage, late || hadTime ? Verdict.BROKEN : Verdict.VOID, Reason.ENDED_BY_HEALING);
         }
         if (late) {
-            return new JudgedOutage(recovery, outage, Verdict.BROKEN, Reason.LATE);
+            // Intermittent errors that stop shortly before the removal have not been shown to end by themselves.
+
+            var cutShort = ending == ServiceRecovery.Ending.REMOVED_EARLY && pattern != Reason.LATE;
+            return new JudgedOutage(recovery, outage, Verdict.BROKEN, cutShort ? Reason.ENDED_BY_HEALING : pattern);
         }
-        if (ending == ServiceRecovery.Ending.REMOVED_EARLY) {
+        if (ending == ServiceRecovery.Ending.REMOVED_EARLY && outage.atLeast().compareTo(ServiceRecovery.OUTAGE) >= 0) {
             return new JudgedOutage(recovery, outage, Verdict.VOID, Reason.ENDED_BY_HEALING);
         }
         if (ending == ServiceRecovery.Ending.NOT_RECOVERED || (outage.open() && !outage.stalled())) {
@@ -132,22 +143,44 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Pro
                 : new JudgedOutage(recovery, outage, Verdict.HELD, Reason.NONE);
     }
 
+    /** What the client saw, then how it ended, then what is known about the cause. */
+    private String missed(History history, JudgedOutage judged, Reason reason) {
+        var outage = judged.outage();
+        var recovery = judged.recovery();
+        return Symptom.of(history, outage) + " for " + Words.of(outage.measured()) + " (limit " + Words.of(within)
+                + "); " + outage.client()
+                + (reason == Reason.RELAPSED ? " had " + recovery.gaps().size() + " outages and" : "")
+                + (reason == Reason.ENDED_BY_HEALING
+                        ? " did not recover until the fault was removed"
+                        : recovery.ending() == ServiceRecovery.Ending.NOT_RECOVERED
+                                ? " had not recovered when the clients stopped"
+                                : " then recovered (±" + Words.of(outage.error()) + ")")
+                + Cause.clause(history, outage) + stages(history, outage, reason) + chained(history, judged);
+    }
+
+    /** The recovery time of the reads if a writer was the worst client, and the reverse. */
+    private String otherKind(History history, Outage worst, List<Outage> outages) {
+        var kinds = history.users().stream()
+                .filter(this::concerns)
+                .collect(Collectors.toMap(Client::name, Client::kind, (first, again) -> first));
+        var other = kinds.get(worst.client()) == Op.Kind.READ ? Op.Kind.WRITE : Op.Kind.READ;
+        if (!kinds.containsValue(other) || worst.atLeast().isZero()) {
+            return "";
+        }
+        return (other == Op.Kind.READ ? "; reads: " : "; writes: ")
+                + outages.stream()
+                        .filter(outage -> kinds.get(outage.client()) == other
+                                && !outage.atLeast().isZero())
+                        .map(Outage::measured)
+                        .max(Comparator.naturalOrder())
+                        .map(Words::of)
+                        .orElse("no outage");
+    }
+
     private String because(JudgedOutage judged, Reason reason) {
         var outage = judged.outage();
         var took = Words.of(outage.measured());
         var promised = "promised " + Words.of(within);
-        if (reason == Reason.RELAPSED || reason == Reason.ERRORS || reason == Reason.SLOW) {
-            var how =
-                    switch (reason) {
-                        case RELAPSED -> " had " + judged.recovery().gaps().size() + " outages in ";
-                        case SLOW -> " exceeded its latency limit for ";
-                        default -> " exceeded its error budget for ";
-                    };
-            var ended = judged.recovery().ending() == ServiceRecovery.Ending.NOT_RECOVERED
-                    ? ", until the observation ended"
-                    : "";
-            return outage.client() + how + took + ended + "; " + promised;
-        }
         if (outage.open()) {
             return outage.client() + " was down for " + took + ", and had not recovered when the clients stopped; "
                     + promised;
@@ -163,10 +196,8 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Pro
                         "; the load generator stalled, and the limit is within the measurement error";
                     case NO_EVIDENCE -> "; the observation ended before a full window was within the error budget";
                     case ENDED_BY_HEALING ->
-                        judged.verdict() == Verdict.BROKEN
-                                ? "; the service did not recover until the fault was removed"
-                                : "; the fault was removed before recovery was confirmed."
-                                        + " Increase the fault duration, or promise recoveryAfterHealing";
+                        "; the fault was removed before recovery was confirmed."
+                                + " Increase the fault duration, or promise recoveryAfterHealing";
                     default -> "";
                 };
     }

@@ -41,7 +41,7 @@ public final class ServiceMeter {
                         .sum(),
                 clients.stream()
                         .mapToInt(requests -> (int) requests.observed().stream()
-                                .filter(requests::bad)
+                                .filter(requests::failed)
                                 .count())
                         .sum(),
                 latency(clients, requests -> LatencyPeriod.baseline(requests, history)),

@@ -2,10 +2,9 @@ package aeterna.chaos.check;
 
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Outage;
 import aeterna.chaos.model.Reason;
-import aeterna.chaos.model.RunEvent;
-import aeterna.chaos.model.StepEvent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,20 +14,21 @@ import java.util.function.Predicate;
 
 /**
  * The recovery from one event: the fault, a repetition of it, or its removal. It runs from the first bad request of any client to
- * the moment from which every client stays within its error budget.
+ * the moment from which every client is {@linkplain ServedTime served}.
  *
+ * @param disruptions those of all clients, in order
  * @param outages each client's time until it was served for good, and its unbroken outages
  * @param unbroken the intervals without any service that the recovery consists of, over all clients
- * @param slow whether most of the bad requests succeeded too slowly
  */
-record ServiceRecovery(List<Outage> outages, List<Outage> unbroken, Ending ending, boolean slow) {
+record ServiceRecovery(
+        List<ServedTime.Disruption> disruptions, List<Outage> outages, List<Outage> unbroken, Ending ending) {
     /** A shorter gap in service is a burst of errors and not an outage of its own. */
-    private static final Duration OUTAGE = Duration.ofSeconds(1);
+    static final Duration OUTAGE = Duration.ofSeconds(1);
 
     /** How a recovery ended. */
     enum Ending {
         RECOVERED,
-        /** A client was over budget in the last window of the observation. */
+        /** The observation ended before every client was shown to be served. */
         NOT_RECOVERED,
         /** A client was not served when the fault was removed. */
         DOWN_AT_REMOVAL,
@@ -36,49 +36,68 @@ record ServiceRecovery(List<Outage> outages, List<Outage> unbroken, Ending endin
         REMOVED_EARLY
     }
 
-    /** One recovery for each event, in order. An event that comes during an outage does not restart the clock. */
+    /** One recovery for each event, in order. An event does not restart the clock before a clean window has followed an outage. */
     static List<ServiceRecovery> of(History history, Predicate<Client> concerned) {
-        var settings = history.began().judging();
-        var budgets = Outages.each(history).stream()
-                .filter(requests -> concerned.test(requests.client()))
-                .map(requests -> new ErrorBudget(requests, settings))
+        var clients = ServedTime.of(history).stream()
+                .filter(served -> concerned.test(served.client()))
                 .toList();
-        var timeline = new RecoveryTimeline(budgets);
         var recoveries = new ArrayList<ServiceRecovery>();
-        var from = history.injectedAt().orElseThrow();
+        var events = FaultEvent.of(history);
+        var from = events.get(0).at();
         var ending = Ending.RECOVERED;
-        for (var event : events(history)) {
-            if (timeline.failingBefore(from, event.at(), Client::settled)) {
-                ending = event.removal() ? Ending.DOWN_AT_REMOVAL : ending;
-                continue;
+        for (var event : events.subList(1, events.size())) {
+            var continues = false;
+            for (var disruption : disruptions(clients, from, event.at())) {
+                var down = disruption.outage().to() > event.at();
+                var unconfirmed = disruption.confirmed() > event.at();
+                continues |= event.removal() ? down : unconfirmed;
+                if (unconfirmed && ending != Ending.DOWN_AT_REMOVAL && event.mayHaveEnded(disruption, history)) {
+                    ending = down ? Ending.DOWN_AT_REMOVAL : Ending.REMOVED_EARLY;
+                }
             }
-            var early = event.removal()
-                    && ending == Ending.RECOVERED
-                    && timeline.failingBefore(from, event.at(), client -> settings.window());
-            recoveries.add(timeline.between(from, event.at(), early ? Ending.REMOVED_EARLY : ending));
-            from = event.at();
-            ending = Ending.RECOVERED;
+            if (!continues) {
+                recoveries.add(between(clients, from, event.at(), ending));
+                from = event.at();
+                ending = Ending.RECOVERED;
+            }
         }
-        recoveries.add(
-                timeline.between(from, Long.MAX_VALUE, timeline.failingAtEnd(from) ? Ending.NOT_RECOVERED : ending));
+        var failing = clients.stream().anyMatch(served -> served.unfinished().isPresent() || served.doubtful());
+        recoveries.add(between(clients, from, Long.MAX_VALUE, failing ? Ending.NOT_RECOVERED : ending));
         return recoveries;
     }
 
-    private record FaultEvent(long at, boolean removal) {}
+    private static List<ServedTime.Disruption> disruptions(List<ServedTime> clients, long from, long until) {
+        return clients.stream()
+                .flatMap(served -> served.disruptions().stream())
+                .filter(disruption -> disruption.began() >= from && disruption.began() < until)
+                .sorted(Comparator.comparingLong(ServedTime.Disruption::began))
+                .toList();
+    }
 
-    /** The injections after the first one, and the removals, in order. */
-    private static List<FaultEvent> events(History history) {
-        var events = new ArrayList<FaultEvent>();
-        history.all(RunEvent.ActedAgain.class).forEach(act -> events.add(new FaultEvent(act.at(), false)));
-        history.all(StepEvent.class).forEach(event -> {
-            if (event instanceof StepEvent.StepRemoving || (event instanceof StepEvent.StepBegan && event.step() > 1)) {
-                events.add(new FaultEvent(event.at(), event instanceof StepEvent.StepRemoving));
-            }
-        });
-        if (!history.scheduled()) {
-            history.removalBegan().ifPresent(at -> events.add(new FaultEvent(at, true)));
-        }
-        return events;
+    private static ServiceRecovery between(List<ServedTime> clients, long from, long until, Ending ending) {
+        var disruptions = disruptions(clients, from, until);
+        var unbroken = clients.stream()
+                .flatMap(served -> served.requests().unbroken().stream())
+                .filter(outage -> outage.to() >= from && outage.from() < until)
+                .toList();
+        var outages = new ArrayList<>(unbroken);
+        disruptions.forEach(each -> outages.add(since(disruptions.get(0), each.outage())));
+        return new ServiceRecovery(disruptions, outages, unbroken, ending);
+    }
+
+    /** The outage, counted from the first disruption. Another client's last success may be a whole interval before that began. */
+    private static Outage since(ServedTime.Disruption first, Outage outage) {
+        var exact = first.outage().client().equals(outage.client())
+                && !first.outage().stalled();
+        var earlier = Math.max(0, outage.from() - (exact ? first.outage().from() : first.began()));
+        return new Outage(
+                outage.client(),
+                outage.from() - earlier,
+                outage.to(),
+                outage.measured().plusNanos(earlier),
+                outage.error(),
+                outage.open(),
+                outage.stalled());
     }
 
     /** The longest of its outages; zero if no client noticed anything. */
@@ -91,16 +110,18 @@ record ServiceRecovery(List<Outage> outages, List<Outage> unbroken, Ending endin
 
     /** The client whose outage began the recovery, if this one was still served then. */
     Optional<String> begunBefore(String client) {
-        return unbroken.stream()
-                .min(Comparator.comparingLong(Outage::from))
-                .filter(first -> unbroken.stream()
-                        .noneMatch(own -> own.client().equals(client) && own.from() - first.from() < OUTAGE.toNanos()))
-                .map(Outage::client);
+        return disruptions.stream()
+                .findFirst()
+                .filter(first -> disruptions.stream()
+                        .noneMatch(own ->
+                                own.outage().client().equals(client) && own.began() - first.began() < OUTAGE.toNanos()))
+                .map(first -> first.outage().client());
     }
 
     /** Why it took longer than the limit. */
     Reason pattern(Duration limit) {
-        if (slow) {
+        var bad = disruptions.stream().flatMap(each -> each.bad().stream()).toList();
+        if (2 * bad.stream().filter(Op::ok).count() > bad.size()) {
             return Reason.SLOW;
         }
         var gaps = gaps();

@@ -182,6 +182,56 @@ final class AvailabilityMutants {
                     s.fault().repeated(2, ofSeconds(20));
                     s.store().refuses(between(0, 40));
                 }),
+                defect("every 25th request fails through five kills", late(Reason.ERRORS), s -> {
+                    s.fault().repeated(5, ofSeconds(25));
+                    s.store().refuses(between(0, 125).and(oneIn(25)));
+                }),
+                defect(
+                        "every fifth request fails through five kills, at one request a second",
+                        late(Reason.ERRORS),
+                        s -> {
+                            s.fault().repeated(5, ofSeconds(25));
+                            s.store()
+                                    .askedEvery(ofSeconds(1))
+                                    .refuses(between(0, 125).and(oneIn(5)));
+                        }),
+                defect(
+                        "every 12th request fails until the fault is removed, at one request a second",
+                        late(Reason.ENDED_BY_HEALING),
+                        s -> s.hold(Hold.holdFor(ofSeconds(45)))
+                                .store()
+                                .askedEvery(ofSeconds(1))
+                                .refuses(untilRemoval().and(oneIn(12)))),
+                defect(
+                        "every 50th request fails for a minute",
+                        late(Reason.ERRORS),
+                        s -> s.store().refuses(between(0, 60).and(oneIn(50)))),
+                defect(
+                        "down from 25 s to 50 s after the fault is removed",
+                        broken("recoveryAfterHealing", Reason.LATE),
+                        s -> s.hold(Hold.holdFor(ofSeconds(20)))
+                                .promise(servedAfterHealingWithin(ofSeconds(30)))
+                                .store()
+                                .refuses(afterRemoval(25, 50))),
+                defect(
+                        "a 1.5 s outage against an error rate of 1 %, with a long wait for redundancy",
+                        broken("errorRate", Reason.ERRORS),
+                        s -> s.promise(errorRateAtMost(0.01))
+                                .with(usual -> usual.timeout(ofSeconds(300)))
+                                .unhealthy(between(0, 170))
+                                .store()
+                                .refuses(between(0, 1.5))),
+                defect(
+                        "a 0.2 s outage that the removal of the fault cuts short",
+                        unproven(Reason.ENDED_BY_HEALING),
+                        s -> s.hold(Hold.holdFor(ofSeconds(45)))
+                                .store()
+                                .askedEvery(ofMillis(50))
+                                .refuses(after(44.8).and(untilRemoval()))),
+                defect(
+                        "answers take 400 ms for a minute",
+                        broken("latencyRestored", Reason.SLOW),
+                        s -> s.store().takes(ofMillis(400), between(0, 60))),
                 defect(
                         "fully redundant after 90 s",
                         broken("redundancyTime", Reason.LATE),

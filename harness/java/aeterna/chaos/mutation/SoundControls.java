@@ -54,6 +54,30 @@ final class SoundControls {
                         "one stray timeout 10 s after a 25 s outage",
                         s -> s.store().refuses(between(0, 25)).hangs(once(35))),
                 control("one stray error in the baseline", s -> s.store().refuses(moment -> moment.number() == 50)),
+                control(
+                        "random errors of 0.5 %, and a 10 s failover",
+                        s -> s.hold(Hold.holdFor(ofSeconds(45)))
+                                .store()
+                                .refuses(When.share(0.005).or(between(0, 10)))),
+                control(
+                        "two errors in the eighth minute",
+                        s -> s.hold(Hold.holdFor(ofSeconds(520)))
+                                .store()
+                                .refuses(between(0, 10).or(between(480, 480.2)))),
+                control("one stray error before a late failover", s -> s.store().refuses(once(1).or(between(28, 33)))),
+                control(
+                        "a 0.2 s outage a second before the fault is removed",
+                        s -> s.hold(Hold.holdFor(ofSeconds(45)))
+                                .store()
+                                .askedEvery(ofMillis(50))
+                                .refuses(between(44, 44.2))),
+                control(
+                        "15 s of timeouts, at five requests a second that take 100 ms",
+                        s -> s.store()
+                                .askedEvery(ofMillis(200))
+                                .takes(ofMillis(100), When.ALWAYS)
+                                .hangs(between(0, 15))),
+                control("answers take 400 ms until second 27", s -> s.store().takes(ofMillis(400), between(0, 27))),
                 control("always fails one request in 200", s -> s.store().refuses(oneIn(200))),
                 control(
                         "one request a second, and a 10 s outage",

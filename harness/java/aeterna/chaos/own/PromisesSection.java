@@ -64,7 +64,7 @@ final class PromisesSection {
     private final UserWork userWork;
     private final ConsistencySection consistency;
     private final JudgeSettings judging;
-    private final Duration timeout;
+    private final Optional<Duration> timeout;
     private final List<Promise> promises = new ArrayList<>();
     private final List<String> waived = new ArrayList<>();
 
@@ -98,7 +98,7 @@ final class PromisesSection {
         this.userWork = userWork;
         this.invalid = invalid;
         judging = judging(observation);
-        timeout = observation.find("timeout").map(StackFile::duration).orElse(ServiceObjectives.NONE.timeout());
+        timeout = observation.find("timeout").map(StackFile::duration);
     }
 
     /** These promises and settings, with those of an experiment in their place, key by key. */
@@ -285,11 +285,12 @@ final class PromisesSection {
         clients.forEach(spec -> schedules.add(
                 new Client(spec.name(), Op.Kind.READ, Op.Connection.NEW, spec.every(), spec.deadline(), 1)));
         for (var client : schedules) {
-            promise.unjudgeable(client, judging, timeout).ifPresent(why -> {
-                throw place.problem(
-                        "this promise cannot be judged: " + why,
-                        "Adjust the client's 'every' or 'deadline', or 'timeout' or 'quiet' under 'observation'.");
-            });
+            promise.unjudgeable(client, judging, timeout.orElse(ServiceObjectives.TIMEOUT))
+                    .ifPresent(why -> {
+                        throw place.problem(
+                                "this promise cannot be judged: " + why,
+                                "Adjust the client's 'every' or 'deadline', or 'timeout' or 'quiet' under 'observation'.");
+                    });
         }
     }
 

@@ -48,9 +48,12 @@ public record DeclaredExperiments(
     /** The experiment with the fault, and with the duration, blast radius and observation settings of its entry, if it has one. */
     public static Experiment injecting(
             Experiment base, Fault fault, Optional<ExperimentSpec> spec, ServiceObjectives objectives) {
-        var experiment = base.waive(objectives.waived().toArray(String[]::new))
+        var experiment = objectives
+                .timeout()
+                .map(base::timeout)
+                .orElse(base)
+                .waive(objectives.waived().toArray(String[]::new))
                 .judgedBy(objectives.judging())
-                .timeout(objectives.timeout())
                 .bound(spec.flatMap(ExperimentSpec::blastRadius).orElse(BlastRadiusLimit.USUAL));
         return fault instanceof HeldFault held
                 ? experiment.inject(new HeldFault.Held(

@@ -39,15 +39,31 @@ record CpuStarvation(History history, StarvedTime starvedTime) {
         }
         var limit = finding.limit().orElseThrow();
         var worst = delays(finding).max(Comparator.comparing(Delay::certain)).orElseThrow();
-        if (worst.excuse().isZero()) {
+        var excused = worst.certain().compareTo(limit) <= 0;
+        // Every busy machine has some waiting. Naming it would point away from the cause.
+        if (worst.excuse().isZero()
+                || (!excused && worst.excuse().compareTo(worst.measured().dividedBy(20)) < 0)) {
             return finding;
         }
         var sum = " (measured " + Words.of(worst.measured()) + ": timers " + Words.of(worst.timers())
                 + ", CPU starvation at most " + Words.of(worst.excuse()) + "; promised " + Words.of(limit) + ")";
-        return worst.certain().compareTo(limit) > 0
-                ? finding.but(Verdict.BROKEN, "; CPU starvation explains only part of the delay" + sum)
-                : finding.but(Verdict.VOID, "; CPU starvation may explain the missed limit" + sum)
-                        .withReason(Reason.CPU_STARVED);
+        return excused
+                ? finding.but(Verdict.VOID, "; CPU starvation may explain the missed limit" + sum)
+                        .withReason(Reason.CPU_STARVED)
+                : finding.but(Verdict.BROKEN, "; CPU starvation explains only part of the delay" + sum);
+    }
+
+    /** Whether the waiting so far could excuse a miss once its outage has ended. */
+    boolean mayExcuse(Finding finding) {
+        var from = finding.outages().stream()
+                .mapToLong(Outage::from)
+                .min()
+                .orElse(history.injectedAt().orElseThrow());
+        return finding.overLimit()
+                && delay(finding.measured().orElseThrow(), Duration.ZERO, starvedTime.between(from, Long.MAX_VALUE))
+                                .certain()
+                                .compareTo(finding.limit().orElseThrow())
+                        <= 0;
     }
 
     /**
@@ -73,9 +89,15 @@ record CpuStarvation(History history, StarvedTime starvedTime) {
                             ? Duration.ZERO
                             : starvedTime.between(from.getAsLong(), from.getAsLong() + measured.toNanos())));
         }
-        var afterHealing = finding.id().equals("recoveryAfterHealing");
-        return finding.outages().stream()
-                .map(outage -> afterHealing ? since(history.healedAt().orElseThrow(), outage) : delay(outage));
+        if (finding.id().equals("recoveryAfterHealing")) {
+            var healed = history.healedAt().orElseThrow();
+            var end = healed + measured.toNanos();
+            var ended = finding.outages().stream()
+                    .filter(outage -> outage.to() <= end)
+                    .allMatch(this::ended);
+            return Stream.of(delay(measured, Duration.ZERO, ended ? starvedTime.between(healed, end) : Duration.ZERO));
+        }
+        return finding.outages().stream().map(this::delay);
     }
 
     /** When the measured time began, for the promises about the progress of a recovery; empty for all others. */
@@ -90,14 +112,6 @@ record CpuStarvation(History history, StarvedTime starvedTime) {
                         .anyMatch(id -> PromiseIds.covers(id, finding.id()))
                 ? history.injectedAt()
                 : OptionalLong.empty();
-    }
-
-    private Delay since(long healed, Outage outage) {
-        var from = Math.min(outage.to(), Math.max(healed, outage.from()));
-        return delay(
-                Duration.ofNanos(outage.to() - from),
-                Duration.ZERO,
-                ended(outage) ? starvedTime.between(from, outage.to()) : Duration.ZERO);
     }
 
     private Delay delay(Outage outage) {

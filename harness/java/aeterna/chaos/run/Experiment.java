@@ -38,6 +38,7 @@ public final class Experiment {
     private List<SteadyCheck> abortUnless = List.of();
     private List<Observer> observers = List.of();
     private Duration timeout = Duration.ofMinutes(5);
+    private boolean timeoutSet;
     private Duration healAfter = Duration.ZERO;
     private Duration linger = Duration.ofSeconds(5);
     private Duration budget = Duration.ZERO;
@@ -64,6 +65,7 @@ public final class Experiment {
         abortUnless = other.abortUnless;
         observers = other.observers;
         timeout = other.timeout;
+        timeoutSet = other.timeoutSet;
         healAfter = other.healAfter;
         linger = other.linger;
         budget = other.budget;
@@ -144,10 +146,14 @@ public final class Experiment {
         return next;
     }
 
-    /** The timeout of each wait in the run, such as the wait for recovery. Must be positive; default 5 minutes. Not a promise. */
+    /**
+     * The timeout of each wait in the run, such as the wait for recovery. Must be positive. Not a promise. The default is 5 minutes,
+     * but clients that have not recovered are awaited only for three times their promise, or until the expectation's ceiling.
+     */
     public Experiment timeout(Duration longest) {
         var next = new Experiment(this);
         next.timeout = longest;
+        next.timeoutSet = true;
         return next;
     }
 
@@ -294,6 +300,11 @@ public final class Experiment {
 
     Duration timeout() {
         return timeout;
+    }
+
+    /** Whether the user chose how long to wait for a recovery. */
+    boolean hasExplicitWait() {
+        return timeoutSet || !healAfter.isZero();
     }
 
     /** The duration of the fault if the clients never recover: see {@link #healAfter}. */

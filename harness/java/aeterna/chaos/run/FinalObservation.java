@@ -1,19 +1,22 @@
 package aeterna.chaos.run;
 
+import aeterna.chaos.check.ImplicitChecks;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
-/** Watches the stack after the fault until clients and health checks have been quiet, or until the timeout. */
+/** Watches the stack after the fault until clients and health checks have been quiet, or until the runner stops waiting. */
 record FinalObservation(
         Experiment experiment,
         Timekeeper time,
         RunNotes notes,
         RunGuard guard,
         RunningClients clients,
-        CheckWatch steadiness) {
+        CheckWatch steadiness,
+        BooleanSupplier givesUp) {
 
     /**
      * Returns the moment at which the observation ended. A failure that shows only in the requests in flight at that moment resumes the
@@ -23,15 +26,30 @@ record FinalObservation(
      */
     long untilQuiet(long lastEvent) throws Exception {
         var redundant = time.nanos();
-        guard.until(experiment.linger(), () -> false);
+        guard.until(experiment.linger(), givesUp::getAsBoolean);
         var left = clients.atLeastObserved(experiment.timeoutAfterHealing(notes.servedAgain()))
                 .minus(time.since(lastEvent));
         var toConfirm = clients.served(lastEvent) ? clients.quiet() : Duration.ZERO;
         var timeout = time.nanos() + Collections.max(List.of(left, toConfirm)).toNanos();
+        var ended = untilQuiet(lastEvent, redundant, timeout);
+        if (givesUp.getAsBoolean() || !ImplicitChecks.stillSlow(notes.endingAt(ended))) {
+            return ended;
+        }
+        // Responses may be slow until the promised limit. The last window must then lie after it.
+        guard.until(experiment.judging().window(), () -> false);
+        return untilQuiet(lastEvent, redundant, timeout);
+    }
+
+    private long untilQuiet(long lastEvent, long redundant, long timeout) throws Exception {
         while (true) {
-            guard.until(Duration.ofNanos(timeout - time.nanos()), () -> quiet(lastEvent, redundant));
+            guard.until(
+                    Duration.ofNanos(timeout - time.nanos()),
+                    () -> givesUp.getAsBoolean() || quiet(lastEvent, redundant));
             guard.demandTestbedSeen();
             var ended = time.nanos();
+            if (givesUp.getAsBoolean()) {
+                return ended;
+            }
             awaitOutcome(ended);
             if (quiet(lastEvent, redundant) || time.nanos() >= timeout) {
                 return ended;
@@ -42,9 +60,9 @@ record FinalObservation(
     /** After a relapse the health checks must pass for a quiet period too. */
     private boolean quiet(long lastEvent, long redundant) {
         var unsteady = steadiness.unsteadyAt();
-        return clients.recovered(lastEvent)
-                && (unsteady < redundant
-                        || time.since(unsteady).compareTo(experiment.judging().quiet()) > 0);
+        return (unsteady < redundant
+                        || time.since(unsteady).compareTo(experiment.judging().quiet()) > 0)
+                && clients.recovered(lastEvent);
     }
 
     /** Waits for the outcome of what was under way at that moment: requests in flight, or a failing health check. */

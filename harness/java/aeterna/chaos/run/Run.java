@@ -62,7 +62,10 @@ final class Run {
     /** When the fault was complete or, later, removed: the observation counts from it. */
     private long lastEvent;
 
-    private Timekeeper.Repeating overdue = () -> {};
+    private final EarlyVerdict early;
+
+    /** Whether the runner has stopped waiting for the clients to recover from the last event. */
+    private boolean gaveUp;
 
     Run(
             Experiment experiment,
@@ -79,7 +82,7 @@ final class Run {
         this.runContext = runContext;
         this.stops = stops;
         this.progress = progress;
-        var health = new ClientHealth(experiment.judging());
+
         var recording = histories.begin(new Entry.Began(
                 time.nanos(),
                 time.wallTime(),
@@ -90,7 +93,7 @@ final class Run {
                 experiment.promises().stream().map(Promise::toString).toList(),
                 Entry.FORMAT,
                 experiment.judging()));
-        notes = new RunNotes(recording, health, time);
+        notes = new RunNotes(recording, time);
         aborting = testbed.disposable()
                 ? new AbortConditions(experiment.abortUnless(), time, RunGuard.INTERVAL)
                 : new AbortConditions(demandedByOthers(testbed), time, WATCH);
@@ -101,7 +104,8 @@ final class Run {
         injection = experiment.fault() instanceof SteppedFault schedule
                 ? new RunningSchedule(schedule, experiment, testbed, time, journal, notes, guard)
                 : fault;
-        clients = new RunningClients(experiment, time, notes, guard, health);
+        clients = new RunningClients(experiment, time, notes, guard);
+        early = new EarlyVerdict(experiment, runContext.setting().expected(), time, notes, progress);
         inquiry = new WaitDiagnosis(runContext.unserved(), time, notes);
     }
 
@@ -212,7 +216,7 @@ final class Run {
             return true;
         });
         guard.watchTestbed();
-        overdue = clients.watchForOverdue(time.nanos());
+        early.begin();
         injection.inject();
         lastEvent = time.nanos();
         if (experiment.hold().kind() != Hold.Kind.ONE_SHOT) {
@@ -248,9 +252,10 @@ final class Run {
             var enough = longEnough
                     && switch (hold.kind()) {
                         case FIXED -> true;
-                        case ONE_SHOT -> clients.served(landedAt);
+                        case ONE_SHOT -> clients.served(landedAt) || givesUp();
                         case UNTIL_SERVED ->
-                            clients.recovered(lastEvent) && clients.served(landedAt) && heldAsPromisesNeed();
+                            (clients.recovered(lastEvent) && heldAsPromisesNeed() && clients.served(landedAt))
+                                    || givesUp();
                     };
             if (hold.kind() != Hold.Kind.ONE_SHOT
                     && (enough || fault.sinceSighted().compareTo(STAYS) >= 0)) {
@@ -270,6 +275,11 @@ final class Run {
         } else if (!clients.served(landedAt)) {
             inquiry.askOnceMore();
         }
+    }
+
+    private boolean givesUp() {
+        gaveUp = gaveUp || (early.waitedEnough(lastEvent) && !clients.served(lastEvent));
+        return gaveUp;
     }
 
     private boolean heldAsPromisesNeed() {
@@ -297,28 +307,33 @@ final class Run {
         var healed = time.nanos();
         if (experiment.hold().kind() != Hold.Kind.ONE_SHOT) {
             lastEvent = healed;
+            gaveUp = false;
             injection.demandGone();
         }
-        if (guard.until(experiment.timeoutAfterHealing(notes.servedAgain()), () -> steadiness.steadySince(healed))) {
+        if (guard.until(
+                        experiment.timeoutAfterHealing(notes.servedAgain()),
+                        () -> steadiness.steadySince(healed) || givesUp())
+                && !gaveUp) {
             notes.record(new Entry.Redundant(time.nanos()));
         } else {
             inquiry.ask();
         }
         var left = experiment.timeoutAfterHealing(notes.servedAgain()).minus(time.since(healed));
-        if (!notes.servedAgain() && guard.until(left, () -> clients.served(healed))) {
+        if (!notes.servedAgain() && guard.until(left, () -> clients.served(healed) || givesUp()) && !gaveUp) {
             notes.record(new Entry.Served(time.nanos()));
         }
     }
 
     // 10
     void observe() throws Exception {
-        steps.endedAt(new FinalObservation(experiment, time, notes, guard, clients, steadiness).untilQuiet(lastEvent));
+        steps.endedAt(new FinalObservation(experiment, time, notes, guard, clients, steadiness, this::givesUp)
+                .untilQuiet(lastEvent));
     }
 
     // 11
     void readBack() throws Exception {
         inquiry.end();
-        overdue.close();
+        early.end();
         var answered = clients.answered();
         steadiness.end();
         clients.stop();

@@ -3,12 +3,14 @@ package aeterna.chaos.run;
 import aeterna.chaos.history.Recording;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Recorder;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
@@ -23,23 +25,20 @@ final class RunNotes implements Recorder {
     static final Duration TIDYING = Duration.ofSeconds(30);
 
     private final Recording recording;
-    private final Recorder alsoTo;
+
     private final Timekeeper time;
     private final AtomicReference<Entry.Voided> workloadFailure = new AtomicReference<>();
 
-    /**
-     * @param alsoTo sees every entry as it is written
-     */
-    RunNotes(Recording recording, Recorder alsoTo, Timekeeper time) {
+    RunNotes(Recording recording, Timekeeper time) {
         this.recording = recording;
-        this.alsoTo = alsoTo;
+
         this.time = time;
     }
 
     @Override
     public void record(Entry entry) {
         recording.record(entry);
-        alsoTo.record(entry);
+
         if (entry instanceof Entry.Voided voided
                 && (voided.reason() == Reason.CLIENT_FAILED || voided.reason() == Reason.LOAD_FAILED)) {
             workloadFailure.compareAndSet(null, voided);
@@ -57,6 +56,14 @@ final class RunNotes implements Recorder {
     /** Everything written down so far. */
     History history() {
         return recording.history();
+    }
+
+    /** The history as the checkers would see it if the observation ended at that moment. */
+    History endingAt(long moment) {
+        var entries = new ArrayList<>(history().entries());
+        // Near the start, where every search for it ends at once.
+        entries.add(1, new Entry.PhaseBegan(moment, Phase.READ_BACK));
+        return new History(entries);
     }
 
     /** Whether clients were served again after the act. */

@@ -15,7 +15,7 @@ final class SteadyChecks {
             var reply = endpoint.ping();
             return reply.error().isEmpty()
                     ? new SteadyCheck.Look(true, endpoint + " answers")
-                    : new SteadyCheck.Look(false, "endpoint " + endpoint + " is unreachable: " + reply.error());
+                    : new SteadyCheck.Look(false, "endpoint " + endpoint + " failed with " + reply.error());
         });
     }
 

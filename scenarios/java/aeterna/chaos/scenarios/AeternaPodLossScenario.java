@@ -4,7 +4,6 @@ import static aeterna.chaos.check.Promises.newPodReadyWithin;
 import static aeterna.chaos.check.Promises.noAcknowledgedWriteLost;
 import static aeterna.chaos.check.Promises.servedAgainWithin;
 import static aeterna.chaos.junit.Verdicts.assertHeld;
-import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
 import aeterna.chaos.aeterna.AeternaStack;
@@ -48,7 +47,6 @@ class AeternaPodLossScenario {
                 .steadyWhen(stack.everythingReady())
                 .under(AckedWrites.through(stack.api()), Reads.through(stack.api()))
                 .inject(fault)
-                .promise(servedAgainWithin(ofSeconds(30)), newPodReadyWithin(ofSeconds(30)), noAcknowledgedWriteLost())
-                .timeout(ofMinutes(3));
+                .promise(servedAgainWithin(ofSeconds(30)), newPodReadyWithin(ofSeconds(30)), noAcknowledgedWriteLost());
     }
 }

@@ -5,7 +5,6 @@ import static aeterna.chaos.check.Promises.noAcknowledgedWriteLost;
 import static aeterna.chaos.check.Promises.promotionsAtMost;
 import static aeterna.chaos.check.Promises.servedAgainWithin;
 import static aeterna.chaos.junit.Verdicts.assertHeld;
-import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
 import aeterna.chaos.aeterna.AeternaStack;
@@ -55,7 +54,6 @@ class PoolerLossScenario {
                         servedAgainWithin(ofSeconds(30)),
                         newPodReadyWithin(ofSeconds(30)),
                         noAcknowledgedWriteLost(),
-                        promotionsAtMost(0))
-                .timeout(ofMinutes(3));
+                        promotionsAtMost(0));
     }
 }

@@ -61,7 +61,6 @@ class PostgresPrimaryLossScenario {
                         redundantAgainWithin(ofMinutes(3)),
                         noAcknowledgedWriteLost(),
                         neverTwoPrimaries(),
-                        aStandbyIsPromoted())
-                .timeout(ofMinutes(5));
+                        aStandbyIsPromoted());
     }
 }

@@ -90,7 +90,6 @@ public final class AeternaFaults implements StackFaults {
                 .steadyWhen(stack.everythingReady())
                 .under(AckedWrites.through(((AeternaStack) stack).api()))
                 .promise(redundantAgainWithin(ofMinutes(4)), noAcknowledgedWriteLost())
-                .timeout(ofMinutes(5))
                 .linger(ofSeconds(1));
         var fault = aimed.on(stack);
         return fault instanceof HeldFault held

@@ -73,7 +73,7 @@ class PartnerGatewayTest {
 
         var stack = stack(PARTNERS);
         var steady = stack.steadyWithNeeds(stack.component(PartnerGateway.class));
-        assertThat(steady.look().seen()).startsWith("endpoint postgres is unreachable");
+        assertThat(steady.look().seen()).startsWith("endpoint postgres failed with");
 
         assertThat(stack.steadyWithNeeds(stack.qdrant()).look().seen()).isEqualTo("aeterna-qdrant is not deployed");
     }

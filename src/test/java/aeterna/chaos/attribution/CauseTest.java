@@ -21,25 +21,25 @@ class CauseTest {
         return this;
     }
 
-    private String lead() {
+    private String clause() {
         var outage = new Outage(
                 "api write", 10_000_000_000L, 60_000_000_000L, Duration.ofSeconds(50), Duration.ZERO, false, false);
-        return Cause.lead(histories.history(), outage);
+        return Cause.clause(histories.history(), outage);
     }
 
     @Test
     void theFailedComponentsMostTellingLineLeads() {
         waits(40, "cache", Telling.CAUSE, "no primary").waits(40, "postgres", Telling.SYMPTOM, "sessions wait");
-        assertThat(lead()).isEqualTo("sessions wait; ");
+        assertThat(clause()).isEqualTo("; sessions wait");
         waits(40, "postgres", Telling.CAUSE, "a lease is held").waits(50, "postgres", Telling.SYMPTOM, "more wait");
-        assertThat(lead()).isEqualTo("a lease is held; ");
+        assertThat(clause()).isEqualTo("; a lease is held");
         waits(50, "postgres", Telling.CAUSE, "a standby hangs");
-        assertThat(lead()).isEqualTo("a standby hangs; ");
+        assertThat(clause()).isEqualTo("; a standby hangs");
     }
 
     @Test
     void circumstancesAndWhatWasSaidAfterwardsExplainNothing() {
         waits(40, "postgres", Telling.CIRCUMSTANCE, "postgres-1 leads").waits(70, "postgres", Telling.CAUSE, "late");
-        assertThat(lead()).isEmpty();
+        assertThat(clause()).isEmpty();
     }
 }

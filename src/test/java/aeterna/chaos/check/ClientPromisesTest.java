@@ -49,7 +49,10 @@ class ClientPromisesTest {
     void onlyTheKindThatItIsAboutCounts() {
         writesStop();
         assertThatIs(Promises.readsServedAgainWithin(Duration.ofSeconds(5)), Verdict.HELD, "no client saw an outage");
-        assertThatIs(Promises.writesServedAgainWithin(Duration.ofSeconds(5)), Verdict.BROKEN, "write recovered");
+        assertThatIs(
+                Promises.writesServedAgainWithin(Duration.ofSeconds(5)),
+                Verdict.BROKEN,
+                "write failed with FAIL for 8 s");
         assertThatIs(Promises.writesServedAgainWithin(Duration.ofSeconds(9)), Verdict.HELD, "write recovered");
     }
 
@@ -64,7 +67,10 @@ class ClientPromisesTest {
         writesStop();
         histories.add(new Entry.Healed(Duration.ofSeconds(15).toNanos()));
         assertThatIs(Promises.servedAfterHealingWithin(Duration.ofSeconds(5)), Verdict.HELD, "write recovered 3");
-        assertThatIs(Promises.servedAfterHealingWithin(Duration.ofSeconds(2)), Verdict.BROKEN, "write recovered 3");
+        assertThatIs(
+                Promises.servedAfterHealingWithin(Duration.ofSeconds(2)),
+                Verdict.BROKEN,
+                "until 3 s after the fault was removed");
     }
 
     @Test

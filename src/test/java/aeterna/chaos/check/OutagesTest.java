@@ -211,7 +211,7 @@ class OutagesTest {
         var schedule = servedUntilTheAct().fail(20, 72).ok(72, 110).end();
         var finding = judge(schedule.history());
         assertThat(finding.verdict()).isEqualTo(Verdict.BROKEN);
-        assertThat(finding.because()).startsWith("c recovered after 5.2").contains(", promised 5 s");
+        assertThat(finding.because()).startsWith("c failed with FAIL for 5.2 s (limit 5 s)");
     }
 
     @Test
@@ -243,7 +243,7 @@ class OutagesTest {
         schedule.ok(0, 20).fail(20, 90).ok(90, 120).end();
         var finding = judge(schedule.history());
         assertThat(finding.verdict()).isEqualTo(Verdict.BROKEN);
-        assertThat(finding.because()).startsWith("reused recovered after 7");
+        assertThat(finding.because()).startsWith("reused failed with FAIL for 7");
         assertThat(finding.outages()).extracting(Outage::client).containsExactly("new", "reused");
     }
 

@@ -57,7 +57,7 @@ class RedundantAgainWithinTest {
     void rejectsARelapse() {
         healed(30_000).looked(31_000, true).looked(36_000, false).looked(46_000, true);
         assertThat(judge().verdict()).isEqualTo(Verdict.BROKEN);
-        assertThat(judge().because()).endsWith("passed and then failed again: standbys: 1 of 2");
+        assertThat(judge().because()).endsWith("passed and then failed again: 1 of 2 (health check 'standbys' failed)");
     }
 
     @Test
@@ -69,7 +69,7 @@ class RedundantAgainWithinTest {
                 .looked(9_000, false)
                 .looked(14_000, true);
         assertThat(judge().verdict()).isEqualTo(Verdict.BROKEN);
-        assertThat(judge().because()).endsWith("passed and then failed again: standbys: 1 of 2");
+        assertThat(judge().because()).endsWith("passed and then failed again: 1 of 2 (health check 'standbys' failed)");
     }
 
     @Test
@@ -118,7 +118,7 @@ class RedundantAgainWithinTest {
     void rejectsNever() {
         healed(30_000).looked(31_000, false).looked(60_000, false);
         assertThat(judge().verdict()).isEqualTo(Verdict.BROKEN);
-        assertThat(judge().because()).contains("standbys: 1 of 2");
+        assertThat(judge().because()).contains("1 of 2 (health check 'standbys' failed)");
     }
 
     @Test

@@ -170,7 +170,7 @@ class ExperimentsSectionTest {
                 .containsExactly("recoveryTime", "redundancyTime", "noDataLoss");
         assertThat(file.promisesOf(own).get(0).limit()).contains(Duration.ofSeconds(7));
         assertThat(own.objectives().judging().quiet()).hasSeconds(30);
-        assertThat(own.objectives().timeout()).hasMinutes(4);
+        assertThat(own.objectives().timeout()).contains(Duration.ofMinutes(4));
         assertThat(own.hold()).contains(Hold.holdFor(Duration.ofSeconds(45)));
         assertThat(file.expectations().of("shop.own[2]", "shop").mayBreak()).containsExactly("noDataLoss");
         assertThat(file.promisesOf(inheriting)).isEqualTo(file.allPromises());

@@ -65,7 +65,7 @@ class ReportTest {
         assertThat(page)
                 .contains("2 of 3 not as expected: 1 BROKEN, 1 VOID")
                 .contains("writes resume after the primary dies")
-                .contains("Api read reused recovered after 47.3 s (±")
+                .contains("Api read reused timed out for 47.3 s (limit 30 s)")
                 .contains("14 lost: acknowledged, but missing from the store")
                 .contains("<code>w0-10000</code>")
                 .contains("uid of aeterna/aeterna-postgres-1 changed")

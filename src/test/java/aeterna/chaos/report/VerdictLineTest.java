@@ -29,9 +29,9 @@ class VerdictLineTest {
     @Test
     void aBrokenPromiseSaysWhatWasPromisedMeasuredAndWhatTookMostOfIt() {
         assertThat(VerdictLine.because(SampleRun.broken()))
-                .contains("recovered after 47.3 s (±")
-                .contains("promised 30 s; ")
-                .containsPattern("; [\\d.]+ s of it to detect.* \\(patroni ttl 20 s less one loop_wait of 5 s\\)\\.")
+                .contains("timed out for 47.3 s (limit 30 s)")
+                .containsPattern(
+                        "; [\\d.]+ s of it to detect.* \\(patroni ttl 20 s less one loop_wait of 5 s\\); writes: 46.7 s")
                 .contains("14 ");
     }
 

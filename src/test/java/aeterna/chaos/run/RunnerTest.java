@@ -150,7 +150,7 @@ class RunnerTest extends RunnerRig {
             assertThat(Duration.ofNanos(history.healedAt().orElseThrow()
                             - history.injectedAt().orElseThrow()))
                     .isBetween(Duration.ofSeconds(60), Duration.ofMillis(60_500));
-            assertThat(result.because()).contains("recovered after 100 s");
+            assertThat(result.because()).contains("for 100 s (limit 30 s)");
         }
 
         @Test
@@ -248,7 +248,9 @@ class RunnerTest extends RunnerRig {
         void aMissIsMeasuredNotTimedOut() {
             var result = run(failover(47));
             assertThat(result.verdict()).isEqualTo(Verdict.BROKEN);
-            assertThat(result.because()).contains("recovered after 47 s (±0.0").contains("promised 30 s");
+            assertThat(result.because())
+                    .contains("for 47 s (limit 30 s); write new then recovered (±0.0")
+                    .contains("limit 30 s");
         }
 
         @Test
@@ -306,7 +308,7 @@ class RunnerTest extends RunnerRig {
             rig.fault.doing(() -> rig.steady = new SteadyCheck.Look(false, "2 of 3"));
             var result = run(rig.experiment().inject(rig.fault));
             assertThat(result.verdict()).isEqualTo(Verdict.BROKEN);
-            assertThat(result.because()).contains("everything ready: 2 of 3");
+            assertThat(result.because()).contains("2 of 3 (health check 'everything ready' failed)");
         }
 
         @Test

@@ -49,10 +49,10 @@ class WaitDiagnosisTest {
     }
 
     @Test
-    void theVerdictBeginsWithTheCause() {
+    void theVerdictNamesTheCause() {
         var result = run(Duration.ofSeconds(50));
         assertThat(result.verdict()).isEqualTo(Verdict.BROKEN);
-        assertThat(result.findings().get(0).because()).startsWith("91 sessions wait for SyncRep; write ");
+        assertThat(result.findings().get(0).because()).startsWith("write ").contains("; 91 sessions wait for SyncRep");
         assertThat(asked(result))
                 .singleElement()
                 .satisfies(after -> assertThat(after).isBetween(Duration.ofSeconds(30), Duration.ofSeconds(31)));
@@ -70,7 +70,9 @@ class WaitDiagnosisTest {
         rig.unserved.add(saying("postgres", Wait.Telling.CAUSE, "a standby waits for a server that hangs"));
         var result = run(Duration.ofMinutes(30));
         assertThat(asked(result)).hasSize(6);
-        assertThat(result.findings().get(0).because()).startsWith("a standby waits for a server that hangs; write ");
+        assertThat(result.findings().get(0).because())
+                .startsWith("write ")
+                .contains("; a standby waits for a server that hangs");
     }
 
     /** Its clients may be served all the while, by a stack that will not survive the next loss. */
@@ -81,8 +83,8 @@ class WaitDiagnosisTest {
         assertThat(result.verdict()).isEqualTo(Verdict.BROKEN);
         assertThat(asked(result)).hasSize(1);
         assertThat(result.because())
-                .contains(": 91 sessions wait for SyncRep; still not fully redundant after ")
-                .endsWith("1 of 2 stream");
+                .contains("still not fully redundant after ", "; 91 sessions wait for SyncRep")
+                .contains(": 1 of 2 stream");
     }
 
     @Test
@@ -108,7 +110,7 @@ class WaitDiagnosisTest {
     void anOutageThatOutlastsAShortFaultHasItsCauseToo() {
         rig.fault.freezing(rig.machines, "node-1").doing(() -> rig.service.fail(Duration.ofSeconds(50)));
         var result = rig.runner().run(rig.experiment().inject(rig.fault.holdFor(Duration.ofSeconds(10))));
-        assertThat(result.findings().get(0).because()).startsWith("91 sessions wait for SyncRep; write ");
+        assertThat(result.findings().get(0).because()).startsWith("write ").contains("; 91 sessions wait for SyncRep");
     }
 
     @Test
@@ -121,6 +123,6 @@ class WaitDiagnosisTest {
         var result = rig.runner().run(rig.experiment().inject(rig.fault.holdFor(Duration.ofSeconds(40))));
         assertThat(result.history().all(Entry.Waiting.class).map(Entry.Waiting::what))
                 .contains("the old primary stops");
-        assertThat(result.findings().get(0).because()).startsWith("91 sessions wait for SyncRep; write ");
+        assertThat(result.findings().get(0).because()).startsWith("write ").contains("; 91 sessions wait for SyncRep");
     }
 }

@@ -1,0 +1,153 @@
+package aeterna.chaos.check;
+
+import aeterna.chaos.model.Client;
+import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.JudgeSettings;
+import aeterna.chaos.model.Op;
+import aeterna.chaos.model.Outage;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * When one client was served: the definition that the runner and all checkers share. A client is served except during its disruptions.
+ * A disruption is a {@linkplain ErrorBursts burst of bad requests} that puts a window over the error budget.
+ */
+public final class ServedTime {
+    /** Sparse errors have ended only after this many of their average intervals without one. */
+    private static final int INTERVALS = 10;
+
+    /** Stray errors that need the budget of more windows than this may be a disruption that is too faint to prove. */
+    private static final int DOUBTFUL_WINDOWS = 3;
+
+    /**
+     * @param began when its first bad request became evident
+     * @param proof how long the client must be served afterwards to show that the errors have ended
+     * @param confirmed when a window without them had followed
+     */
+    record Disruption(Outage outage, List<Op> bad, long began, long proof, long confirmed) {}
+
+    private final Outages requests;
+    private final JudgeSettings settings;
+    private final long window;
+    private final int allowed;
+    private final List<Disruption> disruptions = new ArrayList<>();
+
+    /** When the budget has made up for all bad requests outside the disruptions. */
+    private long repaid;
+
+    /** One for each client that promises cover. It describes the time since the fault, or the baseline if there is no fault yet. */
+    public static List<ServedTime> of(History history) {
+        var events = FaultEvent.of(history);
+        return Outages.each(history).stream()
+                .map(requests -> new ServedTime(requests, history.began(), events))
+                .toList();
+    }
+
+    private ServedTime(Outages requests, Entry.Began began, List<FaultEvent> events) {
+        this.requests = requests;
+        settings = began.judging();
+        window = settings.window(client()).toNanos();
+        allowed = settings.allowed(client());
+        repaid = began.at();
+        var fault = events.isEmpty() ? began.at() : events.get(0).at();
+        var numbers = requests.badBetween(fault, Long.MAX_VALUE);
+        var bad = Arrays.stream(numbers).mapToObj(requests::get).toList();
+        var settled = client().settled().toNanos();
+        var first = 0;
+        var next = 0;
+        for (var burst : ErrorBursts.in(
+                numbers,
+                background(fault),
+                settings.errorBudget(),
+                number -> events.stream()
+                        .anyMatch(event -> event.precedes(requests.evident(requests.get(number)), settled)))) {
+            if (IntStream.rangeClosed(burst.first(), burst.last()).anyMatch(from -> overBudget(bad, from))) {
+                // A few good responses in between do not end a disruption.
+                if (next > 0
+                        && bad.get(burst.first()).scheduled()
+                                        - bad.get(next - 1).scheduled()
+                                < settled) {
+                    disruptions.remove(disruptions.size() - 1);
+                } else {
+                    first = burst.first();
+                }
+                next = burst.last() + 1;
+                add(requests.spanning(numbers[first], numbers[burst.last()]), bad.subList(first, next));
+            }
+        }
+        bad.subList(next, bad.size()).forEach(stray -> repaid = Math.max(repaid, stray.scheduled()) + window / allowed);
+    }
+
+    /** The baseline's error rate, up to the budget. A baseline is too short to rule out half of the budget, so the estimate starts there. */
+    private double background(long fault) {
+        var budget = settings.errorBudget();
+        var from = fault - settings.baseline().toNanos();
+        var rate = (requests.badBetween(from, fault).length + 1)
+                / (requests.due(from, fault).size() + 2 / budget);
+        return Math.max(budget / 2, Math.min(budget, rate));
+    }
+
+    private boolean overBudget(List<Op> bad, int first) {
+        return first + allowed < bad.size()
+                && bad.get(first + allowed).scheduled() - bad.get(first).scheduled() < window;
+    }
+
+    private void add(Outage outage, List<Op> bad) {
+        var interval = (bad.get(bad.size() - 1).scheduled() - bad.get(0).scheduled()) / (bad.size() - 1);
+        var proof = Math.max(settings.window().toNanos(), INTERVALS * interval);
+        disruptions.add(new Disruption(
+                outage, bad, requests.evident(bad.get(0)), proof, outage.to() + Math.min(proof, window)));
+    }
+
+    public Client client() {
+        return requests.client();
+    }
+
+    public Outages requests() {
+        return requests;
+    }
+
+    List<Disruption> disruptions() {
+        return disruptions;
+    }
+
+    /** Since when the client has been served, and not before {@code earliest}. Silence is not service. */
+    public long since(long earliest) {
+        return requests.answering()
+                ? disruptions.stream().mapToLong(each -> each.outage().to()).reduce(earliest, Math::max)
+                : requests.judgedUntil();
+    }
+
+    /** When the observation of an event may end, if no further request is bad. */
+    public long quietAt(long event) {
+        var quiet = Math.max(since(event) + settings.quiet(client()).toNanos(), repaid - window);
+        return disruptions.stream()
+                .mapToLong(each -> each.outage().to() + each.proof())
+                .reduce(quiet, Math::max);
+    }
+
+    /** Whether the history ends with a baseline: a period that is served and within the budget. */
+    public boolean hasBaseline() {
+        var from = requests.judgedUntil() - settings.baseline().toNanos();
+        var windows = Math.max(1, (double) settings.baseline().toNanos() / window);
+        return requests.answering()
+                && since(from) == from
+                && requests.badBetween(from, Long.MAX_VALUE).length <= allowed * windows;
+    }
+
+    /** The disruption that was not shown to be over when the observation ended. */
+    Optional<Disruption> unfinished() {
+        return disruptions.stream()
+                .filter(each -> each.confirmed() > requests.judgedUntil())
+                .reduce((earlier, later) -> later);
+    }
+
+    /** Whether the observation ended with errors above the budget that are too few to tell from background errors. */
+    boolean doubtful() {
+        return repaid - DOUBTFUL_WINDOWS * window > requests.judgedUntil();
+    }
+}

@@ -1,0 +1,115 @@
+package aeterna.chaos.run;
+
+import aeterna.chaos.model.Expectation;
+import aeterna.chaos.model.Progress;
+import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.PromiseIds;
+import aeterna.chaos.model.RunEvent;
+import aeterna.chaos.model.Verdict;
+import aeterna.chaos.time.Timekeeper;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Judges the clients' time limits during the run: reports a certain miss at once, and says when to stop waiting. Thread-safe. */
+final class EarlyVerdict {
+    /** The promises whose measured time only grows. */
+    private static final List<String> WATCHED = List.of("recoveryTime", "recoveryAfterHealing", "totalDowntime");
+
+    /** A recovery is awaited for this many times its limit. */
+    private static final int TIMES_THE_LIMIT = 3;
+
+    private static final Duration SHORTEST_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration LONGEST_INTERVAL = Duration.ofSeconds(5);
+
+    private final Experiment experiment;
+    private final Expectation expected;
+    private final Timekeeper time;
+    private final RunNotes notes;
+    private final Progress progress;
+    private final List<Promise> watched;
+
+    /** The promises that are certainly BROKEN, each with the moment from which its time counts. */
+    private final Map<Promise, Long> missed = new ConcurrentHashMap<>();
+
+    private volatile boolean ended;
+
+    EarlyVerdict(Experiment experiment, Expectation expected, Timekeeper time, RunNotes notes, Progress progress) {
+        this.experiment = experiment;
+        this.expected = expected;
+        this.time = time;
+        this.notes = notes;
+        this.progress = progress;
+        watched = experiment.promises().stream()
+                .filter(promise -> WATCHED.stream().anyMatch(id -> PromiseIds.covers(id, promise.id())))
+                .toList();
+    }
+
+    /** Starts at the fault. */
+    void begin() {
+        watched.forEach(promise -> judgeAfter(limit(promise), promise));
+    }
+
+    void end() {
+        ended = true;
+    }
+
+    private void judgeAfter(Duration wait, Promise promise) {
+        time.at(time.nanos() + Math.max(SHORTEST_INTERVAL.toNanos(), wait.toNanos()), () -> judge(promise));
+    }
+
+    private synchronized void judge(Promise promise) {
+        var now = time.nanos();
+        if (ended || notes.history().voided().isPresent()) {
+            return;
+        }
+        var history = notes.endingAt(now);
+        var finding = promise.judge(history);
+        var measured = finding.measured().orElse(Duration.ZERO);
+        if (finding.verdict() == Verdict.BROKEN) {
+            if (history.first(RunEvent.RecoveryOverdue.class).isEmpty()) {
+                notes.record(new RunEvent.RecoveryOverdue(now));
+            }
+            if (!CpuStarvation.of(history).mayExcuse(finding)) {
+                missed.put(promise, now - measured.toNanos());
+                // The rest of the reason describes how the outage ended, which is not known yet.
+                progress.tell("BROKEN (" + promise.id() + "): "
+                        + finding.because().replaceFirst("(?s)(\\(limit [^)]*\\)); .*", "$1"));
+                return;
+            }
+        }
+        judgeAfter(Collections.min(List.of(limit(promise).minus(measured), LONGEST_INTERVAL)), promise);
+    }
+
+    /**
+     * Whether clients that are not served need not be awaited any longer.
+     *
+     * @param event when the fault was complete or, later, removed
+     */
+    boolean waitedEnough(long event) {
+        if (experiment.hasExplicitWait() || missed.isEmpty()) {
+            return false;
+        }
+        var waited = time.since(Math.max(event, Collections.min(missed.values())));
+        return experiment.promises().stream().allMatch(promise -> waited.compareTo(awaited(promise)) > 0);
+    }
+
+    private Duration awaited(Promise promise) {
+        var ceiling = expected.ceiling(promise);
+        var accepted = expected.metBy(Verdict.BROKEN);
+        if (!watched.contains(promise)) {
+            // If BROKEN is expected, the other promises still decide the exit code.
+            return accepted ? ceiling.orElse(limit(promise)).plus(LONGEST_INTERVAL) : Duration.ZERO;
+        }
+        // An expectation without a ceiling accepts any recovery before the timeout.
+        return Collections.max(List.of(
+                limit(promise).multipliedBy(TIMES_THE_LIMIT),
+                ceiling.orElse(accepted ? experiment.timeout() : Duration.ZERO)));
+    }
+
+    private static Duration limit(Promise promise) {
+        return promise.limit().orElse(Duration.ZERO);
+    }
+}

@@ -1,0 +1,126 @@
+package aeterna.chaos.run;
+
+import aeterna.chaos.check.ServedTime;
+import aeterna.chaos.model.Client;
+import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.Op;
+import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.Words;
+import aeterna.chaos.time.Timekeeper;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Waits until clients that have just started can measure a fault. */
+record WarmUp(Experiment experiment, Timekeeper time, RunNotes notes, RunGuard guard) {
+    /** The timeout for the first successful requests. */
+    private static final Duration FIRST_RESPONSES = Duration.ofSeconds(90);
+
+    /** The timeout for calm: a harness or a stack that has just started keeps the CPUs busy. */
+    private static final Duration CALM = Duration.ofSeconds(30);
+
+    /** An overload has ended after this long without a report of it. */
+    private static final Duration RESTED = Duration.ofSeconds(2);
+
+    void await(long started) throws Exception {
+        demand(FIRST_RESPONSES, "the clients did not warm up", this::cold);
+        demandJudgeable();
+        var baseline = experiment.judging().baseline();
+        guard.until(baseline.minus(time.since(started)), () -> false);
+        // The effect of an unsettled machine is in the measurement error, so the run continues.
+        remaining(CALM, () -> unsettled(started))
+                .ifPresent(why -> notes.trouble(
+                        "load generator", "not stable for " + Words.of(timeout(CALM)) + " before the fault: " + why));
+        // Errors that are there before the fault would be charged to it.
+        demand(
+                CALM.plus(baseline),
+                "no baseline of " + Words.of(baseline) + " before the fault",
+                () -> clients()
+                        .filter(served -> !served.hasBaseline())
+                        .map(this::unserved)
+                        .findFirst());
+    }
+
+    private Optional<String> cold() {
+        var history = notes.history();
+        for (var client : history.users()) {
+            var successes = history.ops(client).stream().filter(Op::ok).count();
+            if (successes < experiment.warmUp()) {
+                return Optional.of(client + " had " + successes + " of " + experiment.warmUp() + " successful requests"
+                        + lastError(client));
+            }
+        }
+        return history.users().isEmpty() ? Optional.of("no client started") : Optional.empty();
+    }
+
+    private void demandJudgeable() throws InconclusiveException {
+        for (var promise : experiment.promises()) {
+            for (var client : notes.history().users()) {
+                var why = promise.unjudgeable(client, experiment.judging(), experiment.timeout());
+                if (why.isPresent()) {
+                    throw new InconclusiveException(
+                            Reason.REFUSED, "'" + promise.label() + "' cannot be judged: " + why.get());
+                }
+            }
+        }
+    }
+
+    private Optional<String> unsettled(long started) {
+        var now = time.nanos();
+        for (var served : clients().toList()) {
+            var recently = now - served.client().settled().toNanos();
+            if (served.requests().due(started, now).stream()
+                    .anyMatch(op -> op.ended() >= recently && served.client().late(op))) {
+                return Optional.of(served.client() + " fell behind its request schedule");
+            }
+            if (served.since(started) > recently) {
+                return Optional.of(unserved(served));
+            }
+        }
+        return notes.history()
+                .last(Entry.Saturated.class)
+                .filter(last -> last.at() >= now - RESTED.toNanos())
+                .map(last -> "the testbed's host had no idle CPU");
+    }
+
+    private Stream<ServedTime> clients() {
+        return ServedTime.of(notes.endingAt(time.nanos())).stream();
+    }
+
+    private String unserved(ServedTime served) {
+        return served.client()
+                + (served.requests().answering() ? " is over its error budget" : " gets no successful responses")
+                + lastError(served.client());
+    }
+
+    private String lastError(Client client) {
+        return notes.history().ops(client).stream()
+                .filter(op -> !op.ok()
+                        || op.ended() - op.sent() > client.latencyLimit().toNanos())
+                .reduce((earlier, later) -> later)
+                .map(op -> ", last error: "
+                        + (op.ok()
+                                ? "response after " + Words.of(Duration.ofNanos(op.ended() - op.sent()))
+                                : op.error()))
+                .orElse("");
+    }
+
+    private void demand(Duration limit, String otherwise, Supplier<Optional<String>> obstacle) throws Exception {
+        var why = remaining(limit, obstacle);
+        if (why.isPresent()) {
+            throw new InconclusiveException(Reason.UNSTEADY, otherwise + ": " + why.get());
+        }
+    }
+
+    /** The obstacle that is left at the timeout; empty as soon as there is none. */
+    private Optional<String> remaining(Duration limit, Supplier<Optional<String>> obstacle) throws Exception {
+        return guard.until(timeout(limit), () -> obstacle.get().isEmpty()) ? Optional.empty() : obstacle.get();
+    }
+
+    private Duration timeout(Duration limit) {
+        return Collections.min(List.of(limit, experiment.timeout()));
+    }
+}

@@ -1,0 +1,125 @@
+package aeterna.chaos.check;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import aeterna.chaos.fakes.Histories;
+import aeterna.chaos.model.BlastRadius;
+import aeterna.chaos.model.Client;
+import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.Finding;
+import aeterna.chaos.model.Injected;
+import aeterna.chaos.model.Op;
+import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.StepEvent;
+import aeterna.chaos.model.Verdict;
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Request n is due after n tenths of a second. The fault begins with request 100. */
+class ServedTimeTest {
+    private static final Client CLIENT =
+            new Client("GET /", Op.Kind.READ, Op.Connection.NEW, Duration.ofMillis(100), ofSeconds(30), 400);
+
+    private static Histories baseline() {
+        return new Histories().client(CLIENT).ok(0, 100).act(9_990);
+    }
+
+    private static Finding judge(Histories histories) {
+        return Promises.servedAgainWithin(ofSeconds(30)).judge(histories.end().history());
+    }
+
+    /** Every request succeeds, when the request with the given number is due. */
+    private static Histories released(IntUnaryOperator with) {
+        var histories = baseline();
+        IntStream.range(100, 900)
+                .forEach(n ->
+                        histories.ops(n, n + 1, Op.Outcome.OK, Duration.ofMillis(100L * (with.applyAsInt(n) - n) + 3)));
+        return histories;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1", "3"})
+    void requestsThatBlockUntilTheRemovalProveNothing(int oneIn) {
+        var finding = judge(released(n -> n % oneIn == 0 ? Math.max(n, 350) : n)
+                .add(new Entry.Healed(ofSeconds(35).toNanos())));
+
+        assertThat(finding.verdict()).isEqualTo(Verdict.VOID);
+        assertThat(finding.reason()).isEqualTo(Reason.ENDED_BY_HEALING);
+    }
+
+    @Test
+    void repeatedPausesAreNoRecovery() {
+        var finding = judge(released(n -> n + Math.max(0, 40 - n % 120)));
+
+        assertThat(finding.verdict()).isEqualTo(Verdict.BROKEN);
+        assertThat(finding.because()).startsWith("GET / blocked in ");
+    }
+
+    @Test
+    void slowResponsesWithinTheLatencyLimitAreNotBlocked() {
+        assertThat(judge(released(n -> n % 5 == 0 && n < 800 ? n + 30 : n)).verdict())
+                .isEqualTo(Verdict.HELD);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.003, 0, 1", "0.005, 0, 2", "0.04, 198, 200"})
+    void randomErrorsBreakOnlyAboveTheBudget(double share, long fewest, long most) {
+        var chance = new SplittableRandom(1);
+        var broken = IntStream.range(0, 200).filter(run -> {
+            var histories = baseline().fail(100, 200);
+            IntStream.range(200, 1000)
+                    .forEach(n -> histories.ops(
+                            n,
+                            n + 1,
+                            chance.nextDouble() < share ? Op.Outcome.FAIL : Op.Outcome.OK,
+                            Duration.ofMillis(3)));
+            return judge(histories).verdict() == Verdict.BROKEN;
+        });
+
+        assertThat(broken.count()).isBetween(fewest, most);
+    }
+
+    @Test
+    void theReasonLeadsWithTheMostCommonError() {
+        var histories = baseline()
+                .ops(100, 120, Op.Outcome.UNKNOWN, Duration.ofMillis(3))
+                .fail(120, 700)
+                .ok(700, 900);
+
+        assertThat(judge(histories).because()).startsWith("GET / failed with FAIL for 60 s (limit 30 s); ");
+    }
+
+    /** The second step kills db-1 at 30 s, and the failover ends at 45 s. The first step is removed meanwhile. */
+    @ParameterizedTest
+    @CsvSource({
+        "shop/cache-1, cache, 35, HELD",
+        "shop/cache-1, cache, 44, VOID",
+        "shop/db-2, db, 35, VOID",
+        "system/operator-1, operator, 35, VOID"
+    })
+    void onlyAnUnrelatedRemovalLeavesAFailoverProven(String pod, String owner, int removed, Verdict verdict) {
+        var histories = baseline()
+                .pod(0, pod, "a", 0, owner, true, false)
+                .pod(0, "shop/db-1", "b", 0, "db", true, false)
+                .add(step(10, 1, pod))
+                .add(step(30, 2, "shop/db-1"))
+                .add(new StepEvent.StepRemoving(ofSeconds(removed).toNanos(), 1))
+                .ok(100, 300)
+                .fail(300, 450)
+                .ok(450, 900);
+
+        assertThat(judge(histories).verdict()).isEqualTo(verdict);
+    }
+
+    private static StepEvent step(int second, int number, String pod) {
+        var planned = new Injected(BlastRadius.of(List.of(pod), List.of(), List.of()), List.of());
+        return new StepEvent.StepBegan(ofSeconds(second).toNanos(), number, "a fault", planned, number == 1);
+    }
+}

@@ -1,0 +1,104 @@
+package aeterna.chaos.run;
+
+import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import aeterna.chaos.check.Promises;
+import aeterna.chaos.fakes.FakeService;
+import aeterna.chaos.model.Expectation;
+import aeterna.chaos.model.Finding;
+import aeterna.chaos.model.Phase;
+import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.Verdict;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The promise is a recovery within 20 s. All times are simulated. */
+class EarlyVerdictTest extends RunnerRig {
+    private Experiment down(int seconds) {
+        rig.fault.doing(() -> rig.service.fail(ofSeconds(seconds)));
+        return Experiment.that("the fake survives")
+                .steadyWhen(rig.check("everything ready"))
+                .under(rig.service.writes(FakeService.client("PUT /", Duration.ofMillis(100))))
+                .inject(rig.fault)
+                .promise(Promises.servedAgainWithin(ofSeconds(20)), Promises.noAcknowledgedWriteLost());
+    }
+
+    private static long secondsUntil(Phase phase, Result result) {
+        return Duration.ofNanos(result.history().began(phase).orElseThrow()
+                        - result.history().injectedAt().orElseThrow())
+                .toSeconds();
+    }
+
+    @Test
+    void printsTheVerdictAtTheLimitAndReadsBackAtThreeTimesTheLimit() {
+        var result = run(down(1000));
+
+        assertThat(rig.progress)
+                .filteredOn(line -> line.startsWith("BROKEN"))
+                .singleElement()
+                .asString()
+                .matches(
+                        "BROKEN \\(recoveryTime\\): PUT / failed with connection refused for 2[01].* s \\(limit 20 s\\)");
+        assertThat(secondsUntil(Phase.READ_BACK, result)).isBetween(60L, 62L);
+        assertThat(result.findings()).extracting(Finding::reason).containsExactly(Reason.NEVER_RECOVERED, Reason.NONE);
+    }
+
+    @Test
+    void printsNothingForARecoveryInTime() {
+        assertThat(run(down(19)).verdict()).isEqualTo(Verdict.HELD);
+        assertThat(rig.progress).noneMatch(line -> line.startsWith("BROKEN"));
+    }
+
+    @Test
+    void confirmsARecoveryJustBeforeItWouldGiveUp() {
+        assertThat(run(down(55)).history().judged().reason()).isEqualTo(Reason.LATE);
+    }
+
+    @Test
+    void removesAHeldFaultAndWaitsAsLongAgain() {
+        rig.fault.freezing(rig.machines, "node-1");
+        var result = run(down(1000).inject(rig.fault.untilServed()));
+
+        assertThat(secondsUntil(Phase.HEAL, result)).isBetween(60L, 62L);
+        assertThat(secondsUntil(Phase.READ_BACK, result)).isBetween(120L, 124L);
+    }
+
+    @Test
+    void waitsUntilTheCeilingOfTheExpectation() {
+        rig.expected = new Expectation(
+                Expectation.Word.BROKEN,
+                "slow",
+                List.of("recoveryTime"),
+                Map.of("recoveryTime", ofSeconds(100)),
+                List.of());
+
+        assertThat(secondsUntil(Phase.READ_BACK, run(down(1000)))).isBetween(100L, 102L);
+    }
+
+    @Test
+    void anExpectationWithoutACeilingStillAcceptsALateRecovery() {
+        rig.expected = new Expectation(Expectation.Word.BROKEN, "slow", List.of("recoveryTime"));
+
+        assertThat(rig.expected.metBy(run(down(100)).history())).isTrue();
+    }
+
+    @Test
+    void anExplicitTimeoutWins() {
+        assertThat(run(down(100).timeout(Duration.ofMinutes(5)))
+                        .history()
+                        .judged()
+                        .reason())
+                .isEqualTo(Reason.LATE);
+    }
+
+    @Test
+    void anExplicitFaultDurationWins() {
+        rig.fault.freezing(rig.machines, "node-1");
+        var held = down(1000).inject(rig.fault.untilServed());
+
+        assertThat(secondsUntil(Phase.HEAL, run(held.healAfter(ofSeconds(90))))).isEqualTo(90L);
+    }
+}
