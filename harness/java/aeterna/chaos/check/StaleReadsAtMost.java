@@ -50,10 +50,15 @@ record StaleReadsAtMost(String client, Duration most) implements KeyPromise {
         var behind =
                 stale.stream().filter(read -> finalReads.contains(read.read())).toList();
         var forever = behind.stream()
-                .filter(read -> overtaken(reads, read, finalReads))
+                .filter(read -> overtaken(reads, read, finalReads) || olderThanEveryInstance(reads, read.read()))
                 .findFirst();
         if (forever.isPresent()) {
             return broken(reads, forever.get(), measured, "a key stays stale, because its newer value is lost: ");
+        }
+        if (!behind.isEmpty()) {
+            // It may be a loss, so a repeat must not replace this attempt.
+            return Finding.of(this, Verdict.VOID, measured, SequenceReads.describe(behind.get(0)))
+                    .excusedBy("the final read was stale, but not yet for longer than the limit: ");
         }
         var missedKeys = stale.stream()
                 .map(Anomaly::read)
@@ -65,11 +70,6 @@ record StaleReadsAtMost(String client, Duration most) implements KeyPromise {
                         .flatMap(instance -> unmeasured(reads, instance, missedKeys).stream())
                         .findFirst())
                 .or(() -> reads.coverage().unreadKey(reads.clients()))
-                .or(() -> behind.stream()
-                        .findFirst()
-                        .map(read -> reads.coverage()
-                                .unproven("the final read was stale, but not yet for longer than the limit: "
-                                        + SequenceReads.describe(read))))
                 .map(unproven -> worst.isEmpty()
                         ? unproven
                         : Finding.of(this, Verdict.VOID, measured, unproven.because())
@@ -87,6 +87,19 @@ record StaleReadsAtMost(String client, Duration most) implements KeyPromise {
                 .filter(read -> read.client().equals(stale.read().client()))
                 .flatMap(read -> reads.writeOf(read).stream())
                 .anyMatch(write -> write.sent() >= stale.newer().ended());
+    }
+
+    /** Lag does not explain a value that every remaining instance had already replaced. */
+    private static boolean olderThanEveryInstance(SequenceReads reads, KeyOp last) {
+        var instances = reads.clients().stream()
+                .filter(each -> each.client().equals(last.client()))
+                .flatMap(each -> byInstance(each).stream())
+                .filter(instance -> !reads.coverage().deleted(instance.get(0).instance()))
+                .toList();
+        return !instances.isEmpty()
+                && instances.stream()
+                        .allMatch(instance -> instance.stream()
+                                .anyMatch(read -> read.key().equals(last.key()) && read.value() > last.value()));
     }
 
     private Finding broken(SequenceReads reads, Anomaly anomaly, Duration measured, String summary) {

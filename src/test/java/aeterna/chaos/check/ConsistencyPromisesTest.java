@@ -101,6 +101,23 @@ class ConsistencyPromisesTest {
     }
 
     @Test
+    void aFinalReadThatALaggingInstanceExplainsIsUnprovenAndStaysCounted() {
+        var history = history(
+                op(SEQUENCE, 0, WRITE, 1, 0),
+                Histories.injecting(2 * SECOND),
+                op(SEQUENCE, 0, WRITE, 2, 4),
+                op(SEQUENCE, 1, READ, 2, 6),
+                op(SEQUENCE, 2, READ, 1, 6),
+                new Entry.PhaseBegan(8 * SECOND, Phase.READ_BACK),
+                op(SEQUENCE, 3, KeyOp.KeyFunction.FINAL_READ, 1, 24));
+
+        var finding = Promises.staleReadsAtMost("db", Duration.ofMinutes(1)).judge(history);
+
+        assertThat(finding.verdict()).isEqualTo(Verdict.VOID);
+        assertThat(finding.missed()).isTrue();
+    }
+
+    @Test
     void onlyAPodThatIsGoneNeedsNoReadAfterTheFault() {
         for (var gone : List.of(true, false)) {
             var history = history(

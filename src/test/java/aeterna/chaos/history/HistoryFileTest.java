@@ -14,6 +14,7 @@ import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.KeyOp;
+import aeterna.chaos.model.LedgerEvent;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Outage;
 import aeterna.chaos.model.Phase;
@@ -123,6 +124,8 @@ class HistoryFileTest {
                 .add(new StepEvent.StepRemoving(11, 1))
                 .add(new StepEvent.StepRemoved(11, 1))
                 .add(new StepEvent.StepMissed(11, 2, "step 2 had no target", Reason.NO_EVIDENCE))
+                .add(new LedgerEvent.AcknowledgedLate(10, "c", "c-1", "db-1", 1))
+                .add(new LedgerEvent.ReplicaRead(10, "c", "db-1", LedgerEvent.ReplicaState.SETTLED, List.of("c-1")))
                 .add(new RunEvent.CheckEvaluated(10, 11, "books", Verdict.HELD, "the query returned 0"))
                 .add(new RunEvent.ServiceMeasured(
                         12, new ServiceLevels(0, 1, 11, seconds, true, seconds, 40, 2, latency, latency, latency)))

@@ -188,8 +188,8 @@ class ConsistencyWorkloadsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"20, HELD, HELD", "10, BROKEN, VOID", "0, BROKEN, VOID"})
-    void finalReadsWaitWhileValuesArrive(int arriving, Verdict kept, Verdict fresh) {
+    @CsvSource({"20, HELD", "10, BROKEN", "0, BROKEN"})
+    void finalReadsWaitWhileValuesArrive(int arriving, Verdict verdict) {
         compares = false;
         // After the writer has stopped, the Service is 20 writes behind, and gets one of them each second.
         var history = run(() -> {}, () -> {
@@ -201,8 +201,7 @@ class ConsistencyWorkloadsTest {
             }
         });
 
-        assertVerdict(history, kept, KEPT);
-        assertVerdict(history, fresh, Promises.staleReadsAtMost("db", ofSeconds(60)));
+        assertVerdict(history, verdict, KEPT, Promises.staleReadsAtMost("db", ofSeconds(60)));
     }
 
     @Test
