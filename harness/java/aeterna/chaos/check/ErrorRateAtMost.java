@@ -96,7 +96,7 @@ record ErrorRateAtMost(double share) implements Promise {
         var worst = worst(history, requests -> requests::failed);
         var because = (worst.failed().isEmpty()
                         ? worst.client().operation() + " failed"
-                        : Symptom.of(worst.client(), worst.failed()))
+                        : ClientSymptom.of(worst.client(), worst.failed()))
                 + " in " + worst.failed().size() + " of " + worst.requests() + " requests of " + worst.client() + ": "
                 + Words.percent(worst.rate()) + " (limit " + Words.percent(share) + ")";
         if (worst.rate() > share) {

@@ -44,7 +44,7 @@ record FaultEvent(long at, boolean removal, int step) {
      * Whether this is a removal that may have ended a disruption. That is ruled out only if the disruption began with another step,
      * and the two steps hit different workloads of one namespace. An operator or DNS in another namespace may be needed to recover.
      */
-    boolean mayHaveEnded(ServedTime.Disruption disruption, History history) {
+    boolean mayHaveEnded(ServedTime.Unserved disruption, History history) {
         var own = history.all(StepEvent.StepBegan.class)
                 .filter(began -> began.step() == step)
                 .findFirst();

@@ -44,9 +44,9 @@ record HealthyAtEnd(boolean checks, boolean clients) implements Promise {
         return ServedTime.of(history).stream()
                 .filter(served -> clients && served.requests().judgedUntil() == end)
                 .flatMap(served -> served.unfinished().stream())
-                .map(ServedTime.Disruption::outage)
+                .map(ServedTime.Unserved::outage)
                 .findFirst()
-                .map(outage -> Symptom.of(history, outage) + " for " + Words.of(outage.measured())
+                .map(outage -> ClientSymptom.of(history, outage) + " for " + Words.of(outage.measured())
                         + ", and had not recovered when the clients stopped");
     }
 
@@ -61,7 +61,7 @@ record HealthyAtEnd(boolean checks, boolean clients) implements Promise {
                         .filter(look -> !look.steady() && look.began() > since && look.at() <= end)
                         .findFirst())
                 .filter(look -> checks)
-                .map(Symptom::of);
+                .map(ClientSymptom::of);
     }
 
     @Override

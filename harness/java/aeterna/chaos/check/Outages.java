@@ -114,7 +114,7 @@ public final class Outages {
         Map<Client, List<Outage>> outages = new LinkedHashMap<>();
         for (var served : ServedTime.of(history)) {
             var disruptions = served.disruptions().stream()
-                    .map(ServedTime.Disruption::outage)
+                    .map(ServedTime.Unserved::outage)
                     .toList();
             var others = served.requests().unbroken.stream()
                     .filter(gap ->
@@ -193,9 +193,7 @@ public final class Outages {
         var served = nextLight(by(moment, due));
         var first = Math.max(
                 1, by(judgedUntil - client.deadline().plus(client.settled()).toNanos(), due));
-        return served < ops.size()
-                && IntStream.rangeClosed(first, served)
-                        .allMatch(i -> due[i] - due[i - 1] <= client.spacing().toNanos() * 3 / 2);
+        return served < ops.size() && IntStream.rangeClosed(first, served).noneMatch(i -> skips(due[i - 1], due[i]));
     }
 
     private boolean tooSlow(Op op) {
@@ -327,12 +325,21 @@ public final class Outages {
     }
 
     /** Whether none of these answers arrived for more than half of the time that this request waited. */
-    private static boolean waitedInSilence(Op op, long[] answers) {
+    private boolean waitedInSilence(Op op, long[] answers) {
         // Such a silence contains the middle of the wait.
         var half = (op.ended() - op.sent()) / 2;
         var next = by(op.sent() + half, answers);
         var from = next == 0 ? op.sent() : Math.max(op.sent(), answers[next - 1]);
-        return next < answers.length && answers[next] <= op.ended() && answers[next] - from > half;
+        // The gap between two consecutive responses is no silence, however slow both are.
+        return next < answers.length
+                && answers[next] <= op.ended()
+                && answers[next] - from > half
+                && (next == 0 || skips(answers[next - 1], answers[next]));
+    }
+
+    /** Whether a request of the schedule is missing between two moments. */
+    private boolean skips(long earlier, long later) {
+        return later - earlier > client.spacing().toNanos() * 3 / 2;
     }
 
     /** How many of these moments, which are in order, have come by then. */

@@ -66,7 +66,7 @@ record RedundantAgainWithin(Duration within) implements Promise {
                                 + (history.healedAt().isPresent() ? " from the removal of the fault" : "")
                                 + (relapsed(history, from, looks.subList(0, lastBad))
                                         ? "; a health check passed and then failed again: "
-                                                + Symptom.of(looks.get(lastBad))
+                                                + ClientSymptom.of(looks.get(lastBad))
                                         : ""))
                 .withError(error);
     }
@@ -102,7 +102,7 @@ record RedundantAgainWithin(Duration within) implements Promise {
         return Finding.of(
                         this,
                         broken ? Verdict.BROKEN : Verdict.VOID,
-                        Symptom.of(last) + "; still not fully redundant after " + Words.of(looked) + " (limit "
+                        ClientSymptom.of(last) + "; still not fully redundant after " + Words.of(looked) + " (limit "
                                 + Words.of(within) + ")"
                                 + (broken ? Cause.clause(history, from + within.toNanos()) : ""))
                 .whenBroken(Reason.UNHEALTHY);

@@ -85,7 +85,7 @@ record ServedAfterHealingWithin(Duration within) implements Promise {
                 ? "; " + outage.client() + " had not recovered when the clients stopped"
                 : "; the outage lasted " + Words.of(outage.measured());
         var because = late || open
-                ? Symptom.of(history, outage) + " until " + when + " (limit " + Words.of(within) + ")" + ended
+                ? ClientSymptom.of(history, outage) + " until " + when + " (limit " + Words.of(within) + ")" + ended
                         + Cause.clause(history, outage)
                 : outage.client() + " recovered " + when + ", promised " + Words.of(within) + ended;
         var verdict = late && !stalled ? Verdict.BROKEN : stalled || open ? Verdict.VOID : Verdict.HELD;

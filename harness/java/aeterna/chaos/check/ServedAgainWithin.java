@@ -147,7 +147,7 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Pro
     private String missed(History history, JudgedOutage judged, Reason reason) {
         var outage = judged.outage();
         var recovery = judged.recovery();
-        return Symptom.of(history, outage) + " for " + Words.of(outage.measured()) + " (limit " + Words.of(within)
+        return ClientSymptom.of(history, outage) + " for " + Words.of(outage.measured()) + " (limit " + Words.of(within)
                 + "); " + outage.client()
                 + (reason == Reason.RELAPSED ? " had " + recovery.gaps().size() + " outages and" : "")
                 + (reason == Reason.ENDED_BY_HEALING

@@ -24,17 +24,19 @@ public final class ServedTime {
     private static final int DOUBTFUL_WINDOWS = 3;
 
     /**
+     * A disruption.
+     *
      * @param began when its first bad request became evident
      * @param proof how long the client must be served afterwards to show that the errors have ended
      * @param confirmed when a window without them had followed
      */
-    record Disruption(Outage outage, List<Op> bad, long began, long proof, long confirmed) {}
+    record Unserved(Outage outage, List<Op> bad, long began, long proof, long confirmed) {}
 
     private final Outages requests;
     private final JudgeSettings settings;
     private final long window;
     private final int allowed;
-    private final List<Disruption> disruptions = new ArrayList<>();
+    private final List<Unserved> disruptions = new ArrayList<>();
 
     /** When the budget has made up for all bad requests outside the disruptions. */
     private long repaid;
@@ -99,8 +101,8 @@ public final class ServedTime {
     private void add(Outage outage, List<Op> bad) {
         var interval = (bad.get(bad.size() - 1).scheduled() - bad.get(0).scheduled()) / (bad.size() - 1);
         var proof = Math.max(settings.window().toNanos(), INTERVALS * interval);
-        disruptions.add(new Disruption(
-                outage, bad, requests.evident(bad.get(0)), proof, outage.to() + Math.min(proof, window)));
+        disruptions.add(
+                new Unserved(outage, bad, requests.evident(bad.get(0)), proof, outage.to() + Math.min(proof, window)));
     }
 
     public Client client() {
@@ -111,7 +113,7 @@ public final class ServedTime {
         return requests;
     }
 
-    List<Disruption> disruptions() {
+    List<Unserved> disruptions() {
         return disruptions;
     }
 
@@ -140,7 +142,7 @@ public final class ServedTime {
     }
 
     /** The disruption that was not shown to be over when the observation ended. */
-    Optional<Disruption> unfinished() {
+    Optional<Unserved> unfinished() {
         return disruptions.stream()
                 .filter(each -> each.confirmed() > requests.judgedUntil())
                 .reduce((earlier, later) -> later);

@@ -21,7 +21,7 @@ import java.util.function.Predicate;
  * @param unbroken the intervals without any service that the recovery consists of, over all clients
  */
 record ServiceRecovery(
-        List<ServedTime.Disruption> disruptions, List<Outage> outages, List<Outage> unbroken, Ending ending) {
+        List<ServedTime.Unserved> disruptions, List<Outage> outages, List<Outage> unbroken, Ending ending) {
     /** A shorter gap in service is a burst of errors and not an outage of its own. */
     static final Duration OUTAGE = Duration.ofSeconds(1);
 
@@ -66,11 +66,11 @@ record ServiceRecovery(
         return recoveries;
     }
 
-    private static List<ServedTime.Disruption> disruptions(List<ServedTime> clients, long from, long until) {
+    private static List<ServedTime.Unserved> disruptions(List<ServedTime> clients, long from, long until) {
         return clients.stream()
                 .flatMap(served -> served.disruptions().stream())
                 .filter(disruption -> disruption.began() >= from && disruption.began() < until)
-                .sorted(Comparator.comparingLong(ServedTime.Disruption::began))
+                .sorted(Comparator.comparingLong(ServedTime.Unserved::began))
                 .toList();
     }
 
@@ -86,7 +86,7 @@ record ServiceRecovery(
     }
 
     /** The outage, counted from the first disruption. Another client's last success may be a whole interval before that began. */
-    private static Outage since(ServedTime.Disruption first, Outage outage) {
+    private static Outage since(ServedTime.Unserved first, Outage outage) {
         var exact = first.outage().client().equals(outage.client())
                 && !first.outage().stalled();
         var earlier = Math.max(0, outage.from() - (exact ? first.outage().from() : first.began()));

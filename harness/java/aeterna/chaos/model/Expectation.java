@@ -187,11 +187,6 @@ public record Expectation(
         return PromiseIds.covers(name, id) || text.contains(name);
     }
 
-    /** The time that the promise with that id must stay under. A ceiling that names the promise by its text is not found. */
-    public Optional<Duration> ceiling(String promiseId) {
-        return ceiling(promiseId, "");
-    }
-
     /** The time that the promise must stay under, whether it is named by its id or by its text. */
     public Optional<Duration> ceiling(Promise promise) {
         return ceiling(promise.id(), promise.toString());

@@ -78,6 +78,9 @@ final class SoundControls {
                                 .takes(ofMillis(100), When.ALWAYS)
                                 .hangs(between(0, 15))),
                 control("answers take 400 ms until second 27", s -> s.store().takes(ofMillis(400), between(0, 27))),
+                control(
+                        "answers take 150 ms from then on, at ten requests a second",
+                        s -> s.store().takes(ofMillis(150), after(0))),
                 control("always fails one request in 200", s -> s.store().refuses(oneIn(200))),
                 control(
                         "one request a second, and a 10 s outage",

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Describes what a client saw during an outage, such as {@code GET / failed with HTTP 503}. */
-final class Symptom {
-    private Symptom() {}
+final class ClientSymptom {
+    private ClientSymptom() {}
 
     /** The operation and its most common error, with the share of requests if some were served. */
     static String of(History history, Outage outage) {
