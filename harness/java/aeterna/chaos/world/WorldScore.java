@@ -4,6 +4,7 @@ import aeterna.chaos.model.Verdict;
 import aeterna.chaos.world.truth.GroundTruth.WorldClass;
 import aeterna.chaos.world.truth.WorldGenerator;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,7 +23,7 @@ public final class WorldScore {
     private static final int PROGRESS_EVERY = 1000;
     private static final int SEEDS_SHOWN = 8;
 
-    private final int[][] counts = new int[WorldClass.values().length][Verdict.values().length];
+    private final Map<Map.Entry<WorldClass, Verdict>, Integer> counts = new HashMap<>();
     private final Map<String, NavigableMap<Long, JudgedWorld>> wrong = new TreeMap<>();
     private int total;
 
@@ -45,7 +46,7 @@ public final class WorldScore {
 
     /** Returns the number of worlds so far. */
     synchronized int add(JudgedWorld judged) {
-        counts[judged.truth().worldClass().ordinal()][judged.verdict().ordinal()]++;
+        counts.merge(Map.entry(judged.truth().worldClass(), judged.verdict()), 1, Integer::sum);
         if (judged.wrong()) {
             wrong.computeIfAbsent(judged.summary(), summary -> new TreeMap<>())
                     .put(judged.world().seed(), judged);
@@ -54,11 +55,13 @@ public final class WorldScore {
     }
 
     private int count(WorldClass truth, Verdict verdict) {
-        return counts[truth.ordinal()][verdict.ordinal()];
+        return counts.getOrDefault(Map.entry(truth, verdict), 0);
     }
 
     private int count(WorldClass truth) {
-        return Arrays.stream(counts[truth.ordinal()]).sum();
+        return Arrays.stream(Verdict.values())
+                .mapToInt(verdict -> count(truth, verdict))
+                .sum();
     }
 
     private int falselyHeld() {

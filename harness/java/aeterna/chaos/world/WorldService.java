@@ -40,7 +40,7 @@ final class WorldService {
     private final Map<Disruption, List<Runnable>> blocked = new HashMap<>();
 
     /** The number of requests so far, by operation and connection type. */
-    private final long[][] requests = new long[Op.Kind.values().length][Op.Connection.values().length];
+    private final Map<Map.Entry<Op.Kind, Op.Connection>, Integer> requests = new HashMap<>();
 
     WorldService(World world, WorldFault fault, WorldPods pods, Timekeeper time) {
         this.fault = fault;
@@ -71,7 +71,7 @@ final class WorldService {
     /** The reply comes no later than the client's deadline. */
     CompletableFuture<Reply> send(Op.Kind kind, Op.Connection connection, String key) {
         var request = new ServiceRequest(kind, key);
-        var number = requests[kind.ordinal()][connection.ordinal()]++;
+        var number = requests.merge(Map.entry(kind, connection), 1, Integer::sum) - 1;
         var replica = connection == Op.Connection.NEW ? route() : 0;
         for (var disruption : disruptions) {
             if (fault.within(disruption.period())

@@ -1,6 +1,7 @@
 package aeterna.chaos.world.truth;
 
 import aeterna.chaos.world.truth.Trait.ErrorRateLimit;
+import aeterna.chaos.world.truth.Trait.ExplicitTimeout;
 import aeterna.chaos.world.truth.Trait.RaisedLatency;
 import aeterna.chaos.world.truth.Trait.RecoveryLimit;
 import aeterna.chaos.world.truth.Trait.RedundancyLimit;
@@ -33,6 +34,7 @@ final class AvailabilityTruth {
     private static final double BLIP = 1;
     private static final double EFFECT_OF_REMOVAL = 2;
     private static final double ERROR_RATE_PERIOD = 30;
+    private static final double DEFAULT_TIMEOUT = 300;
 
     private final World world;
     private final FaultPlan fault;
@@ -75,12 +77,17 @@ final class AvailabilityTruth {
                 rules.add(
                         recovery.isPresent()
                                 ? endsAfter(fault.lastEvent() + limit, "recovery after the removal is late")
-                                : endsAfter(World.FOREVER / 2, "the service never recovers"));
+                                : endsAfter(fault.lastEvent() + timeout(), "the service never recovers"));
             }
             world.first(RaisedLatency.class).ifPresent(slow -> rules.add(latency(slow)));
             world.first(Unhealthy.class).ifPresent(unhealthy -> rules.add(redundancy(unhealthy.seconds())));
         }
         return rules.stream();
+    }
+
+    /** What no promise limits must still end within this time. */
+    private double timeout() {
+        return world.first(ExplicitTimeout.class).map(ExplicitTimeout::seconds).orElse(DEFAULT_TIMEOUT);
     }
 
     private static List<TrueOutage> endingBy(List<TrueOutage> stream, double end) {
@@ -246,7 +253,7 @@ final class AvailabilityTruth {
 
     private GroundTruth redundancy(double seconds) {
         var promised =
-                world.first(RedundancyLimit.class).map(RedundancyLimit::seconds).orElse(World.FOREVER / 2);
+                world.first(RedundancyLimit.class).map(RedundancyLimit::seconds).orElse(timeout());
         return GroundTruth.broken(
                 seconds > promised + HEALTH_CHECK_ERROR,
                 seconds > promised - HEALTH_CHECK_ERROR,

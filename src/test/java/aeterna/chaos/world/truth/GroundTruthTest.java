@@ -8,6 +8,7 @@ import aeterna.chaos.world.truth.Trait.Anchor;
 import aeterna.chaos.world.truth.Trait.BackgroundErrors;
 import aeterna.chaos.world.truth.Trait.Disruption;
 import aeterna.chaos.world.truth.Trait.ErrorRateLimit;
+import aeterna.chaos.world.truth.Trait.LossLimit;
 import aeterna.chaos.world.truth.Trait.LostTail;
 import aeterna.chaos.world.truth.Trait.RecoveryLimit;
 import aeterna.chaos.world.truth.Trait.Symptom;
@@ -69,6 +70,13 @@ class GroundTruthTest {
     void theErrorRateDoesNotDependOnTheLengthOfTheRun(double share, WorldClass right) {
         assertThat(truth(KILL, new ErrorRateLimit(share), down(Anchor.INJECTION, 0, 1.5), new Unhealthy(170)))
                 .isEqualTo(right);
+    }
+
+    @Test
+    void endlessFlappingIsBrokenWithoutARecoveryPromise() {
+        var flapping = new ActivePeriod(0, Anchor.INJECTION, 0, World.FOREVER, 5, 5);
+        assertThat(truth(KILL, new LossLimit(0), new Disruption(Symptom.REFUSED, flapping)))
+                .isEqualTo(WorldClass.BROKEN);
     }
 
     @Test
