@@ -37,10 +37,11 @@ record ErrorRateAtMost(double share) implements Promise {
 
     /** The requests of one period, and those among them that failed. */
     private record Failures(Client client, int requests, List<Op> failed) {
-        static Failures worst(Outages requests, Duration period, Predicate<Op> fails) {
+        /** @param cutShort whether the run ended early; the requests that it never sent might have succeeded */
+        static Failures worst(Outages requests, Duration period, boolean cutShort, Predicate<Op> fails) {
             var observed = requests.observed();
-            var length = (int)
-                    Math.min(observed.size(), period.dividedBy(requests.client().spacing()));
+            var whole = (int) period.dividedBy(requests.client().spacing());
+            var length = Math.min(observed.size(), whole);
             var before = new int[observed.size() + 1];
             for (var i = 0; i < observed.size(); i++) {
                 before[i + 1] = before[i] + (fails.test(observed.get(i)) ? 1 : 0);
@@ -51,7 +52,7 @@ record ErrorRateAtMost(double share) implements Promise {
                     .orElseThrow();
             return new Failures(
                     requests.client(),
-                    length,
+                    cutShort ? whole : length,
                     observed.subList(first, first + length).stream()
                             .filter(fails)
                             .toList());
@@ -120,6 +121,7 @@ record ErrorRateAtMost(double share) implements Promise {
                         requests,
                         planned.plus(
                                 observation(requests.client(), history.began().judging())),
+                        history.voided().isPresent(),
                         fails.apply(requests)))
                 .max(Comparator.comparingDouble(Failures::rate))
                 .orElseThrow();

@@ -14,7 +14,7 @@ import java.util.List;
  * @param step the number of its step in a schedule; 0 without a schedule
  */
 record FaultEvent(long at, boolean removal, int step) {
-    /** An outage that ends this soon after a removal is attributed to it, whatever the fault hit. */
+    /** An outage that begins or ends this soon after an event is attributed to it. */
     private static final Duration AT_ONCE = Duration.ofSeconds(2);
 
     /** All events in order; none before the fault. */
@@ -54,10 +54,15 @@ record FaultEvent(long at, boolean removal, int step) {
         if (own.isEmpty() || cause.isEmpty() || precedes(disruption.outage().to(), AT_ONCE.toNanos())) {
             return removal;
         }
+        var window = history.began().judging().window().toNanos();
+        var beganWithOther = disruption.began() < own.get().at()
+                || (cause.get().at() - own.get().at() >= window
+                        && disruption.began() - cause.get().at() < AT_ONCE.toNanos());
         var removed = pods(own.get(), history);
         var failed = pods(cause.get(), history);
         return removal
-                && (removed.isEmpty()
+                && (!beganWithOther
+                        || removed.isEmpty()
                         || failed.isEmpty()
                         || removed.stream().anyMatch(one -> failed.stream().anyMatch(other -> related(one, other))));
     }

@@ -188,7 +188,7 @@ public final class Outages {
                 && answers[answers.length - 1] >= judgedUntil - client.settled().toNanos();
     }
 
-    /** Whether every request that was due before a moment has ended, and a later one was served. A gap in the schedule is a request in flight. */
+    /** Whether every request that was due before a moment has ended, and a later one was served. */
     public boolean decided(long moment) {
         var served = nextLight(by(moment, due));
         var first = Math.max(

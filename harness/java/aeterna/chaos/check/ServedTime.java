@@ -84,7 +84,7 @@ public final class ServedTime {
         bad.subList(next, bad.size()).forEach(stray -> repaid = Math.max(repaid, stray.scheduled()) + window / allowed);
     }
 
-    /** The baseline's error rate, up to the budget. A baseline is too short to rule out half of the budget, so the estimate starts there. */
+    /** The baseline's error rate, from half of the budget up to the budget. A baseline is too short to prove a lower one. */
     private double background(long fault) {
         var budget = settings.errorBudget();
         var from = fault - settings.baseline().toNanos();

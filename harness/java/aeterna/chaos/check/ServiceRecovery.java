@@ -48,10 +48,13 @@ record ServiceRecovery(
         for (var event : events.subList(1, events.size())) {
             var continues = false;
             for (var disruption : disruptions(clients, from, event.at())) {
+                if (disruption.confirmed() <= event.at()) {
+                    continue;
+                }
                 var down = disruption.outage().to() > event.at();
-                var unconfirmed = disruption.confirmed() > event.at();
-                continues |= event.removal() ? down : unconfirmed;
-                if (unconfirmed && ending != Ending.DOWN_AT_REMOVAL && event.mayHaveEnded(disruption, history)) {
+                var healing = event.mayHaveEnded(disruption, history);
+                continues |= down || !healing;
+                if (healing && ending != Ending.DOWN_AT_REMOVAL) {
                     ending = down ? Ending.DOWN_AT_REMOVAL : Ending.REMOVED_EARLY;
                 }
             }

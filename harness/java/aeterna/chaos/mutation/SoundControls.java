@@ -81,6 +81,12 @@ final class SoundControls {
                 control(
                         "answers take 150 ms from then on, at ten requests a second",
                         s -> s.store().takes(ofMillis(150), after(0))),
+                control(
+                        "an outage whose requests time out after the observation would have ended",
+                        s -> s.hold(Hold.untilServed())
+                                .store()
+                                .awaitedFor(ofSeconds(30), ofSeconds(30))
+                                .hangs(between(20, 26).or(afterRemoval(20, 26)))),
                 control("always fails one request in 200", s -> s.store().refuses(oneIn(200))),
                 control(
                         "one request a second, and a 10 s outage",

@@ -11,9 +11,11 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 
-/** Judges the clients' time limits during the run: reports a certain miss at once, and says when to stop waiting. Thread-safe. */
+/** Judges the clients' time limits during the run: reports a certain miss at once, and says when to stop waiting. */
 final class EarlyVerdict {
     /** The promises whose measured time only grows. */
     private static final List<String> WATCHED = List.of("recoveryTime", "recoveryAfterHealing", "totalDowntime");
@@ -35,6 +37,11 @@ final class EarlyVerdict {
     private final Map<Promise, Long> missed = new ConcurrentHashMap<>();
 
     private volatile boolean ended;
+
+    /** Only the runner's thread uses these two. */
+    private OptionalLong gaveUpOn = OptionalLong.empty();
+
+    private long nextCheck = Long.MIN_VALUE;
 
     EarlyVerdict(Experiment experiment, Expectation expected, Timekeeper time, RunNotes notes, Progress progress) {
         this.experiment = experiment;
@@ -84,11 +91,19 @@ final class EarlyVerdict {
     }
 
     /**
-     * Whether clients that are not served need not be awaited any longer.
+     * Whether the runner stops waiting for the recovery from an event. Once true, it stays true for that event.
      *
      * @param event when the fault was complete or, later, removed
      */
-    boolean waitedEnough(long event) {
+    boolean givesUp(long event, BooleanSupplier served) {
+        if (!gaveUpOn.equals(OptionalLong.of(event)) && time.nanos() >= nextCheck && waitedEnough(event)) {
+            nextCheck = time.nanos() + SHORTEST_INTERVAL.toNanos();
+            gaveUpOn = served.getAsBoolean() ? OptionalLong.empty() : OptionalLong.of(event);
+        }
+        return gaveUpOn.equals(OptionalLong.of(event));
+    }
+
+    private boolean waitedEnough(long event) {
         if (experiment.hasExplicitWait() || missed.isEmpty()) {
             return false;
         }

@@ -44,25 +44,25 @@ record FinalObservation(
         while (true) {
             guard.until(
                     Duration.ofNanos(timeout - time.nanos()),
-                    () -> givesUp.getAsBoolean() || quiet(lastEvent, redundant));
+                    () -> givesUp.getAsBoolean() || quiet(lastEvent, redundant, time.nanos()));
             guard.demandTestbedSeen();
             var ended = time.nanos();
             if (givesUp.getAsBoolean()) {
                 return ended;
             }
             awaitOutcome(ended);
-            if (quiet(lastEvent, redundant) || time.nanos() >= timeout) {
+            if (quiet(lastEvent, redundant, ended) || ended >= timeout) {
                 return ended;
             }
         }
     }
 
     /** After a relapse the health checks must pass for a quiet period too. */
-    private boolean quiet(long lastEvent, long redundant) {
+    private boolean quiet(long lastEvent, long redundant, long by) {
         var unsteady = steadiness.unsteadyAt();
         return (unsteady < redundant
-                        || time.since(unsteady).compareTo(experiment.judging().quiet()) > 0)
-                && clients.recovered(lastEvent);
+                        || by - unsteady > experiment.judging().quiet().toNanos())
+                && clients.recovered(lastEvent, by);
     }
 
     /** Waits for the outcome of what was under way at that moment: requests in flight, or a failing health check. */

@@ -64,8 +64,8 @@ final class Run {
 
     private final EarlyVerdict early;
 
-    /** Whether the runner has stopped waiting for the clients to recover from the last event. */
-    private boolean gaveUp;
+    /** When the clients seemed to have recovered while the fault was held. */
+    private long seemedRecovered;
 
     Run(
             Experiment experiment,
@@ -234,6 +234,7 @@ final class Run {
     void demandLanded() throws Exception {
         injection.demandLanded();
         landedAt = time.nanos();
+        seemedRecovered = landedAt;
     }
 
     // 7
@@ -253,9 +254,7 @@ final class Run {
                     && switch (hold.kind()) {
                         case FIXED -> true;
                         case ONE_SHOT -> clients.served(landedAt) || givesUp();
-                        case UNTIL_SERVED ->
-                            (clients.recovered(lastEvent) && heldAsPromisesNeed() && clients.served(landedAt))
-                                    || givesUp();
+                        case UNTIL_SERVED -> (heldAsPromisesNeed() && recoveredForCertain()) || givesUp();
                     };
             if (hold.kind() != Hold.Kind.ONE_SHOT
                     && (enough || fault.sinceSighted().compareTo(STAYS) >= 0)) {
@@ -277,9 +276,17 @@ final class Run {
         }
     }
 
+    /** Requests that are in flight when the clients seem to have recovered may still fail. */
+    private boolean recoveredForCertain() {
+        if (clients.recovered(lastEvent, seemedRecovered)) {
+            return clients.decided(seemedRecovered) && clients.served(landedAt);
+        }
+        seemedRecovered = time.nanos();
+        return false;
+    }
+
     private boolean givesUp() {
-        gaveUp = gaveUp || (early.waitedEnough(lastEvent) && !clients.served(lastEvent));
-        return gaveUp;
+        return early.givesUp(lastEvent, () -> clients.served(lastEvent));
     }
 
     private boolean heldAsPromisesNeed() {
@@ -307,19 +314,19 @@ final class Run {
         var healed = time.nanos();
         if (experiment.hold().kind() != Hold.Kind.ONE_SHOT) {
             lastEvent = healed;
-            gaveUp = false;
+
             injection.demandGone();
         }
         if (guard.until(
                         experiment.timeoutAfterHealing(notes.servedAgain()),
                         () -> steadiness.steadySince(healed) || givesUp())
-                && !gaveUp) {
+                && !givesUp()) {
             notes.record(new Entry.Redundant(time.nanos()));
         } else {
             inquiry.ask();
         }
         var left = experiment.timeoutAfterHealing(notes.servedAgain()).minus(time.since(healed));
-        if (!notes.servedAgain() && guard.until(left, () -> clients.served(healed) || givesUp()) && !gaveUp) {
+        if (!notes.servedAgain() && guard.until(left, () -> clients.served(healed) || givesUp()) && !givesUp()) {
             notes.record(new Entry.Served(time.nanos()));
         }
     }

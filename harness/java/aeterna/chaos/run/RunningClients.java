@@ -56,11 +56,11 @@ final class RunningClients {
     }
 
     /**
-     * Whether a moment has come for every client. New requests only postpone it, so the history is evaluated again only when the last
-     * result no longer rules it out. That saves CPU time during an outage.
+     * Whether every client's moment is at or before {@code by}. New requests only postpone it, so the history is evaluated again only
+     * when the last result no longer rules it out. That saves CPU time during an outage.
      */
-    private boolean reached(ToLongFunction<ServedTime> moment) {
-        Predicate<ServedTime> come = served -> moment.applyAsLong(served) <= time.nanos();
+    private boolean reached(long by, ToLongFunction<ServedTime> moment) {
+        Predicate<ServedTime> come = served -> moment.applyAsLong(served) <= by;
         return latest.stream().allMatch(come) && evaluate().stream().allMatch(come);
     }
 
@@ -89,14 +89,16 @@ final class RunningClients {
         return timeout.compareTo(needed) > 0 ? timeout : needed;
     }
 
-    /** Whether the promised time has passed since an event, and all clients have been within budget for their quiet period. */
-    boolean recovered(long event) {
-        return time.since(event).compareTo(observation()) >= 0 && reached(served -> served.quietAt(event));
+    /** Whether by a moment the promised time had passed since an event, and all clients had been served for their quiet period. */
+    boolean recovered(long event, long by) {
+        return by - event >= observation().toNanos() && reached(by, served -> served.quietAt(event));
     }
 
     /** Whether all of them are served, and have been since that moment for long enough to say so. */
     boolean served(long since) {
-        return reached(served -> served.since(since) + served.client().settled().toNanos());
+        return reached(
+                time.nanos(),
+                served -> served.since(since) + served.client().settled().toNanos());
     }
 
     /** Whether all of them get some answers, so that their writes can probably be read back. */

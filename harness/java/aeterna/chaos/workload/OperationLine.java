@@ -77,7 +77,7 @@ record OperationLine(
                 json.get("key").asString(),
                 Duration.ofNanos((long) (seconds * 1e9)),
                 outcome,
-                outcome != Op.Outcome.OK && text.isEmpty() ? "the client gave no error message" : text,
+                outcome != Op.Outcome.OK && text.isEmpty() ? "no error message" : text,
                 copies.isInt() ? OptionalInt.of(copies.asInt()) : OptionalInt.empty(),
                 value.isNumber() ? OptionalLong.of(value.asLong()) : OptionalLong.empty(),
                 swapped.isBoolean() ? Optional.of(swapped.asBoolean()) : Optional.empty());

@@ -118,6 +118,21 @@ class ServedTimeTest {
         assertThat(judge(histories).verdict()).isEqualTo(verdict);
     }
 
+    @Test
+    void aLateOutageIsNotAttributedToTheLatestStep() {
+        var histories = baseline()
+                .pod(0, "shop/cache-1", "a", 0, "cache", true, false)
+                .pod(0, "shop/db-1", "b", 0, "db", true, false)
+                .add(step(10, 1, "shop/db-1"))
+                .add(step(22, 2, "shop/cache-1"))
+                .add(new StepEvent.StepRemoving(ofSeconds(35).toNanos(), 1))
+                .ok(100, 300)
+                .fail(300, 450)
+                .ok(450, 900);
+
+        assertThat(judge(histories).reason()).isEqualTo(Reason.ENDED_BY_HEALING);
+    }
+
     private static StepEvent step(int second, int number, String pod) {
         var planned = new Injected(BlastRadius.of(List.of(pod), List.of(), List.of()), List.of());
         return new StepEvent.StepBegan(ofSeconds(second).toNanos(), number, "a fault", planned, number == 1);

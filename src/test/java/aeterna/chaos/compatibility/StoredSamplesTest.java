@@ -72,7 +72,7 @@ class StoredSamplesTest {
                 .hasSize(7);
         assertThat(Expectations.read(SAMPLES.resolve("expected.yaml"))
                         .of("DiskFullScenario.any", "recommended", "k3s-offline")
-                        .ceiling("recoveryAfterHealing"))
+                        .ceiling(Promises.servedAfterHealingWithin(Duration.ofSeconds(30))))
                 .contains(Duration.ofMinutes(2));
     }
 }
