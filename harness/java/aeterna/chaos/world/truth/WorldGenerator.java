@@ -169,6 +169,7 @@ public final class WorldGenerator {
                 disrupt(fromInjection(start, start + between(1, 1.2 * limit)));
                 traits.add(new StrayError(between(0, 1)));
             }
+            case 14 -> outageAroundEvents();
             case 15 ->
                 disrupt(new ActivePeriod(0, Anchor.INJECTION_TO_REMOVAL, 0, oneOf(0.0, between(0, 1.5 * limit))));
             case 16 -> partialOutage(new ActivePeriod(0, Anchor.INJECTION_TO_REMOVAL, 0, 0));
@@ -182,6 +183,18 @@ public final class WorldGenerator {
                 traits.add(new Disruption(Symptom.REFUSED, fromInjection(start, start + 0.2)));
             }
             default -> failovers();
+        }
+    }
+
+    /** It is short between any two events, so its verdict depends on the event that the clock counts from. */
+    private void outageAroundEvents() {
+        if (traits.contains(new RecoveryLimit(limit, true))) {
+            var start = fault.length() + between(limit / 2, limit - 2);
+            disrupt(fromInjection(start, start + between(2, limit)));
+        } else if (fault.steps().size() > 1) {
+            partialOutage(fromInjection(0, fault.length() + limit / 2));
+        } else {
+            failovers();
         }
     }
 
