@@ -141,7 +141,10 @@ public record Attribution(Outage outage, List<Share> shares) {
             return Words.of(dominant.took()) + " of it after the last observed step ("
                     + shares.get(shares.size() - 2).end() + ")";
         }
-        return Words.of(dominant.took()) + " of it to " + dominant.name()
+        // Several stages share a part if nothing marked the border between them, so not all of them need have taken
+        // place.
+        return Words.of(dominant.took())
+                + (dominant.stages().size() == 1 ? " of it to " + dominant.name() : " of it until " + dominant.end())
                 + (dominant.timers().isEmpty() ? "" : " (" + dominant.timers() + ")");
     }
 }

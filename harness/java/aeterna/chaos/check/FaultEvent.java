@@ -7,6 +7,7 @@ import aeterna.chaos.model.StepEvent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * An injection or a removal. Each has its own recovery time.
@@ -42,34 +43,41 @@ record FaultEvent(long at, boolean removal, int step) {
 
     /**
      * Whether this is a removal that may have ended a disruption. That is ruled out only if the disruption began with another step,
-     * and the two steps hit different workloads of one namespace. An operator or DNS in another namespace may be needed to recover.
+     * and this step hit another workload of the same namespace. An operator or DNS in another namespace may be needed to recover.
      */
     boolean mayHaveEnded(ServedTime.Unserved disruption, History history) {
         var own = history.all(StepEvent.StepBegan.class)
                 .filter(began -> began.step() == step)
                 .findFirst();
-        var cause = history.all(StepEvent.StepBegan.class)
-                .filter(began -> began.at() <= disruption.began())
-                .reduce((earlier, later) -> later);
-        if (own.isEmpty() || cause.isEmpty() || precedes(disruption.outage().to(), AT_ONCE.toNanos())) {
+        var others = history.all(StepEvent.StepBegan.class)
+                .filter(began -> began.step() != step && began.at() <= disruption.began())
+                .toList();
+        if (!removal
+                || own.isEmpty()
+                || others.isEmpty()
+                || precedes(disruption.outage().to(), AT_ONCE.toNanos())) {
             return removal;
         }
-        var window = history.began().judging().window().toNanos();
+        var latest = others.get(others.size() - 1).at();
+        var harmlessAlone =
+                latest - own.get().at() >= history.began().judging().window().toNanos();
         var beganWithOther = disruption.began() < own.get().at()
-                || (cause.get().at() - own.get().at() >= window
-                        && disruption.began() - cause.get().at() < AT_ONCE.toNanos());
+                || (harmlessAlone && disruption.began() - latest < AT_ONCE.toNanos());
         var removed = pods(own.get(), history);
-        var failed = pods(cause.get(), history);
-        return removal
-                && (!beganWithOther
-                        || removed.isEmpty()
-                        || failed.isEmpty()
-                        || removed.stream().anyMatch(one -> failed.stream().anyMatch(other -> related(one, other))));
+        return !beganWithOther || others.stream().anyMatch(other -> related(removed, pods(other, history)));
     }
 
-    private static boolean related(Entry.PodSeen one, Entry.PodSeen other) {
-        var namespace = one.pod().substring(0, one.pod().indexOf('/') + 1);
-        return one.owner().equals(other.owner()) || !other.pod().startsWith(namespace);
+    private static boolean related(List<Entry.PodSeen> some, List<Entry.PodSeen> others) {
+        var namespaces = Stream.concat(some.stream(), others.stream())
+                .map(pod -> pod.pod().split("/", 2)[0])
+                .distinct()
+                .count();
+        return some.isEmpty()
+                || others.isEmpty()
+                || namespaces > 1
+                || some.stream()
+                        .anyMatch(one ->
+                                others.stream().anyMatch(other -> one.owner().equals(other.owner())));
     }
 
     /** The pods that a step hit; empty if it hit more than pods that were observed. */

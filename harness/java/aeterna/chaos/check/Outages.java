@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -132,7 +133,11 @@ public final class Outages {
     static List<Outages> each(History history) {
         var injectedAt = history.injectedAt().orElse(Long.MAX_VALUE);
         Map<Client, List<Op>> ops = new LinkedHashMap<>();
-        history.users().forEach(client -> ops.put(client, history.ops(client)));
+        // One pass for all clients, because the runner calls this while it measures.
+        var byName = history.all(Op.class)
+                .collect(Collectors.groupingBy(Op::client, Collectors.toCollection(ArrayList::new)));
+        byName.values().forEach(each -> each.sort(Comparator.comparingLong(Op::scheduled)));
+        history.users().forEach(client -> ops.put(client, byName.getOrDefault(client.name(), new ArrayList<>())));
         Map<String, Stalls> stalls = new HashMap<>();
         return ops.keySet().stream()
                 .map(client -> new Outages(
@@ -228,9 +233,7 @@ public final class Outages {
         while (from > 0 && evidence[from - 1] != RequestLight.LIGHT) {
             from--;
         }
-        var end = nextLight(last);
-        return measure(
-                from > 0 ? ops.get(from - 1) : null, ops.subList(from, end), end < ops.size() ? ops.get(end) : null);
+        return measure(from, nextLight(last));
     }
 
     private int nextLight(int from) {
@@ -241,9 +244,14 @@ public final class Outages {
         return next;
     }
 
-    private Outage measure(Op before, List<Op> region, Op after) {
-        var dark =
-                region.stream().filter(op -> evidence(op) == RequestLight.DARK).toList();
+    private Outage measure(int first, int end) {
+        var before = first > 0 ? ops.get(first - 1) : null;
+        var after = end < ops.size() ? ops.get(end) : null;
+        var region = ops.subList(first, end);
+        var dark = IntStream.range(first, end)
+                .filter(i -> evidence[i] == RequestLight.DARK)
+                .mapToObj(ops::get)
+                .toList();
         var beganEarliest = before == null ? region.get(0).scheduled() : before.sent();
         var from = before == null ? region.get(0).scheduled() : before.ended();
         if (after == null) {
@@ -256,7 +264,7 @@ public final class Outages {
                 : Math.max(beganLatest, Math.min(endedLatest, stillDark(dark.get(dark.size() - 1), after)));
         var longest = endedLatest - beganEarliest;
         var shortest = endedEarliest - beganLatest;
-        var stalled = region.stream().anyMatch(op -> evidence(op) == RequestLight.BLIND)
+        var stalled = IntStream.range(first, end).anyMatch(i -> evidence[i] == RequestLight.BLIND)
                 || stalls.within(beganEarliest, beganLatest) > 0
                 || stalls.within(endedEarliest, endedLatest) > 0;
         return new Outage(

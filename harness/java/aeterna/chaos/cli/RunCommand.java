@@ -167,7 +167,7 @@ final class RunCommand implements Callable<Integer> {
             defaultValue = "${sys:chaos.healAfter:-}",
             description = "Remove the fault after TIME if clients have not recovered, then wait TIME again, or the"
                     + " promised recovery time if longer."
-                    + " Minimum 60s, default 5m. Shortens runs with known failures.")
+                    + " Minimum 60s. Default: three times the promise or the expectation's ceiling, at most 5m.")
     private String healAfter;
 
     @Option(

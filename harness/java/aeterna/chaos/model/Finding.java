@@ -95,6 +95,12 @@ public record Finding(
         return PromiseLabels.of(promise);
     }
 
+    /** The reason as a statement of its own: after the promise's label, unless it states the limit itself. */
+    @API(status = INTERNAL)
+    public String statement() {
+        return because.contains("(limit ") ? because : label() + ": " + because;
+    }
+
     /** A copy with another verdict, and with {@code more} appended to its reason. */
     public Finding but(Verdict another, String more) {
         var why = another == verdict ? reason : Reason.usualFor(another);

@@ -53,9 +53,7 @@ final class VerdictLine {
 
     private static String broken(History history, Finding finding) {
         var because = finding.because();
-        var said = because.contains("promised") || because.contains("(limit ")
-                ? because
-                : finding.label() + ": " + because;
+        var said = because.contains("promised") ? because : finding.statement();
         var stages = finding.outages().stream()
                 .sorted(Comparator.comparing(Outage::measured).reversed())
                 .flatMap(outage -> Attribution.of(history, outage).stream())

@@ -89,7 +89,7 @@ class PlantedDefectsIT {
                 .promise(servedAgainWithin(ofSeconds(30)), noAcknowledgedWriteLost())
                 .timeout(ofMinutes(3)));
         assertThat(result.verdict()).as(result.because()).isEqualTo(Verdict.BROKEN);
-        assertThat(result.because()).contains("promised 30 s");
+        assertThat(result.because()).contains("(limit 30 s)");
     }
 
     private static Ledger ledger(Result result) {

@@ -84,7 +84,7 @@ class WaitDiagnosisTest {
         assertThat(asked(result)).hasSize(1);
         assertThat(result.because())
                 .contains("still not fully redundant after ", "; 91 sessions wait for SyncRep")
-                .contains(": 1 of 2 stream");
+                .startsWith("1 of 2 stream");
     }
 
     @Test
