@@ -15,7 +15,6 @@ import java.util.Comparator;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
@@ -104,7 +103,7 @@ record LossWindowWithin(Duration window, String store) implements Promise {
     }
 
     /** A new window needs an event of its own, so a store that keeps dropping single writes has one long window. */
-    private long widestOfStore(History history, SortedSet<Long> moments) {
+    private long widestOfStore(History history, NavigableSet<Long> moments) {
         var fault = history.injectedAt().orElse(Long.MIN_VALUE);
         var events = laterEvents(history);
         long start = moments.first();

@@ -97,7 +97,10 @@ public final class Promises {
         return new NoAcknowledgedWriteLost();
     }
 
-    /** Bounded data loss (RPO), for asynchronous replication: the writes that one failover loses lie within the window. It covers all clients. */
+    /**
+     * Bounded data loss (RPO), for asynchronous replication: the writes that one failover loses lie within the window. It
+     * covers all clients.
+     */
     public static Promise lossWindowWithin(Duration window) {
         return new LossWindowWithin(window, "");
     }
@@ -108,7 +111,7 @@ public final class Promises {
     }
 
     /** As {@link #noAcknowledgedWriteLost()}, without the endpoints or clients that have a loss window. */
-    public static Promise noAcknowledgedWriteLostExcept(Set<String> endpoints) {
+    public static Promise noAcknowledgedWriteLostExcept(List<String> endpoints) {
         return new NoAcknowledgedWriteLost(Set.copyOf(endpoints));
     }
 

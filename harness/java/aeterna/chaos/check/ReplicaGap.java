@@ -5,17 +5,15 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.Ledger;
 import aeterna.chaos.model.LedgerEvent.ReplicaRead;
 import aeterna.chaos.model.LedgerEvent.ReplicaState;
-import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -28,13 +26,13 @@ import java.util.stream.Collectors;
  * @param pod empty if the replica was reached by sampling
  * @param settled false if the writes may still have been arriving when the read-back ended
  */
-record ReplicaGap(String store, String pod, boolean settled, SortedSet<String> missing) {
+record ReplicaGap(String store, String pod, boolean settled, NavigableSet<String> missing) {
     /** The gaps in the writes of the clients whose names match, the largest first. */
     static List<ReplicaGap> of(History history, Predicate<String> clients) {
         var gaps = new ArrayList<ReplicaGap>();
         Ledger.replicaReads(history, clients).stream()
                 .collect(Collectors.groupingBy(read -> store(read.client()), TreeMap::new, Collectors.toList()))
-                .forEach((store, reads) -> gaps.addAll(ofStore(history, store, reads)));
+                .forEach((store, reads) -> gaps.addAll(ofStore(store, reads)));
         gaps.sort(Comparator.comparingInt(gap -> -gap.missing().size()));
         return gaps;
     }
@@ -47,8 +45,8 @@ record ReplicaGap(String store, String pod, boolean settled, SortedSet<String> m
         return place < 0 ? endpoint : endpoint.substring(0, place);
     }
 
-    private static List<ReplicaGap> ofStore(History history, String store, List<ReplicaRead> reads) {
-        var byPod = new TreeMap<String, SortedSet<String>>();
+    private static List<ReplicaGap> ofStore(String store, List<ReplicaRead> reads) {
+        var byPod = new TreeMap<String, NavigableSet<String>>();
         reads.forEach(read ->
                 byPod.computeIfAbsent(read.pod(), pod -> new TreeSet<>()).addAll(read.missing()));
         var named = byPod.tailMap("", false).values();
@@ -57,9 +55,6 @@ record ReplicaGap(String store, String pod, boolean settled, SortedSet<String> m
             var expired = new HashSet<>(named.iterator().next());
             named.forEach(expired::retainAll);
             named.forEach(missing -> missing.removeAll(expired));
-            if (sharded(history, named)) {
-                return List.of();
-            }
         }
         return byPod.entrySet().stream()
                 .filter(pod -> !pod.getValue().isEmpty())
@@ -72,18 +67,6 @@ record ReplicaGap(String store, String pod, boolean settled, SortedSet<String> m
                                         && !read.missing().isEmpty()),
                         pod.getValue()))
                 .toList();
-    }
-
-    /** If no pod has all writes from before the fault, the store was never meant to have each key on each pod. */
-    private static boolean sharded(History history, Collection<SortedSet<String>> missingByPod) {
-        var fault = history.injectedAt().orElse(Long.MAX_VALUE);
-        var before = Ledger.writes(history)
-                .filter(write -> write.acknowledged() && write.ended() < fault)
-                .map(Op::key)
-                .toList();
-        // The fault may have interrupted the replication of the newer ones.
-        var older = before.subList(0, (before.size() + 1) / 2);
-        return missingByPod.stream().allMatch(missing -> older.stream().anyMatch(missing::contains));
     }
 
     /** The finding if these writes had to be there. */

@@ -211,8 +211,8 @@ public class CacheEndpoint implements OwnEndpoint {
     }
 
     @Override
-    public String describe(Operation operation) {
-        return operation == Operation.WRITE ? "SET" : "GET";
+    public String describe(ClientOperation operation) {
+        return operation == ClientOperation.WRITE ? "SET" : "GET";
     }
 
     @Override

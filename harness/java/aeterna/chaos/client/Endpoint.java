@@ -44,7 +44,7 @@ public interface Endpoint extends Entrance {
 
     /** The name of a request in reports, such as {@code GET /keys/{key}}, without secrets; empty to use the client's name. */
     @API(status = INTERNAL)
-    default String describe(Operation operation) {
+    default String describe(ClientOperation operation) {
         return "";
     }
 

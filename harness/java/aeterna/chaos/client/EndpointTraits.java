@@ -24,7 +24,10 @@ public record EndpointTraits(int maxInFlight, boolean reusesConnections, String 
         return equals(DATABASE) ? new EndpointTraits(DATABASE_IN_PROBE, reusesConnections, caveat) : this;
     }
 
-    /** The limits for the writes or the reads of a client that does both. Together, all its streams take at most 84 database connections. */
+    /**
+     * The limits for the writes or the reads of a client that does both. Together, all its streams take at most 84 database
+     * connections.
+     */
     public EndpointTraits shareOf(Op.Kind kind) {
         if (maxInFlight > DATABASE.maxInFlight) {
             return this;

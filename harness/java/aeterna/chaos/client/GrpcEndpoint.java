@@ -150,7 +150,7 @@ final class GrpcEndpoint implements OwnEndpoint {
     }
 
     @Override
-    public String describe(Operation operation) {
+    public String describe(ClientOperation operation) {
         return "gRPC health check";
     }
 

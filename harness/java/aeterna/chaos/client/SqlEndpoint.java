@@ -173,8 +173,8 @@ public class SqlEndpoint implements OwnEndpoint {
 
     @Override
     @API(status = INTERNAL)
-    public String describe(Operation operation) {
-        return operation == Operation.WRITE ? "INSERT" : "SELECT";
+    public String describe(ClientOperation operation) {
+        return operation == ClientOperation.WRITE ? "INSERT" : "SELECT";
     }
 
     @Override

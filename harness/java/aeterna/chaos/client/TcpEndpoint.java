@@ -99,7 +99,7 @@ public final class TcpEndpoint implements OwnEndpoint {
     }
 
     @Override
-    public String describe(Operation operation) {
+    public String describe(ClientOperation operation) {
         return "TCP request";
     }
 

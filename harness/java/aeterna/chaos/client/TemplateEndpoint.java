@@ -151,11 +151,12 @@ public final class TemplateEndpoint implements OwnEndpoint {
     }
 
     @Override
-    public String describe(Operation operation) {
+    public String describe(ClientOperation operation) {
         var request = dialogue.write()
-                .filter(write -> operation != Operation.READ)
-                .map(write ->
-                        operation == Operation.WRITE ? write.method() + " " + write.path() : "GET " + write.readBack())
+                .filter(write -> operation != ClientOperation.READ)
+                .map(write -> operation == ClientOperation.WRITE
+                        ? write.method() + " " + write.path()
+                        : "GET " + write.readBack())
                 .orElse("GET " + dialogue.path());
         // A query may contain a token.
         return transport.redaction().of(request.replaceFirst("[?#].*", "").replace(ID, "{key}"));

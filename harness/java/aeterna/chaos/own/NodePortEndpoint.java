@@ -1,10 +1,10 @@
 package aeterna.chaos.own;
 
+import aeterna.chaos.client.ClientOperation;
 import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.EndpointSpec;
 import aeterna.chaos.client.EndpointTraits;
 import aeterna.chaos.client.KeyLookup;
-import aeterna.chaos.client.Operation;
 import aeterna.chaos.client.OwnEndpoint;
 import aeterna.chaos.client.RegisterStore;
 import aeterna.chaos.client.Replicas;
@@ -142,7 +142,7 @@ final class NodePortEndpoint implements OwnEndpoint {
     }
 
     @Override
-    public String describe(Operation operation) {
+    public String describe(ClientOperation operation) {
         return opened().describe(operation);
     }
 

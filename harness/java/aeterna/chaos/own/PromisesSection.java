@@ -176,7 +176,7 @@ final class PromisesSection {
             windows.add(Promises.lossWindowWithin(StackFile.duration(window), client));
         });
         if (!named.keySet().containsAll(writers)) {
-            windows.add(Promises.noAcknowledgedWriteLostExcept(named.keySet()));
+            windows.add(Promises.noAcknowledgedWriteLostExcept(List.copyOf(named.keySet())));
         }
         return windows;
     }

@@ -1,10 +1,10 @@
 package aeterna.chaos.probe;
 
+import aeterna.chaos.client.ClientOperation;
 import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.EndpointTraits;
 import aeterna.chaos.client.KeyLookup;
-import aeterna.chaos.client.Operation;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.Op;
 import java.util.Map;
@@ -34,7 +34,7 @@ record PlacedEndpoint(Endpoint endpoint, String place) implements Endpoint {
     }
 
     @Override
-    public String describe(Operation operation) {
+    public String describe(ClientOperation operation) {
         return endpoint.describe(operation);
     }
 

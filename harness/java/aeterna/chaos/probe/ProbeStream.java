@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The clients in one probe during a run. What they write down is asked for again and again, each time from where the last answer ended,
@@ -183,11 +184,17 @@ final class ProbeStream implements Workload.Running {
             var latest = new LinkedHashMap<List<String>, Entry.ReadBack>();
             for (var entry : ledger) {
                 if (entry instanceof Entry.ReadBack read) {
-                    latest.put(List.of(read.client(), read.instance()), read);
+                    latest.merge(List.of(read.client(), read.instance()), read, ProbeStream::union);
                 }
             }
             return List.copyOf(latest.values());
         }
+    }
+
+    private static Entry.ReadBack union(Entry.ReadBack earlier, Entry.ReadBack later) {
+        var copies = new TreeMap<>(earlier.copies());
+        copies.putAll(later.copies());
+        return new Entry.ReadBack(later.at(), later.client(), later.instance(), later.authoritative(), copies);
     }
 
     /** True when the probe had something new. */

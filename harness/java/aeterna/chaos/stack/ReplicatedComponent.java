@@ -3,11 +3,11 @@ package aeterna.chaos.stack;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
+import aeterna.chaos.client.ClientOperation;
 import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.EndpointTraits;
 import aeterna.chaos.client.KeyLookup;
-import aeterna.chaos.client.Operation;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.Floor;
@@ -85,7 +85,7 @@ public abstract class ReplicatedComponent implements Component, HasPlacement, En
 
     @Override
     @API(status = INTERNAL)
-    public String describe(Operation operation) {
+    public String describe(ClientOperation operation) {
         return endpoint.describe(operation);
     }
 

@@ -97,6 +97,9 @@ final class ClientLedger implements AutoCloseable {
     }
 
     private static Found union(Found earlier, Found later) {
+        if (earlier.copies().entrySet().containsAll(later.copies().entrySet())) {
+            return earlier;
+        }
         var copies = new HashMap<>(earlier.copies());
         later.copies().forEach((key, count) -> copies.merge(key, count, Math::max));
         return new Found(later.instance(), later.authoritative(), copies);

@@ -3,11 +3,11 @@ package aeterna.chaos.workload;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
+import aeterna.chaos.client.ClientOperation;
 import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.EndpointTraits;
 import aeterna.chaos.client.KeyLookup;
-import aeterna.chaos.client.Operation;
 import aeterna.chaos.client.Replicas;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.Client;
@@ -110,8 +110,8 @@ public final class Clients implements Workload {
                 var keys = new WrittenKeys();
                 var traits = endpoint.traits();
                 return Workload.together(
-                                streams(Operation.WRITE, traits.shareOf(Kind.WRITE), keys::writing),
-                                streams(Operation.READ_KEY, traits.shareOf(Kind.READ), keys::reading))
+                                streams(ClientOperation.WRITE, traits.shareOf(Kind.WRITE), keys::writing),
+                                streams(ClientOperation.READ_KEY, traits.shareOf(Kind.READ), keys::reading))
                         .start(time, recorder);
             }
 
@@ -156,11 +156,11 @@ public final class Clients implements Workload {
         return streams(operation(), endpoint.traits(), UnaryOperator.identity()).start(time, recorder);
     }
 
-    private Operation operation() {
-        return kind == Kind.WRITE ? Operation.WRITE : Operation.READ;
+    private ClientOperation operation() {
+        return kind == Kind.WRITE ? ClientOperation.WRITE : ClientOperation.READ;
     }
 
-    private Workload streams(Operation operation, EndpointTraits traits, UnaryOperator<Connector> keys) {
+    private Workload streams(ClientOperation operation, EndpointTraits traits, UnaryOperator<Connector> keys) {
         return Workload.together(Arrays.stream(Connection.values())
                 .filter(connection -> connection == Connection.NEW || traits.reusesConnections())
                 .map(connection -> one(operation, connection, "", traits, keys))
@@ -175,7 +175,7 @@ public final class Clients implements Workload {
     }
 
     private Workload one(
-            Operation operation,
+            ClientOperation operation,
             Connection connection,
             String suffix,
             EndpointTraits traits,
@@ -197,7 +197,7 @@ public final class Clients implements Workload {
         return new OpenLoop(
                 client,
                 () -> keys.apply(connector(operation, endpoint, connection)),
-                operation != Operation.WRITE ? Reader.none() : reader.orElseGet(() -> throughEndpoint(every)));
+                operation != ClientOperation.WRITE ? Reader.none() : reader.orElseGet(() -> throughEndpoint(every)));
     }
 
     /** How many requests may be in flight: all that start within one deadline, and some more. */
@@ -253,7 +253,7 @@ public final class Clients implements Workload {
         return deadline.compareTo(DEFAULT_DEADLINE) > 0 && needed.compareTo(usual) > 0 ? needed : usual;
     }
 
-    private static Connector connector(Operation operation, Endpoint endpoint, Connection connection) {
+    private static Connector connector(ClientOperation operation, Endpoint endpoint, Connection connection) {
         ClientSession clientSession;
         try {
             clientSession = endpoint.open(connection);

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -129,9 +130,15 @@ public final class LedgerReader implements AutoCloseable {
 
         private void recordIfNew(Entry.ReadBack read) {
             var before = recorded.put(List.of(read.client(), read.instance()), read.copies());
-            if (!read.copies().equals(before)) {
-                record(read);
+            if (read.copies().equals(before)) {
+                return;
             }
+            var added = new TreeMap<>(read.copies());
+            // The ledger adds authoritative reads up, so a lagging store need not repeat all its keys with each retry.
+            if (before != null && read.authoritative()) {
+                before.forEach(added::remove);
+            }
+            record(new Entry.ReadBack(read.at(), read.client(), read.instance(), read.authoritative(), added));
         }
     }
 

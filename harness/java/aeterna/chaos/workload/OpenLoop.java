@@ -75,6 +75,8 @@ public final class OpenLoop implements Workload {
         private final Deque<SentRequest> unanswered = new ArrayDeque<>();
 
         private boolean watching;
+        private List<Reader.Found> lastFound = List.of();
+        private List<Entry.ReadBack> lastEntries = List.of();
 
         Stream(Timekeeper time, Recorder recorder, Connector connection) {
             this.time = time;
@@ -157,10 +159,19 @@ public final class OpenLoop implements Workload {
 
         @Override
         public List<Entry.ReadBack> readBack() throws Exception {
-            return ledger.read().stream()
-                    .map(found -> Entry.ReadBack.of(
-                            time.nanos(), client.name(), found.instance(), found.authoritative(), found.copies()))
-                    .toList();
+            return entries(ledger.read());
+        }
+
+        /** Most retries find nothing new, and an entry sorts all its keys. */
+        private synchronized List<Entry.ReadBack> entries(List<Reader.Found> places) {
+            if (!places.equals(lastFound)) {
+                lastFound = places;
+                lastEntries = places.stream()
+                        .map(found -> Entry.ReadBack.of(
+                                time.nanos(), client.name(), found.instance(), found.authoritative(), found.copies()))
+                        .toList();
+            }
+            return lastEntries;
         }
 
         @Override

@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Looks for some of the stored keys over one new connection after another, to reach every replica by chance. Not thread-safe. */
@@ -30,9 +30,9 @@ final class ReplicaSample {
     private final Map<String, Long> stored;
     private final Map<String, Long> sampled = new HashMap<>();
     /** How many more connections in a row must find each key. */
-    private final SortedMap<String, Integer> needed = new TreeMap<>();
+    private final NavigableMap<String, Integer> needed = new TreeMap<>();
     /** The number of the last connection that did not find each key. */
-    private final SortedMap<String, Integer> lastMiss = new TreeMap<>();
+    private final NavigableMap<String, Integer> lastMiss = new TreeMap<>();
     /** A key that is never found after a miss has expired on all replicas. */
     private final Set<String> foundAfterMiss = new HashSet<>();
 

@@ -5,8 +5,8 @@ import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeSet;
 
 /** Looks for all stored keys on one pod, and again for the missing ones while they keep arriving. Not thread-safe. */
@@ -16,8 +16,8 @@ final class ReplicaScan {
 
     private final Map<String, Long> stored;
     private final Clock clock;
-    private final SortedSet<String> unasked;
-    private final SortedSet<String> missing = new TreeSet<>();
+    private final NavigableSet<String> unasked;
+    private final NavigableSet<String> missing = new TreeSet<>();
     private final Arrivals arrivals = new Arrivals();
     private long passBegan;
     private boolean settled;

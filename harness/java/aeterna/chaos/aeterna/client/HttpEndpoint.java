@@ -1,9 +1,9 @@
 package aeterna.chaos.aeterna.client;
 
+import aeterna.chaos.client.ClientOperation;
 import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.HttpOnce;
-import aeterna.chaos.client.Operation;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.Op;
 import java.io.IOException;
@@ -72,8 +72,8 @@ public class HttpEndpoint implements Endpoint {
     }
 
     @Override
-    public String describe(Operation operation) {
-        return operation == Operation.WRITE ? "POST /api/v1/admin/tenants" : "GET /api/v1/admin/tenants/{key}";
+    public String describe(ClientOperation operation) {
+        return operation == ClientOperation.WRITE ? "POST /api/v1/admin/tenants" : "GET /api/v1/admin/tenants/{key}";
     }
 
     @Override

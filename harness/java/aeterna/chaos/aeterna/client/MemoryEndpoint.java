@@ -1,9 +1,9 @@
 package aeterna.chaos.aeterna.client;
 
+import aeterna.chaos.client.ClientOperation;
 import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.HttpOnce;
-import aeterna.chaos.client.Operation;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.Op;
 import java.io.IOException;
@@ -86,8 +86,8 @@ public class MemoryEndpoint implements Endpoint {
 
     /** Searches; an empty result is an answer too. */
     @Override
-    public String describe(Operation operation) {
-        return operation == Operation.WRITE ? "adding a memory" : "memory search";
+    public String describe(ClientOperation operation) {
+        return operation == ClientOperation.WRITE ? "adding a memory" : "memory search";
     }
 
     @Override

@@ -1,9 +1,9 @@
 package aeterna.chaos.aeterna.client;
 
+import aeterna.chaos.client.ClientOperation;
 import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.HttpOnce;
-import aeterna.chaos.client.Operation;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.Op;
 import java.io.IOException;
@@ -108,8 +108,8 @@ public class QdrantEndpoint implements Endpoint {
 
     /** Searches; an empty result is an answer too. */
     @Override
-    public String describe(Operation operation) {
-        return operation == Operation.WRITE ? "Qdrant upsert" : "Qdrant search";
+    public String describe(ClientOperation operation) {
+        return operation == ClientOperation.WRITE ? "Qdrant upsert" : "Qdrant search";
     }
 
     @Override

@@ -61,7 +61,7 @@ class HttpLookupTest {
             var endpoint =
                     shop.endpoint(new TemplateEndpoint.Write("PUT", "/keys/${id}?token=secret", "", "/keys?id=${id}"));
 
-            assertThat(Stream.of(Operation.values()).map(endpoint::describe))
+            assertThat(Stream.of(ClientOperation.values()).map(endpoint::describe))
                     .containsExactly("GET /", "GET /keys", "PUT /keys/{key}");
         }
     }

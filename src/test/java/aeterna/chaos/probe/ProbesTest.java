@@ -110,8 +110,8 @@ class ProbesTest {
     void theSamplesOfReplicasReachTheHistory() throws Exception {
         try (var running = start(rig.opened())) {
             finish(running, Duration.ofMillis(300));
-            while (running.mayFindMore()) {
-                running.readBack();
+            try (var reader = LedgerReader.start(running, rig.time, rig.entries::add, Duration.ofMinutes(5))) {
+                rig.time.until(Duration.ofMinutes(1), Duration.ofSeconds(1), reader::done);
             }
 
             assertThat(rig.entries)

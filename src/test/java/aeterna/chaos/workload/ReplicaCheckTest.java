@@ -197,10 +197,10 @@ class ReplicaCheckTest {
     }
 
     @Test
-    void shardsAreHeld() throws InterruptedException {
-        pods.replaceAll((pod, has) -> key -> !pod.equals("db-" + Math.floorMod(key.hashCode(), 3)));
+    void podsThatDoNotReplicateAreBroken() throws InterruptedException {
+        pods.replaceAll((pod, has) -> key -> pod.equals("db-" + Math.floorMod(key.hashCode(), 3)));
 
-        assertThat(run(true).verdict()).isEqualTo(Verdict.HELD);
+        assertThat(run(true).reason()).isEqualTo(Reason.REPLICA_INCOMPLETE);
     }
 
     @Test

@@ -3,7 +3,7 @@ package aeterna.chaos.client;
 import aeterna.chaos.model.Op;
 
 /** The requests of a {@link ClientSession}. */
-public enum Operation {
+public enum ClientOperation {
     /** Reads a value that always exists. */
     READ,
     /** Reads a key that was written. */
