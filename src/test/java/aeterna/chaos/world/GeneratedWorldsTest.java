@@ -1,0 +1,71 @@
+package aeterna.chaos.world;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import aeterna.chaos.world.truth.GroundTruth.WorldClass;
+import aeterna.chaos.world.truth.Trait;
+import aeterna.chaos.world.truth.World;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The first worlds of {@code ./chaos bench judge}, and the shrunk test cases that it printed. */
+class GeneratedWorldsTest {
+    /** About a minute of one CPU. */
+    private static final int WORLDS = 400;
+
+    @Test
+    void verdictsMatchTheGroundTruth() {
+        var score = WorldScore.of(1, WORLDS, progress -> {});
+        assertThat(score.met())
+                .withFailMessage(() -> String.join("\n", score.failures()) + score)
+                .isTrue();
+    }
+
+    @Test
+    void anUnrelatedRemovalDoesNotRestartTheClock() {
+        assertRightVerdict(withUnrelatedStep(0, 6, down(0, 6), down(12, 35)));
+    }
+
+    @Test
+    void anUnrelatedRemovalDoesNotConfirmARecovery() {
+        assertRightVerdict(withUnrelatedStep(10, 4, down(0, 5)));
+    }
+
+    @Test
+    void theLatestStepNeedNotBeTheCauseOfAnOutage() {
+        assertRightVerdict(withUnrelatedStep(25, 2, down(18, 43)));
+    }
+
+    @Test
+    void anUnrelatedRemovalDoesNotVoidAFailover() {
+        assertRightVerdict(withUnrelatedStep(0, 2, down(0, 10)));
+    }
+
+    private static World withUnrelatedStep(double duration, double unrelatedDuration, Trait... outages) {
+        return new World(
+                1L,
+                3,
+                new World.WorldClient(World.ClientType.BUILT_IN, false, 10, 2, 2, 0.003),
+                new World.FaultPlan(
+                        World.PlanType.SCHEDULE,
+                        List.of(
+                                new World.PlanStep(0, duration, false),
+                                new World.PlanStep(2, unrelatedDuration, true))),
+                Stream.concat(Stream.of(new Trait.RecoveryLimit(30, false)), Stream.of(outages))
+                        .toList());
+    }
+
+    private static Trait down(double from, double until) {
+        return new Trait.Disruption(
+                Trait.Symptom.REFUSED, new Trait.ActivePeriod(0, Trait.Anchor.INJECTION, from, until));
+    }
+
+    private static void assertRightVerdict(World world) {
+        var judged = JudgedWorld.of(world);
+        assertThat(judged.truth().worldClass()).isNotEqualTo(WorldClass.BORDERLINE);
+        assertThat(judged.wrong())
+                .as("%s: %s", judged.summary(), judged.reasons())
+                .isFalse();
+    }
+}
