@@ -51,7 +51,7 @@ record LossWindowWithin(Duration window, String store) implements Promise {
         var ledger = Ledger.of(history, clients);
         var acknowledged = ledger.acknowledged().size();
         var unproven = NoAcknowledgedWriteLost.unproven(this, ledger);
-        var lost = ledger.lost();
+        Set<String> lost = ledger.lost();
         var width = widest(history, lost::contains);
         var kept = width.compareTo(window) <= 0;
         var gaps = ReplicaGap.of(history, clients).stream()
