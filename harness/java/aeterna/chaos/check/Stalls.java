@@ -55,7 +55,7 @@ final class Stalls {
 
     /** How many nanoseconds of an interval were stalled. */
     long within(long from, long to) {
-        return Math.max(0, until(to) - until(from));
+        return intervals.isEmpty() ? 0 : Math.max(0, until(to) - until(from));
     }
 
     private long until(long moment) {
