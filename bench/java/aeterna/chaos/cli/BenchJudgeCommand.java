@@ -38,7 +38,8 @@ import picocli.CommandLine.Spec;
         description = "Check that planted defects, healthy controls and generated worlds get the correct verdict.",
         footer = {
             "",
-            "Without --live the stack and the clock are simulated: it takes several minutes and needs no Docker. Targets: no defect is HELD,"
+            "Without --live the stack and the clock are simulated: it takes several minutes and needs no Docker."
+                    + " Targets: no defect is HELD,"
                     + " 95%% of the defects have the right verdict and cause, no control is BROKEN,"
                     + " and ten times the history takes at most twelve times as long to judge."
                     + " No broken or unproven world is HELD. At most 0.5%% of the sound worlds are BROKEN, and at most 2%% VOID.",

@@ -137,6 +137,10 @@ final class WorldFault implements OneShotFault, HeldFault {
                 step.duration() > 0 ? List.of(new Undo.Thaw(new TreeSet<>(Set.of(nodes().get(first))))) : List.of();
         PreparedActs.SerialActs acts = (clock, again) -> {
             inject(first);
+            if (witnessFails == 0) {
+                // The run ends at once. On a real clock, its final checks would still be later than the fault.
+                clock.pause(seconds(0.001));
+            }
             for (var next = first + 1; next < end; next++) {
                 clock.pause(seconds(steps.get(next).at() - now()));
                 again.run();

@@ -101,7 +101,8 @@ public final class WorldScore {
         return table
                 + String.format(
                         Locale.ROOT,
-                        "Broken or unproven worlds: %d HELD (target 0). Sound worlds: %.2f %% BROKEN (at most %.1f %%), %.2f %% VOID (at most %.0f %%).",
+                        "Broken or unproven worlds: %d HELD (target 0)."
+                                + " Sound worlds: %.2f %% BROKEN (at most %.1f %%), %.2f %% VOID (at most %.0f %%).",
                         falselyHeld(),
                         100 * shareOfSound(Verdict.BROKEN),
                         100 * MOST_SOUND_BROKEN,
