@@ -6,8 +6,6 @@ import aeterna.chaos.model.Ledger;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.Reason;
-import aeterna.chaos.model.RunEvent;
-import aeterna.chaos.model.StepEvent;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
@@ -124,12 +122,10 @@ record LossWindowWithin(Duration window, String store) implements Promise {
 
     /** The injections after the first, and the removals: each can cause another failover. */
     private static NavigableSet<Long> laterEvents(History history) {
-        var events = new TreeSet<Long>();
-        history.all(RunEvent.ActedAgain.class).forEach(event -> events.add(event.at()));
-        history.all(StepEvent.StepBegan.class).skip(1).forEach(event -> events.add(event.at()));
-        history.all(StepEvent.StepRemoving.class).forEach(event -> events.add(event.at()));
-        history.removalBegan().ifPresent(events::add);
-        return events;
+        return FaultEvent.of(history).stream()
+                .skip(1)
+                .map(FaultEvent::at)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** The window is then only as wide as the experiment is old: a store that lost everything would look the same. */

@@ -123,7 +123,11 @@ class StackSchemaTest {
         var plain = read(MINIMAL);
         var client = table("clients");
         var observation = new StringBuilder("observation:\n");
-        table("observation").forEach((key, cells) -> observation.append("  " + key + ": " + cells.get(1) + "\n"));
+        table("observation").forEach((key, cells) -> {
+            if (!cells.get(1).equals("none")) {
+                observation.append("  " + key + ": " + cells.get(1) + "\n");
+            }
+        });
         var explicit = read((MINIMAL.replace(
                                 "secret: db",
                                 "secret: db, every: %s, deadline: %s, passwordKey: %s"
