@@ -96,10 +96,10 @@ public record Ledger(
         return new Ledger(acknowledged, unknown, lost, duplicated, stale, resurrected, unread);
     }
 
-    /** The writes of a run as safety checks see them: one that was acknowledged after its deadline is OK, and ends then. */
+    /** The writes of a run as safety checks see them: one that was answered after its deadline has that outcome, and ends then. */
     public static Stream<Op> writes(History history) {
-        var late = new HashMap<String, LedgerEvent.AcknowledgedLate>();
-        history.all(LedgerEvent.AcknowledgedLate.class).forEach(ack -> late.put(ack.key(), ack));
+        var late = new HashMap<String, LedgerEvent.AnsweredLate>();
+        history.all(LedgerEvent.AnsweredLate.class).forEach(ack -> late.put(ack.key(), ack));
         return history.all(Op.class).filter(op -> op.kind() == Op.Kind.WRITE).map(op -> {
             var ack = late.get(op.key());
             return ack == null
@@ -111,9 +111,9 @@ public record Ledger(
                             op.scheduled(),
                             op.sent(),
                             ack.at(),
-                            Op.Outcome.OK,
+                            ack.outcome(),
                             op.key(),
-                            "",
+                            ack.outcome() == Op.Outcome.OK ? "" : op.error(),
                             ack.instance(),
                             ack.timeline());
         });

@@ -4,8 +4,9 @@ import java.util.List;
 
 /** Evidence about writes, beside the operations and their read-back. These entries are new in format 5. */
 public sealed interface LedgerEvent extends Entry {
-    /** A write was acknowledged after its deadline. It remains a bad request, and it must survive like any acknowledged write. */
-    record AcknowledgedLate(long at, String client, String key, String instance, int timeline) implements LedgerEvent {}
+    /** A write was acknowledged or refused after its deadline. It remains a bad request, but the store is bound by its answer. */
+    record AnsweredLate(long at, String client, String key, Op.Outcome outcome, String instance, int timeline)
+            implements LedgerEvent {}
 
     /**
      * What one replica lacks of a client's acknowledged writes that the read-back found. It replaces earlier entries for the same two.

@@ -59,9 +59,9 @@ record ProbeClock(long ahead, Duration error) {
             return new Entry.ReadBack(
                     read.at() - ahead, read.client(), read.instance(), read.authoritative(), read.copies());
         }
-        if (entry instanceof LedgerEvent.AcknowledgedLate ack) {
-            return new LedgerEvent.AcknowledgedLate(
-                    ack.at() - ahead, ack.client(), ack.key(), ack.instance(), ack.timeline());
+        if (entry instanceof LedgerEvent.AnsweredLate ack) {
+            return new LedgerEvent.AnsweredLate(
+                    ack.at() - ahead, ack.client(), ack.key(), ack.outcome(), ack.instance(), ack.timeline());
         }
         if (entry instanceof LedgerEvent.ReplicaRead read) {
             return new LedgerEvent.ReplicaRead(

@@ -233,9 +233,11 @@ public final class OpenLoop implements Workload {
                 if (ok && at > deadline) {
                     settle(at, late("response after " + Words.of(time.since(scheduled)) + ", not"));
                 }
-                if (!settle(at, answer) && ok && client.kind() == Op.Kind.WRITE && ledger.acknowledged(key)) {
-                    recorder.record(new LedgerEvent.AcknowledgedLate(
-                            at, client.name(), key, answer.instance(), answer.timeline()));
+                if (!settle(at, answer)
+                        && client.kind() == Op.Kind.WRITE
+                        && (answer.outcome() == Outcome.FAIL || (ok && ledger.acknowledged(key)))) {
+                    recorder.record(new LedgerEvent.AnsweredLate(
+                            at, client.name(), key, answer.outcome(), answer.instance(), answer.timeline()));
                 }
             }
 

@@ -16,6 +16,7 @@ import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.KeyOp;
 import aeterna.chaos.model.LedgerEvent;
 import aeterna.chaos.model.Observation;
+import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Outage;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Probed;
@@ -124,7 +125,7 @@ class HistoryFileTest {
                 .add(new StepEvent.StepRemoving(11, 1))
                 .add(new StepEvent.StepRemoved(11, 1))
                 .add(new StepEvent.StepMissed(11, 2, "step 2 had no target", Reason.NO_EVIDENCE))
-                .add(new LedgerEvent.AcknowledgedLate(10, "c", "c-1", "db-1", 1))
+                .add(new LedgerEvent.AnsweredLate(10, "c", "c-1", Op.Outcome.OK, "db-1", 1))
                 .add(new LedgerEvent.ReplicaRead(10, "c", "db-1", LedgerEvent.ReplicaState.SETTLED, List.of("c-1")))
                 .add(new RunEvent.CheckEvaluated(10, 11, "books", Verdict.HELD, "the query returned 0"))
                 .add(new RunEvent.ServiceMeasured(

@@ -42,6 +42,20 @@ class GeneratedWorldsTest {
         assertRightVerdict(withUnrelatedStep(0, 2, down(0, 10)));
     }
 
+    @Test
+    void aWriteThatIsRefusedLateMustNotBeStored() {
+        assertRightVerdict(new World(
+                1L,
+                3,
+                new World.WorldClient(World.ClientType.SERIAL_CONTAINER, true, 10, 2, 2, 0.003),
+                new World.FaultPlan(World.PlanType.KILLS, List.of(new World.PlanStep(0, 0, false))),
+                List.of(
+                        new Trait.RecoveryLimit(30, false),
+                        new Trait.Disruption(
+                                Trait.Symptom.BLOCKED, new Trait.ActivePeriod(0, Trait.Anchor.INJECTION, 0, 14)),
+                        new Trait.Corruption(Trait.WriteDamage.STORED_BUT_REFUSED, 0.8, 1))));
+    }
+
     private static World withUnrelatedStep(double duration, double unrelatedDuration, Trait... outages) {
         return new World(
                 1L,
