@@ -16,5 +16,3 @@ promises:
   recoveryTime: 20s
   redundancyTime: 60s
   noDataLoss: [orders]
-observation:
-  timeout: 80s

@@ -35,7 +35,7 @@ class DiskFullScenario {
                         stack.postgres().standbysStreaming(2),
                         stack.steady(stack.monitoring()))
                 .under(
-                        AckedWrites.through(stack.api(), ofMillis(200)),
+                        AckedWrites.to(stack.api()).every(ofMillis(200)).withReads(),
                         AckedWrites.through(stack.pooler(), ofMillis(100)))
                 .inject(FillVolume.of(stack.postgres().primary(), "/var/lib/postgresql/data")
                         .holdFor(ofSeconds(100)))

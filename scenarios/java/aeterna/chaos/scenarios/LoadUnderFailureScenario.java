@@ -54,7 +54,7 @@ class LoadUnderFailureScenario {
                 .steadyWhen(
                         stack.everythingReady(), stack.postgres().standbysStreaming(2), stack.steady(stack.qdrant()))
                 .under(
-                        AckedWrites.through(stack.api(), ofMillis(200)),
+                        AckedWrites.to(stack.api()).every(ofMillis(200)).withReads(),
                         AckedWrites.through(stack.api().memories(), ofMillis(200)),
                         AckedWrites.through(stack.pooler(), ofMillis(100)))
                 .inject(losses)

@@ -63,7 +63,7 @@ class NoFalseFailoverScenario {
                 .steadyWhen(stack.everythingReady(), stack.postgres().standbysStreaming(2))
                 .beginWhen(stack.postgres().operatorAtRest())
                 .under(
-                        AckedWrites.through(stack.api(), ofMillis(200)),
+                        AckedWrites.to(stack.api()).every(ofMillis(200)).withReads(),
                         AckedWrites.through(stack.pooler(), ofMillis(100)))
                 .inject(IsolateNode.of(node).holdFor(ofSeconds(seconds)));
     }

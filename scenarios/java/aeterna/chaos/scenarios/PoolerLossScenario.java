@@ -48,7 +48,9 @@ class PoolerLossScenario {
     private static Experiment theOtherPoolerServes(String hypothesis, AeternaStack stack, OneShotFault fault) {
         return Experiment.that(hypothesis)
                 .steadyWhen(stack.everythingReady())
-                .under(AckedWrites.through(stack.pooler()), AckedWrites.through(stack.api()))
+                .under(
+                        AckedWrites.through(stack.pooler()),
+                        AckedWrites.to(stack.api()).withReads())
                 .inject(fault)
                 .promise(
                         servedAgainWithin(ofSeconds(30)),

@@ -53,7 +53,7 @@ class PostgresPrimaryLossScenario {
         return Experiment.that(hypothesis)
                 .steadyWhen(stack.everythingReady(), stack.postgres().standbysStreaming(2))
                 .under(
-                        AckedWrites.through(stack.api(), ofMillis(200)),
+                        AckedWrites.to(stack.api()).every(ofMillis(200)).withReads(),
                         AckedWrites.through(stack.pooler(), ofMillis(100)))
                 .inject(fault)
                 .promise(

@@ -92,7 +92,8 @@ class PostgresPrimaryNodeLossScenario {
 
     private static Workload writes(AeternaStack stack) {
         return Workload.together(
-                AckedWrites.through(stack.api(), ofMillis(200)), AckedWrites.through(stack.pooler(), ofMillis(100)));
+                AckedWrites.to(stack.api()).every(ofMillis(200)).withReads(),
+                AckedWrites.through(stack.pooler(), ofMillis(100)));
     }
 
     private static Experiment aStandbyTakesOver(String hypothesis, AeternaStack stack, HeldFault fault) {

@@ -61,7 +61,7 @@ class PostgresStandbyLossScenario {
         return Experiment.that(hypothesis)
                 .steadyWhen(stack.everythingReady(), stack.postgres().standbysStreaming(2))
                 .under(
-                        AckedWrites.through(stack.api()),
+                        AckedWrites.to(stack.api()).withReads(),
                         AckedWrites.through(stack.postgres().direct()));
     }
 }

@@ -60,7 +60,7 @@ class PowerCutScenario {
                 .steadyWhen(stack.everythingReady(), stack.postgres().standbysStreaming(2))
                 .beginWhen(stack.postgres().operatorAtRest())
                 .under(
-                        AckedWrites.through(stack.api(), ofMillis(200)),
+                        AckedWrites.to(stack.api()).every(ofMillis(200)).withReads(),
                         AckedWrites.through(stack.pooler(), ofMillis(100)));
     }
 }

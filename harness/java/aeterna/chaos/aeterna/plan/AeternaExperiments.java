@@ -141,7 +141,7 @@ record AeternaExperiments(List<ExperimentSpec> specs, String location) implement
                 .steadyWhen(checks.toArray(SteadyCheck[]::new))
                 .beginWhen(stack.postgres().operatorAtRest())
                 .under(
-                        AckedWrites.through(stack.api(), ofMillis(200)),
+                        AckedWrites.to(stack.api()).every(ofMillis(200)).withReads(),
                         AckedWrites.through(stack.api().memories(), ofMillis(200)),
                         AckedWrites.through(stack.pooler(), ofMillis(100)),
                         Reads.through(stack.qdrant().anyPeer(), ofMillis(200)),
