@@ -1,6 +1,8 @@
 package aeterna.chaos.run;
 
+import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
+import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.PromiseIds;
@@ -75,7 +77,9 @@ final class EarlyVerdict {
         var history = notes.endingAt(now);
         var finding = promise.judge(history);
         var measured = finding.measured().orElse(Duration.ZERO);
-        if (finding.verdict() == Verdict.BROKEN) {
+        // A removal restarts the clock, but the checkers see it only once it is complete.
+        var removing = history.last(Entry.PhaseBegan.class).orElseThrow().phase() == Phase.HEAL;
+        if (finding.verdict() == Verdict.BROKEN && !removing) {
             if (history.first(RunEvent.RecoveryOverdue.class).isEmpty()) {
                 notes.record(new RunEvent.RecoveryOverdue(now));
             }

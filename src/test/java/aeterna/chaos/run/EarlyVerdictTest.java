@@ -53,6 +53,23 @@ class EarlyVerdictTest extends RunnerRig {
     }
 
     @Test
+    void printsNothingForAnOutageThatASlowRemovalCauses() {
+        rig.fault.freezing(rig.machines, "node-1");
+        rig.onStep = step -> {
+            if (step.endsWith(Phase.HEAL.label())) {
+                rig.service.fail(ofSeconds(8));
+                rig.time.pass(ofSeconds(8));
+            }
+        };
+
+        var result = run(down(5).inject(rig.fault.untilServed()));
+
+        assertThat(result.verdict()).isEqualTo(Verdict.HELD);
+        assertThat(result.findings().get(0).measured().orElseThrow()).isGreaterThan(ofSeconds(7));
+        assertThat(rig.progress).noneMatch(line -> line.startsWith("BROKEN"));
+    }
+
+    @Test
     void confirmsARecoveryJustBeforeItWouldGiveUp() {
         assertThat(run(down(55)).history().judged().reason()).isEqualTo(Reason.LATE);
     }

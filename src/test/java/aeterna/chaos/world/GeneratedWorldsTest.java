@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** The first worlds of {@code ./chaos bench judge}, and the shrunk test cases that it printed. */
 class GeneratedWorldsTest {
     /** About a minute of one CPU. */
-    private static final int WORLDS = 400;
+    private static final int WORLDS = 1000;
 
     @Test
     void verdictsMatchTheGroundTruth() {
