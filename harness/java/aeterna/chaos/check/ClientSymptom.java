@@ -53,7 +53,9 @@ final class ClientSymptom {
         if (op.ended() - op.scheduled() >= client.deadline().toNanos()) {
             return "timed out";
         }
-        return op.error().isEmpty() ? "failed" : "failed with " + op.error();
+        // Whether a request was sent, and the type of an exception, add nothing to its message here.
+        var error = op.error().replaceFirst("^(not sent: )?(\\w+Exception: )?", "");
+        return error.isEmpty() ? "failed" : "failed with " + error;
     }
 
     /** A failed health check. It leads with what was seen, because a check's name states what should be true. */

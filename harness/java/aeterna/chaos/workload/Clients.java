@@ -117,7 +117,7 @@ public final class Clients implements Workload {
 
             @Override
             public String toString() {
-                return Clients.this + ", with reads";
+                return Clients.this + " (with reads)";
             }
         };
     }

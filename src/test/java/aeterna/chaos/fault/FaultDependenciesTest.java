@@ -3,6 +3,7 @@ package aeterna.chaos.fault;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.INTERFACES;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Only the fault package and the scenarios name the classes of faults. */
 class FaultDependenciesTest {
-    /** What lists, tries or measures faults takes them from {@link FaultKind}. The simulated one breaks nothing real. */
+    /** What lists, tries or measures faults takes them from {@link FaultKind}. The simulated ones break nothing real. */
     @Test
     void aNewFaultTakesItsFileAndOneLineThere() {
         var harness = new ClassFileImporter()
@@ -24,8 +25,10 @@ class FaultDependenciesTest {
                 .that()
                 .resideOutsideOfPackages("aeterna.chaos.fault", "aeterna.chaos.scenarios")
                 .should()
-                .dependOnClassesThat(
-                        assignableTo(Fault.class).and(not(INTERFACES)).and(not(assignableTo(SimulatedFault.class))))
+                .dependOnClassesThat(assignableTo(Fault.class)
+                        .and(not(INTERFACES))
+                        .and(not(assignableTo(SimulatedFault.class)))
+                        .and(not(resideInAPackage("aeterna.chaos.world"))))
                 .check(harness);
     }
 }

@@ -200,6 +200,6 @@ class OwnStackTest {
         assertThat(stack.probes()).isEmpty();
         assertThat(stack.demandedOfClients()).isEmpty();
         assertThat(stack.clients())
-                .hasToString("web write new and web write reused and db read new and db read reused");
+                .hasToString("web write new and web write reused (with reads) and db read new and db read reused");
     }
 }

@@ -53,7 +53,7 @@ class PromisesSectionTest {
         assertThat(shop.objectives().waived()).containsExactly("noDuplicateWrites");
         assertThat(shop.objectives().judging())
                 .isEqualTo(JudgeSettings.DEFAULT.withQuiet(ofMinutes(1)).withErrorBudget(0.02));
-        assertThat(shop.objectives().timeout()).isEqualTo(ofMinutes(10));
+        assertThat(shop.objectives().timeout()).contains(ofMinutes(10));
     }
 
     @Test
