@@ -54,7 +54,9 @@ final class ClientSymptom {
             return "timed out";
         }
         // Whether a request was sent, and the type of an exception, add nothing to its message here.
-        var error = op.error().replaceFirst("^(not sent: )?(\\w+Exception: )?", "");
+        var error = op.error()
+                .replaceFirst("^(not sent: )?(\\w+Exception: )?", "")
+                .replaceFirst("^(expected .*?), got (.*)", "$2 ($1)");
         return error.isEmpty() ? "failed" : "failed with " + error;
     }
 

@@ -82,7 +82,6 @@ final class Run {
         this.runContext = runContext;
         this.stops = stops;
         this.progress = progress;
-
         var recording = histories.begin(new Entry.Began(
                 time.nanos(),
                 time.wallTime(),

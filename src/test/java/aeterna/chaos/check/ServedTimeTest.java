@@ -96,6 +96,21 @@ class ServedTimeTest {
         assertThat(judge(histories).because()).startsWith("GET / failed with FAIL for 60 s (limit 30 s); ");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "HTTP 503 | HTTP 503",
+                "not sent: ConnectException: Connection refused | Connection refused",
+                "expected status 200, got HTTP 503 | HTTP 503 (expected status 200)"
+            })
+    void theReasonLeadsWithTheResponse(String error, String shown) {
+        var failed = new Op(
+                CLIENT.name(), CLIENT.kind(), CLIENT.connection(), 0, 0, 1, Op.Outcome.FAIL, "key", error, "", 0);
+
+        assertThat(ClientSymptom.of(CLIENT, List.of(failed))).isEqualTo("GET / failed with " + shown);
+    }
+
     /** The second step kills db-1 at 30 s, and the failover ends at 45 s. The first step is removed meanwhile. */
     @ParameterizedTest
     @CsvSource({
