@@ -131,11 +131,12 @@ func TestDNSRelay(t *testing.T) {
 	}()
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
-	free, err := net.ListenPacket("udp", "127.0.0.1:0")
+	// The relay also listens on TCP, where far more ports are in use.
+	free, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
-	listen := free.LocalAddr().String()
+	listen := free.Addr().String()
 	free.Close()
 	if err := relayDNS(ctx, listen, upstream.LocalAddr().String()); err != nil {
 		t.Fatal(err)
