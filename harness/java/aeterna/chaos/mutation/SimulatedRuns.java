@@ -15,6 +15,8 @@ import aeterna.chaos.run.RunContext;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.time.SimulatedTime;
 import aeterna.chaos.time.Timekeeper;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +24,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Runs simulations through the real {@link Runner}. The journal and the history stay in memory; the directory is for evidence. */
+/** Runs simulations through the real {@link Runner}. Unless stated otherwise, only evidence is written to the directory. */
 public record SimulatedRuns(Path directory) {
     /** One trial, repeated as {@code ./chaos run --into} would repeat it. */
     public List<History> trial(Consumer<Simulation> script, Expectation expected) {
@@ -50,12 +52,14 @@ public record SimulatedRuns(Path directory) {
     }
 
     /**
-     * Runs an experiment on any clock, with a fault that does nothing by itself.
+     * Runs an experiment on any clock, with a fault that does nothing by itself. Its history replaces the one in the directory.
      *
      * @param experiment complete except for its fault
      * @param atFault called when the fault is injected
      */
-    public History withFault(Experiment experiment, Timekeeper time, Runnable atFault) {
+    public History withFault(Experiment experiment, Timekeeper time, Runnable atFault) throws IOException {
+        var file = directory.resolve("history.jsonl");
+        Files.deleteIfExists(file);
         var fault = new SimulatedFault(time);
         fault.atInjection(atFault);
         return run(
@@ -63,11 +67,22 @@ public record SimulatedRuns(Path directory) {
                 experiment.inject((OneShotFault) fault),
                 time,
                 new Trial(1, 1, 1),
-                Expectation.held());
+                Expectation.held(),
+                HistoryFile.open(file));
     }
 
     /** Runs one attempt. */
     public History run(Testbed testbed, Experiment experiment, Timekeeper time, Trial trial, Expectation expected) {
+        return run(testbed, experiment, time, trial, expected, HistoryFile.discarding());
+    }
+
+    private History run(
+            Testbed testbed,
+            Experiment experiment,
+            Timekeeper time,
+            Trial trial,
+            Expectation expected,
+            HistoryFile histories) {
         var setting = new Setting(
                 "simulation",
                 "Simulation.run",
@@ -79,7 +94,7 @@ public record SimulatedRuns(Path directory) {
                 new TreeMap<>(),
                 expected,
                 List.of());
-        try (var histories = HistoryFile.discarding()) {
+        try (histories) {
             var journal = Journal.inMemory(time);
             var context = new RunContext(setting, List.of(), List.of(), directory);
             return new Runner(testbed, time, journal, histories, context, Progress.none())
