@@ -75,7 +75,7 @@ public final class Outages {
         var latencies = latencies(ops, injectedAt);
         due = ops.stream().mapToLong(Op::scheduled).toArray();
         slowAnswers = ops.stream()
-                .filter(op -> op.ok() && waited(op) > BLOCKED)
+                .filter(op -> op.ok() && waitedBeyond(op, BLOCKED))
                 .mapToLong(Op::ended)
                 .sorted()
                 .toArray();
@@ -105,7 +105,7 @@ public final class Outages {
             var dark = evidence[i] == RequestLight.DARK;
             hungUntil = dark ? Math.max(hungUntil, op.ended()) : hungUntil;
             // The requests that join a pause later wait less, and belong to it.
-            blocked = dark && (blocked || waited(op) > Math.max(BLOCKED, prompt));
+            blocked = dark && (blocked || waitedBeyond(op, Math.max(BLOCKED, prompt)));
             bad[i] = dark && (blocked || !op.ok() || tooSlow(op));
         }
     }
@@ -202,7 +202,12 @@ public final class Outages {
     }
 
     private boolean tooSlow(Op op) {
-        return waited(op) > client.latencyLimit().toNanos();
+        return waitedBeyond(op, client.latencyLimit().toNanos());
+    }
+
+    /** Most requests are too short for their stalls to matter, which saves the search for them. */
+    private boolean waitedBeyond(Op op, long nanos) {
+        return op.ended() - op.sent() > nanos && waited(op) > nanos;
     }
 
     /** How long a request took without the prober's stalls; the deadline for one that the client had no room for. */
@@ -317,17 +322,16 @@ public final class Outages {
             var held = stalls.within(op.scheduled() - client.deadline().toNanos(), op.scheduled());
             return held > 0 && !hung ? RequestLight.BLIND : RequestLight.DARK;
         }
-        var stalled = stalls.within(op.sent(), op.ended());
-        var prompt = op.ended() - op.sent() - stalled <= this.prompt;
+        var prompt = !waitedBeyond(op, this.prompt);
         if (op.ok() && !tooSlow(op) && (prompt || !(waitedInSilence(op, answers) || heldBack(op)))) {
             return RequestLight.LIGHT;
         }
-        return prompt && stalled > 0 ? RequestLight.BLIND : RequestLight.DARK;
+        return prompt && stalls.within(op.sent(), op.ended()) > 0 ? RequestLight.BLIND : RequestLight.DARK;
     }
 
     /** Whether it was blocked while other requests passed, as on one replica: it was then released together with others. */
     private boolean heldBack(Op op) {
-        return waited(op) > BLOCKED
+        return waitedBeyond(op, BLOCKED)
                 && waitedInSilence(op, slowAnswers)
                 && by(op.ended() + usual, slowAnswers) - by(op.ended() - usual, slowAnswers) >= RELEASED_TOGETHER;
     }
