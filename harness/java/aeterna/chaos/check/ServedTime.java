@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * When one client was served: the definition that the runner and all checkers share. A client is served except during its disruptions.
@@ -40,6 +41,9 @@ public final class ServedTime {
 
     /** When the budget has made up for all bad requests outside the disruptions. */
     private long repaid;
+
+    /** When a window was last over budget after the disruptions. That may be chance, or the next failure of a flapping service. */
+    private final long lastOverBudget;
 
     /** One for each client that promises cover. It describes the time since the fault, or the baseline if there is no fault yet. */
     public static List<ServedTime> of(History history) {
@@ -82,6 +86,10 @@ public final class ServedTime {
             }
         }
         bad.subList(next, bad.size()).forEach(stray -> repaid = Math.max(repaid, stray.scheduled()) + window / allowed);
+        lastOverBudget = IntStream.range(next, bad.size())
+                .filter(from -> overBudget(bad, from))
+                .mapToLong(from -> bad.get(from + allowed).scheduled())
+                .reduce(fault, Math::max);
     }
 
     /** The baseline's error rate, from half of the budget up to the budget. A baseline is too short to prove a lower one. */
@@ -126,7 +134,12 @@ public final class ServedTime {
 
     /** When the observation of an event may end, if no further request is bad. */
     public long quietAt(long event) {
-        var quiet = Math.max(since(event) + settings.quiet(client()).toNanos(), repaid - window);
+        var quiet = LongStream.of(
+                        since(event) + settings.quiet(client()).toNanos(),
+                        lastOverBudget + settings.quiet().toNanos(),
+                        repaid - window)
+                .max()
+                .orElseThrow();
         return disruptions.stream()
                 .mapToLong(each -> each.outage().to() + each.proof())
                 .reduce(quiet, Math::max);

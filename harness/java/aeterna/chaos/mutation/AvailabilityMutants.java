@@ -233,6 +233,10 @@ final class AvailabilityMutants {
                         broken("latencyRestored", Reason.SLOW),
                         s -> s.store().takes(ofMillis(400), between(0, 60))),
                 defect(
+                        "0.2 s down every 12 s, forever",
+                        late(Reason.ERRORS),
+                        s -> s.store().refuses(cycling(0.2, 11.8))),
+                defect(
                         "fully redundant after 90 s",
                         broken("redundancyTime", Reason.LATE),
                         s -> s.unhealthy(between(0, 90))),
