@@ -12,6 +12,7 @@ import signal
 import socket
 import struct
 import sys
+import time
 import zlib
 from contextlib import suppress
 
@@ -23,6 +24,25 @@ FORWARDED_SIGNALS = (signal.SIGHUP, signal.SIGINT, signal.SIGQUIT, signal.SIGTER
 SERVER_TIMEOUT_SECONDS = 10
 SIGNAL_CHECK_SECONDS = 0.5
 COMMAND_NOT_FOUND = 127
+WAL_NOT_FOUND = 1
+SEGMENT_NAME_LENGTH = 24
+# Longer than a failover. A standby that still cannot stream after this time falls back to the archive.
+PREFER_STREAMING_SECONDS = 120
+
+
+def was_just_streaming(segment: str, destination: str) -> bool:
+    """Whether a standby asks the archive for the rest of the WAL segment that it was receiving from its primary.
+
+    A former primary archives that segment with records that its successor never had. A standby that replays them can never follow
+    the successor (docs/findings.md). If the archive seems to lack the segment, the standby streams the rest from the current primary.
+    """
+    directory, name = os.path.split(destination)
+    if name != "RECOVERYXLOG" or len(segment) != SEGMENT_NAME_LENGTH:
+        return False
+    try:
+        return time.time() - os.stat(os.path.join(directory, segment)).st_mtime < PREFER_STREAMING_SECONDS
+    except OSError:
+        return False
 
 
 def find_real_command(name: str) -> str | None:
@@ -128,6 +148,9 @@ def wait(connection: socket.socket, worker: int) -> int:
 
 def main() -> None:
     name = os.path.basename(sys.argv[0])
+    if name == "barman-cloud-wal-restore" and len(sys.argv) > 2 and was_just_streaming(*sys.argv[-2:]):
+        print(f"{name}: {sys.argv[-2]} is left to streaming replication", file=sys.stderr)
+        sys.exit(WAL_NOT_FOUND)
     script = find_real_command(name)
     if script is None:
         print(f"{name}: command not found", file=sys.stderr)
