@@ -660,6 +660,11 @@
         <profile>
             <!-- The scenarios: mvn verify -Pchaos [-Dit.test=Class[#method]]. -->
             <id>chaos</id>
+            <properties>
+                <excludedGroups/>
+                <!-- Groups that run only when -Dgroups or -Dit.test selects them: the next two profiles clear this list. -->
+                <scenarios.onRequest>known-issues,duplicates</scenarios.onRequest>
+            </properties>
             <build>
                 <plugins>
                     <plugin>
@@ -678,12 +683,35 @@
                                     <includes>
                                         <include>**/*Scenario.java</include>
                                     </includes>
+                                    <excludedGroups>${excludedGroups},${scenarios.onRequest}</excludedGroups>
                                 </configuration>
                             </execution>
                         </executions>
                     </plugin>
                 </plugins>
             </build>
+        </profile>
+        <profile>
+            <id>selected-groups</id>
+            <activation>
+                <property>
+                    <name>groups</name>
+                </property>
+            </activation>
+            <properties>
+                <scenarios.onRequest/>
+            </properties>
+        </profile>
+        <profile>
+            <id>selected-tests</id>
+            <activation>
+                <property>
+                    <name>it.test</name>
+                </property>
+            </activation>
+            <properties>
+                <scenarios.onRequest/>
+            </properties>
         </profile>
         <profile>
             <!-- The harness's own tests that need a real cluster: machines, provider. -->

@@ -10,6 +10,7 @@ import aeterna.chaos.wiring.Stacks;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,9 @@ import org.junit.platform.engine.discovery.DiscoverySelectors;
 
 /** The scenarios of a stack, found by their annotation. */
 record Catalogue(List<Class<?>> classes) {
+
+    /** The groups that run only when they or their experiments are named. The Maven profile {@code chaos} excludes the same ones. */
+    static final List<String> ON_REQUEST = List.of("known-issues", "duplicates");
 
     /** The scenarios of the built-in stack. */
     static Catalogue onClassPath() {
@@ -126,7 +130,7 @@ record Catalogue(List<Class<?>> classes) {
     }
 
     /**
-     * The experiments of those names; without names, those of every class whose name ends with {@code Scenario}.
+     * The experiments of those names; without names, those of a full run.
      *
      * @param names {@code Class}, {@code Class.method}, {@code Class.method[case]}, each with or without {@code Scenario}, or a group
      */
@@ -136,9 +140,10 @@ record Catalogue(List<Class<?>> classes) {
                 .flatMap(Catalogue::split)
                 .toList();
         if (names.isEmpty()) {
-            // As for Maven: the others need another testbed than the rest.
+            // A class with another suffix needs another testbed.
             return all.stream()
                     .filter(one -> className(one.method()).endsWith("Scenario"))
+                    .filter(one -> Collections.disjoint(groups(one.method()), ON_REQUEST))
                     .toList();
         }
         return names.stream()
@@ -153,7 +158,8 @@ record Catalogue(List<Class<?>> classes) {
      * @throws Problem when there is none
      */
     List<Case> chosen(List<String> names, String group) {
-        var chosen = chosen(names).stream()
+        var requested = names.isEmpty() && group != null && ON_REQUEST.contains(group);
+        var chosen = chosen(requested ? List.of(group) : names).stream()
                 .filter(one -> group == null || groups(one.method()).contains(group))
                 .toList();
         if (chosen.isEmpty()) {

@@ -148,7 +148,8 @@ final class ListCommand implements Runnable {
         console.out().println();
         console.out()
                 .println("./chaos run NAME…  runs a scenario, Scenario.experiment,"
-                        + " 'Scenario.experiment[case]' or a group. Without a name it runs all scenarios.");
+                        + " 'Scenario.experiment[case]' or a group. Without a name it runs all but the groups "
+                        + String.join(" and ", Catalogue.ON_REQUEST) + ".");
     }
 
     private void shard(Shard part, Listing listing) {

@@ -30,6 +30,7 @@ public final class Experiment {
     private final String hypothesis;
     private List<SteadyCheck> steadyWhen = List.of();
     private List<SteadyCheck> beginWhen = List.of();
+    private List<SteadyCheck> injectWhen = List.of();
     private List<Workload> workloads = List.of();
     private List<Workload> surge = List.of();
     private Fault fault;
@@ -57,6 +58,7 @@ public final class Experiment {
         hypothesis = other.hypothesis;
         steadyWhen = other.steadyWhen;
         beginWhen = other.beginWhen;
+        injectWhen = other.injectWhen;
         workloads = other.workloads;
         surge = other.surge;
         fault = other.fault;
@@ -91,6 +93,13 @@ public final class Experiment {
     public Experiment beginWhen(SteadyCheck... checks) {
         var next = new Experiment(this);
         next.beginWhen = List.of(checks);
+        return next;
+    }
+
+    /** As {@link #beginWhen}, but the clients already measure their baseline while the runner waits for these checks. */
+    public Experiment injectWhen(SteadyCheck... checks) {
+        var next = new Experiment(this);
+        next.injectWhen = List.of(checks);
         return next;
     }
 
@@ -130,6 +139,11 @@ public final class Experiment {
         var next = new Experiment(this);
         next.promises = List.of(asserted);
         return next;
+    }
+
+    /** Adds promises to those that the experiment has. */
+    public Experiment alsoPromise(Promise... more) {
+        return promise(Stream.concat(promises.stream(), Stream.of(more)).toArray(Promise[]::new));
     }
 
     /** Abort conditions. As soon as one of these checks fails, the runner removes the fault and ends the run as VOID. */
@@ -259,6 +273,10 @@ public final class Experiment {
 
     List<SteadyCheck> demandedOnce() {
         return beginWhen;
+    }
+
+    List<SteadyCheck> demandedAtInjection() {
+        return injectWhen;
     }
 
     Workload workload() {

@@ -25,11 +25,15 @@ record WarmUp(Experiment experiment, Timekeeper time, RunNotes notes, RunGuard g
     /** An overload has ended after this long without a report of it. */
     private static final Duration RESTED = Duration.ofSeconds(2);
 
+    /** Frequent checks would load the machine during the baseline. */
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+
     void await(long started) throws Exception {
         demand(FIRST_RESPONSES, "the clients did not warm up", this::cold);
         demandJudgeable();
         var baseline = experiment.judging().baseline();
         guard.until(baseline.minus(time.since(started)), () -> false);
+        demandPreconditions();
         // The effect of an unsettled machine is in the measurement error, so the run continues.
         remaining(CALM, () -> unsettled(started))
                 .ifPresent(why -> notes.trouble(
@@ -42,6 +46,28 @@ record WarmUp(Experiment experiment, Timekeeper time, RunNotes notes, RunGuard g
                         .filter(served -> !served.hasBaseline())
                         .map(this::unserved)
                         .findFirst());
+    }
+
+    private void demandPreconditions() throws Exception {
+        var checks = experiment.demandedAtInjection();
+        if (checks.isEmpty()) {
+            return;
+        }
+        var watch = new CheckWatch(checks, time, CHECK_INTERVAL, notes::record);
+        var began = time.nanos();
+        watch.begin();
+        try {
+            if (guard.until(experiment.timeout(), () -> watch.steadySince(began))) {
+                return;
+            }
+        } finally {
+            watch.end();
+        }
+        var last = watch.look();
+        if (!last.steady()) {
+            throw new InconclusiveException(
+                    Reason.UNSTEADY, "not ready for the fault: " + last.check() + ": " + last.seen());
+        }
     }
 
     private Optional<String> cold() {

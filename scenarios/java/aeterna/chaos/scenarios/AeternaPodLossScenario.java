@@ -27,10 +27,10 @@ import org.junit.jupiter.api.Test;
 @ChaosScenario(topology = "three-zones", usually = "45s")
 @FromPage({"9.1", "2.1"})
 @Tag("smoke")
-@Tag("gate")
 @Uses(Api.ID)
 class AeternaPodLossScenario {
     @Test
+    @Tag("gate")
     void theOthersServeOnWhenAPodDies(AeternaStack stack, Runner runner) {
         var dying = KillPod.of(stack.api().anyPod()).abruptly();
         assertHeld(runner.run(theOthersServeOn("clients recover after an API pod crashes", stack, dying)));

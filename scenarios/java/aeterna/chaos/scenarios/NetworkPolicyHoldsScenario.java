@@ -20,13 +20,17 @@ import aeterna.chaos.run.Runner;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.workload.AckedWrites;
 import aeterna.chaos.workload.Reads;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Hypothesis: only the gateway can reach the API before, during and after a zone outage (HA requirements, "Network Policies",
  * 7.3). If the cluster does not enforce NetworkPolicies, the steady-state check fails and the run reports that.
+ *
+ * <p>A full run leaves this scenario out, because {@link ZoneOutageScenario#losesItsPower} checks the policy under the same fault.
  */
 @ChaosScenario(topology = "three-zones")
 @FromPage("7.3")
+@Tag("duplicates")
 class NetworkPolicyHoldsScenario {
     @EachOf({"zone-a", "zone-c"})
     void whileAZoneIsAway(String zone, AeternaStack stack, Targets targets, Timekeeper time, Runner runner) {
@@ -38,7 +42,7 @@ class NetworkPolicyHoldsScenario {
                                 zone,
                                 stack.postgres().primary(),
                                 stack.postgres().standbys()))
-                        .untilServed(ofSeconds(45)))
+                        .untilServed())
                 .promise(
                         policyEnforced(),
                         servedAgainWithin(ofSeconds(30)),

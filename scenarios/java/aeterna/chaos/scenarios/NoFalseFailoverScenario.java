@@ -61,7 +61,7 @@ class NoFalseFailoverScenario {
         var node = targets.nodeOf(stack.postgres().primary());
         return Experiment.that(hypothesis)
                 .steadyWhen(stack.everythingReady(), stack.postgres().standbysStreaming(2))
-                .beginWhen(stack.postgres().operatorAtRest())
+                .injectWhen(stack.postgres().operatorAtRest())
                 .under(
                         AckedWrites.to(stack.api()).every(ofMillis(200)).withReads(),
                         AckedWrites.through(stack.pooler(), ofMillis(100)))

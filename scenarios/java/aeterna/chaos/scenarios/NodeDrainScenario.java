@@ -1,7 +1,9 @@
 package aeterna.chaos.scenarios;
 
+import static aeterna.chaos.check.Promises.aStandbyIsPromoted;
 import static aeterna.chaos.check.Promises.evenlySpread;
 import static aeterna.chaos.check.Promises.neverFewerReady;
+import static aeterna.chaos.check.Promises.neverTwoPrimaries;
 import static aeterna.chaos.check.Promises.noAcknowledgedWriteLost;
 import static aeterna.chaos.check.Promises.onlyTheseStayPending;
 import static aeterna.chaos.check.Promises.redundantAgainWithin;
@@ -22,10 +24,13 @@ import aeterna.chaos.fault.Targets;
 import aeterna.chaos.junit.ChaosScenario;
 import aeterna.chaos.junit.EachOf;
 import aeterna.chaos.junit.FromPage;
+import aeterna.chaos.model.Target;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.workload.AckedWrites;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /**
  * Hypothesis: any worker node can be drained for maintenance. PodDisruptionBudgets are respected, and clients recover within 30
@@ -37,15 +42,27 @@ import aeterna.chaos.workload.AckedWrites;
 class NodeDrainScenario {
     @EachOf({"node-1", "node-2", "node-3", "node-4", "node-5", "node-6"})
     void budgetsAreKept(String node, AeternaStack stack, Topology topology, Targets targets, Runner runner) {
-        var drain = DrainNode.of(targets.node(node), ofMinutes(2));
-        assertHeld(runner.run(Experiment.that("clients are served while " + node + " is drained")
+        assertHeld(runner.run(drained(node, targets.node(node), stack, topology)));
+    }
+
+    @Test
+    @Tag("gate")
+    void thePrimarysNodeIsDrained(AeternaStack stack, Topology topology, Targets targets, Runner runner) {
+        var node = targets.nodeOf(stack.postgres().primary());
+
+        assertHeld(runner.run(drained("the primary's node", node, stack, topology)
+                .alsoPromise(aStandbyIsPromoted(), neverTwoPrimaries())));
+    }
+
+    private static Experiment drained(String name, Target node, AeternaStack stack, Topology topology) {
+        return Experiment.that("clients are served while " + name + " is drained")
                 .steadyWhen(
                         stack.everythingReady(), stack.postgres().standbysStreaming(2), stack.steady(stack.qdrant()))
                 .under(
                         AckedWrites.to(stack.api()).every(ofMillis(200)).withReads(),
                         AckedWrites.through(stack.api().memories(), ofMillis(200)),
                         AckedWrites.through(stack.pooler(), ofMillis(100)))
-                .inject(drain.untilServed(ofSeconds(30)))
+                .inject(DrainNode.of(node, ofMinutes(2)).untilServed())
                 .promise(
                         servedAgainWithin(ofSeconds(30)),
                         neverFewerReady(Api.CONTROLLER, 2),
@@ -56,6 +73,6 @@ class NodeDrainScenario {
                         onlyTheseStayPending(stack.nodeBound(), stack.stateless()),
                         evenlySpread(topology, Api.CONTROLLER),
                         redundantAgainWithin(ofMinutes(3)),
-                        noAcknowledgedWriteLost())));
+                        noAcknowledgedWriteLost());
     }
 }

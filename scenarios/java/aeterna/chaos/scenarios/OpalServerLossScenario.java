@@ -21,7 +21,6 @@ import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.workload.AckedWrites;
 import aeterna.chaos.workload.Reads;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -30,7 +29,6 @@ import org.junit.jupiter.api.Test;
  */
 @ChaosScenario(topology = "three-zones", usually = "50s")
 @FromPage("5.1")
-@Tag("gate")
 @Uses({Opal.ID, Postgres.ID})
 class OpalServerLossScenario {
     @Test

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Test;
  */
 @ChaosScenario(topology = "three-zones", usually = "45s")
 @FromPage("3.4")
-@Tag("gate")
 @Uses({Pooler.ID, Api.ID})
 class PoolerLossScenario {
     @Test

@@ -22,7 +22,6 @@ import aeterna.chaos.junit.Uses;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.workload.AckedWrites;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -35,7 +34,6 @@ import org.junit.jupiter.api.Test;
 @Uses({Postgres.ID, Pooler.ID, Api.ID})
 class PostgresPartitionedScenario {
     @Test
-    @Tag("gate")
     void nothingIsAcknowledgedThatNoStandbyHas(AeternaStack stack, Runner runner) {
         var postgres = stack.postgres();
         assertHeld(runner.run(

@@ -24,7 +24,6 @@ import aeterna.chaos.junit.Uses;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.workload.AckedWrites;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.Test;
  */
 @ChaosScenario(topology = "three-zones", usually = "95s")
 @FromPage("3.5")
-@Tag("gate")
 @Uses({Postgres.ID, Pooler.ID, Api.ID})
 class PostgresPrimaryHungScenario {
     @Test
@@ -53,11 +51,11 @@ class PostgresPrimaryHungScenario {
     private static Experiment aStandbyTakesOver(String hypothesis, AeternaStack stack, HeldFault fault) {
         return Experiment.that(hypothesis)
                 .steadyWhen(stack.everythingReady(), stack.postgres().standbysStreaming(2))
-                .beginWhen(stack.postgres().operatorAtRest())
+                .injectWhen(stack.postgres().operatorAtRest())
                 .under(
                         AckedWrites.to(stack.api()).every(ofMillis(200)).withReads(),
                         AckedWrites.through(stack.pooler(), ofMillis(100)))
-                .inject(fault.untilServed(ofSeconds(30)))
+                .inject(fault.untilServed())
                 .promise(
                         servedAgainWithin(ofSeconds(30)),
                         redundantAgainWithin(ofMinutes(3)),

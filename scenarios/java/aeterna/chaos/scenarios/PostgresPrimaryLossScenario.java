@@ -32,10 +32,10 @@ import org.junit.jupiter.api.Test;
 @ChaosScenario(topology = "three-zones", usually = "65s")
 @FromPage({"9.2", "3.3", "3.4"})
 @Tag("smoke")
-@Tag("gate")
 @Uses({Postgres.ID, Pooler.ID, Api.ID})
 class PostgresPrimaryLossScenario {
     @Test
+    @Tag("gate")
     void aStandbyTakesOverFromADyingPrimary(AeternaStack stack, Runner runner) {
         var dying = KillPod.of(stack.postgres().primary()).abruptly();
         assertHeld(runner.run(theStackLosesItsPrimaryBriefly("writes resume after the primary crashes", stack, dying)));

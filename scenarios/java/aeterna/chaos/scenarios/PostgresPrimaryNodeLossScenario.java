@@ -34,9 +34,9 @@ import org.junit.jupiter.api.Test;
  */
 @ChaosScenario(topology = "three-zones")
 @FromPage({"3.3", "3.5"})
-@Tag("gate")
 class PostgresPrimaryNodeLossScenario {
     @Test
+    @Tag("gate")
     void aStandbyTakesOverWhenTheNodeLosesItsPower(AeternaStack stack, Targets targets, Runner runner) {
         var fault = PowerOffNode.of(targets.nodeOf(stack.postgres().primary()));
         assertHeld(
@@ -80,7 +80,7 @@ class PostgresPrimaryNodeLossScenario {
 
     private static Experiment whileTheOperatorAsks(String hypothesis, AeternaStack stack, HeldFault fault) {
         return aStandbyTakesOver(hypothesis, stack, fault)
-                .beginWhen()
+                .injectWhen()
                 .under(
                         writes(stack),
                         new Meanwhile(
@@ -99,9 +99,9 @@ class PostgresPrimaryNodeLossScenario {
     private static Experiment aStandbyTakesOver(String hypothesis, AeternaStack stack, HeldFault fault) {
         return Experiment.that(hypothesis)
                 .steadyWhen(stack.everythingReady(), stack.postgres().standbysStreaming(2))
-                .beginWhen(stack.postgres().operatorAtRest())
+                .injectWhen(stack.postgres().operatorAtRest())
                 .under(writes(stack))
-                .inject(fault.untilServed(ofSeconds(45)))
+                .inject(fault.untilServed())
                 .promise(
                         servedAgainWithin(ofSeconds(30)),
                         redundantAgainWithin(ofMinutes(3)),

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.Test;
  */
 @ChaosScenario(topology = "three-zones", usually = "65s")
 @FromPage({"3.2", "3.1"})
-@Tag("gate")
 class PostgresStandbyLossScenario {
     @Test
     @Tag("smoke")
@@ -49,7 +48,7 @@ class PostgresStandbyLossScenario {
     void theOtherStandbyConfirmsWhenAStandbysNodeFreezes(AeternaStack stack, Targets targets, Runner runner) {
         var node = targets.nodeOf(stack.postgres().anyStandby());
         assertHeld(runner.run(theOtherStandbyConfirms("writes continue when a standby's node freezes", stack)
-                .inject(FreezeNode.of(node).untilServed(ofSeconds(45)))
+                .inject(FreezeNode.of(node).untilServed())
                 .promise(
                         servedAgainWithin(ofSeconds(30)),
                         redundantAgainWithin(ofMinutes(3)),

@@ -19,6 +19,7 @@ import aeterna.chaos.junit.FromPage;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.workload.AckedWrites;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -34,7 +35,7 @@ class PowerCutScenario {
     void theOldPrimaryRejoinsAfterItsZoneLosesPower(AeternaStack stack, Targets targets, Runner runner) {
         assertHeld(runner.run(writing(
                         "a standby takes over in a power cut of the primary's zone, and the old primary rejoins", stack)
-                .inject(PowerCut.of(targets.zoneOf(stack.postgres().primary())).untilServed(ofSeconds(45)))
+                .inject(PowerCut.of(targets.zoneOf(stack.postgres().primary())).untilServed())
                 .promise(
                         servedAgainWithin(ofSeconds(30)),
                         redundantAgainWithin(ofMinutes(4)),
@@ -45,6 +46,7 @@ class PowerCutScenario {
 
     /** No replica keeps its memory, so a commit survives only if it was synced before it was acknowledged. */
     @Test
+    @Tag("gate")
     void everyCommitSurvivesWhenAllInstancesLosePower(AeternaStack stack, Runner runner) {
         assertHeld(runner.run(writing("no acknowledged write is lost in a power cut of all PostgreSQL instances", stack)
                 .inject(PowerCut.of(stack.postgres().instances()).holdFor(ofSeconds(5)))
@@ -58,7 +60,7 @@ class PowerCutScenario {
     private static Experiment writing(String hypothesis, AeternaStack stack) {
         return Experiment.that(hypothesis)
                 .steadyWhen(stack.everythingReady(), stack.postgres().standbysStreaming(2))
-                .beginWhen(stack.postgres().operatorAtRest())
+                .injectWhen(stack.postgres().operatorAtRest())
                 .under(
                         AckedWrites.to(stack.api()).every(ofMillis(200)).withReads(),
                         AckedWrites.through(stack.pooler(), ofMillis(100)));

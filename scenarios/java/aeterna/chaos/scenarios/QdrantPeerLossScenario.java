@@ -34,11 +34,11 @@ import org.junit.jupiter.api.Test;
  */
 @ChaosScenario(topology = "three-zones", usually = "60s")
 @FromPage({"4.2", "4.4"})
-@Tag("gate")
 class QdrantPeerLossScenario {
     @Test
     @Tag("smoke")
     @Uses({Qdrant.ID, Api.ID, Cache.ID})
+    @Tag("gate")
     void anotherPeerLeadsWhenTheLeaderDies(AeternaStack stack, Runner runner) {
         assertHeld(runner.run(twoPeersAreEnough("searches continue when the Qdrant leader crashes", stack)
                 .inject(KillPod.of(stack.qdrant().leader()).abruptly())
@@ -66,7 +66,7 @@ class QdrantPeerLossScenario {
     void anotherPeerLeadsWhenTheLeadersNodeFreezes(AeternaStack stack, Targets targets, Runner runner) {
         var node = targets.nodeOf(stack.qdrant().leader());
         assertHeld(runner.run(twoPeersAreEnough("searches continue when the Qdrant leader's node freezes", stack)
-                .inject(FreezeNode.of(node).untilServed(ofSeconds(45)))
+                .inject(FreezeNode.of(node).untilServed())
                 .promise(
                         servedAgainWithin(ofSeconds(30)),
                         leaderElectedWithin("qdrant", ofSeconds(5)),

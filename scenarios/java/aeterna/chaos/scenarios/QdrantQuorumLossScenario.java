@@ -29,10 +29,10 @@ import org.junit.jupiter.api.Test;
  */
 @ChaosScenario(topology = "three-zones", usually = "90s")
 @FromPage("4.2")
-@Tag("gate")
 @Uses({Qdrant.ID, Api.ID, Cache.ID})
 class QdrantQuorumLossScenario {
     @Test
+    @Tag("gate")
     void onePeerAloneAcknowledgesNothingItCannotKeep(AeternaStack stack, Runner runner) {
         var peers = stack.qdrant().anyPeer();
         assertHeld(runner.run(Experiment.that("Qdrant acknowledges no writes without a quorum")

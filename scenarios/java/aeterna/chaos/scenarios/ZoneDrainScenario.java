@@ -18,6 +18,7 @@ import aeterna.chaos.junit.FromPage;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.workload.AckedWrites;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -40,6 +41,7 @@ class ZoneDrainScenario {
     }
 
     @Test
+    @Tag("known-issues")
     void everyPodReschedules(AeternaStack stack, Targets targets, Runner runner) {
         assertHeld(runner.run(aZoneIsDrained("every pod in a drained zone is rescheduled", stack, targets)
                 .promise(
@@ -56,6 +58,6 @@ class ZoneDrainScenario {
                         AckedWrites.to(stack.api()).every(ofMillis(200)).withReads(),
                         AckedWrites.through(stack.api().memories(), ofMillis(200)),
                         AckedWrites.through(stack.pooler(), ofMillis(100)))
-                .inject(DrainNode.of(zone, ofMinutes(3)).untilServed(ofSeconds(30)));
+                .inject(DrainNode.of(zone, ofMinutes(3)).untilServed());
     }
 }

@@ -1,7 +1,9 @@
 package aeterna.chaos.scenarios;
 
+import static aeterna.chaos.check.Promises.aStandbyIsPromoted;
 import static aeterna.chaos.check.Promises.neverTwoPrimaries;
 import static aeterna.chaos.check.Promises.noAcknowledgedWriteLost;
+import static aeterna.chaos.check.Promises.policyEnforced;
 import static aeterna.chaos.check.Promises.redundantAgainWithin;
 import static aeterna.chaos.check.Promises.servedAgainWithin;
 import static aeterna.chaos.junit.Verdicts.assertHeld;
@@ -21,8 +23,11 @@ import aeterna.chaos.junit.FromPage;
 import aeterna.chaos.model.Target;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Runner;
+import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.workload.AckedWrites;
 import aeterna.chaos.workload.Reads;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /**
  * Hypothesis: when any one zone fails, the other zones serve every endpoint within 30 s. No acknowledged write is lost, and
@@ -30,13 +35,28 @@ import aeterna.chaos.workload.Reads;
  * Vector Database", 4.1).
  */
 @ChaosScenario(topology = "three-zones", usually = "115s")
-@FromPage({"1.4", "9.3", "4.1"})
+@FromPage({"1.4", "9.3", "4.1", "7.3"})
 class ZoneOutageScenario {
+    @Test
+    @Tag("gate")
+    void thePrimarysZoneLosesPower(AeternaStack stack, Targets targets, Runner runner) {
+        var fault = PowerOffNode.of(targets.zoneOf(stack.postgres().primary()));
+
+        assertHeld(runner.run(theOtherZonesServeOn(
+                        "the other zones serve clients while the primary's zone is powered off", stack, fault)
+                .alsoPromise(aStandbyIsPromoted())));
+    }
+
+    /** Also checks that only the gateway can reach the API before, during and after the outage ("Network Policies", 7.3). */
     @EachOf({"zone-a", "zone-b", "zone-c"})
-    void losesItsPower(String zone, AeternaStack stack, Targets targets, Runner runner) {
+    void losesItsPower(String zone, AeternaStack stack, Targets targets, Timekeeper time, Runner runner) {
         var fault = PowerOffNode.of(lost(zone, stack, targets));
+
         assertHeld(runner.run(
-                theOtherZonesServeOn("the other zones serve clients while " + zone + " is powered off", stack, fault)));
+                theOtherZonesServeOn("the other zones serve clients while " + zone + " is powered off", stack, fault)
+                        .beginWhen(stack.steady(stack.api()))
+                        .watchedBy(stack.api().networkPolicyProbe(time))
+                        .alsoPromise(policyEnforced())));
     }
 
     @EachOf({"zone-a", "zone-b", "zone-c"})
@@ -65,7 +85,7 @@ class ZoneOutageScenario {
                         stack.postgres().standbysStreaming(2),
                         stack.steady(stack.qdrant()),
                         stack.steady(stack.cache()))
-                .beginWhen(stack.postgres().operatorAtRest())
+                .injectWhen(stack.postgres().operatorAtRest())
                 .under(
                         AckedWrites.to(stack.api()).every(ofMillis(200)).withReads(),
                         AckedWrites.through(stack.api().memories(), ofMillis(200)),
@@ -73,7 +93,7 @@ class ZoneOutageScenario {
                         Reads.through(stack.qdrant().anyPeer(), ofMillis(200)),
                         Reads.through(stack.cache().direct(), ofMillis(200)),
                         Reads.through(stack.opal().toCapacity(), ofMillis(500)))
-                .inject(fault.untilServed(ofSeconds(45)))
+                .inject(fault.untilServed())
                 .promise(
                         servedAgainWithin(ofSeconds(30)),
                         redundantAgainWithin(ofMinutes(4)),

@@ -139,7 +139,7 @@ record AeternaExperiments(List<ExperimentSpec> specs, String location) implement
         checks.addAll(aimed.declaration().orElseThrow().checks().apply(stack));
         var experiment = Experiment.that("Aeterna keeps its promises: " + aimed.name())
                 .steadyWhen(checks.toArray(SteadyCheck[]::new))
-                .beginWhen(stack.postgres().operatorAtRest())
+                .injectWhen(stack.postgres().operatorAtRest())
                 .under(
                         AckedWrites.to(stack.api()).every(ofMillis(200)).withReads(),
                         AckedWrites.through(stack.api().memories(), ofMillis(200)),

@@ -57,6 +57,7 @@ abstract class ScenarioContract {
             var runner = rig.runner(stack.world.testbed())
                     .changing(real -> real.steadyWhen(rig.check("everything ready"))
                             .beginWhen()
+                            .injectWhen()
                             .under(rig.service.writes(FakeService.client("write new", Rig.SPACING)))
                             .surge()
                             .watchedBy()
