@@ -9,6 +9,7 @@
 #       any: "BROKEN (recoveryTime): every commit waits for both standbys (3.2)"
 #
 # A time must end by itself, unless its entry says "until healed" (removing the fault may end the outage) or "or never".
+# On recommended, every time has a ceiling, and only experiments of the group known-issues may say "or never".
 #
 # The entries for as-documented assume --topology three-zones. Numbers such as (3.2) refer to docs/promises.md.
 
@@ -82,18 +83,12 @@ NoFalseFailoverScenario.aLongerSilencePromotesOneAtMost[10]:
 NoFalseFailoverScenario.aLongerSilencePromotesOneAtMost[15]:
   as-documented:
     any: "BROKEN (totalDowntime or never, recoveryAfterHealing or never, redundancyTime or never, maxPromotions): the new primary waits for two standbys, and its blocked commits occupy the connection that the old primary needs to rejoin (3.2)"
-  any:
-    any: "HELD or BROKEN (totalDowntime under 2m, recoveryAfterHealing under 2m, redundancyTime or never): a primary that returns during the promotion can leave a standby permanently ahead of the new primary (cloudnative-pg #4990; docs/findings.md)"
 NoFalseFailoverScenario.aLongerSilencePromotesOneAtMost[20]:
   as-documented:
     any: "BROKEN (totalDowntime or never, recoveryAfterHealing or never, redundancyTime or never, maxPromotions): the new primary waits for two standbys, and its blocked commits occupy the connection that the old primary needs to rejoin (3.2)"
-  any:
-    any: "HELD or BROKEN (totalDowntime under 2m, recoveryAfterHealing under 2m, redundancyTime or never): a primary that returns during the promotion can leave a standby permanently ahead of the new primary (cloudnative-pg #4990; docs/findings.md)"
 NoFalseFailoverScenario.aLongerSilencePromotesOneAtMost[25]:
   as-documented:
     any: "BROKEN (totalDowntime or never, recoveryAfterHealing or never, redundancyTime or never, maxPromotions): the new primary waits for two standbys, and its blocked commits occupy the connection that the old primary needs to rejoin (3.2)"
-  any:
-    any: "HELD or BROKEN (totalDowntime under 2m, recoveryAfterHealing under 2m, redundancyTime or never): a primary that returns during the promotion can leave a standby permanently ahead of the new primary (cloudnative-pg #4990; docs/findings.md)"
 PostgresPrimaryNodeLossScenario.aStandbyTakesOverFromAFrozenNodeWhileTheOperatorIsBusy:
   any:
     any: "BROKEN (recoveryTime under 90s): the operator waits up to 30 s for a status response on an open connection (cloudnative-pg #10423; docs/findings.md)"
@@ -145,6 +140,9 @@ ZoneDrainScenario:
 ZoneOutageScenario:
   as-documented:
     any: "BROKEN (recoveryTime or never, redundancyTime or never): the zone runs a PostgreSQL instance, and commits wait for both standbys; each Qdrant shard has one replica (1.4, 3.2, 4.2)"
+ZoneOutageScenario.thePrimarysZoneLosesPower:
+  as-documented:
+    any: "BROKEN (recoveryTime or never, redundancyTime or never, promotion): the new primary waits for two standbys, but has only one until the zone returns (3.2)"
 LoadUnderFailureScenario:
   as-documented:
     any: "NOT APPLICABLE (not-applicable, unsteady): one of the faults targets a pooler, and the HA requirements configure none (3.4)"
@@ -153,4 +151,4 @@ AlertsFireScenario:
     any: "BROKEN (alertFires or never, onlyExpectedAlerts, alertsResolve or never): the documented alerts miss these faults, and two can never fire (8.1 to 8.5)"
 TwoZoneOutage.losesItsPower[zone-a]:
   any:
-    any: "BROKEN (recoveryTime until healed): zone-a has two of the three nodes, and therefore most PostgreSQL instances and Qdrant peers (1.4)"
+    any: "BROKEN (recoveryTime until healed under 3m): zone-a has two of the three nodes, and therefore most PostgreSQL instances and Qdrant peers (1.4)"

@@ -106,6 +106,22 @@ class ResidentBarmanTest(unittest.TestCase):
             time.sleep(0.01)
         self.assertFalse(is_running(pid))
 
+    def test_only_a_segment_that_was_just_streamed_is_withheld(self) -> None:
+        self.install("print('restored')")
+        streamed, old, missing = (f"00000001000000000000000{number}" for number in "ABC")
+        for name in (streamed, old, "00000002.history"):
+            (self.root / name).touch()
+        os.utime(self.root / old, (0, time.time() - 130))
+        for name, destination, expected in (
+            (streamed, "RECOVERYXLOG", (1, b"")),
+            (old, "RECOVERYXLOG", (0, b"restored\n")),
+            (missing, "RECOVERYXLOG", (0, b"restored\n")),
+            ("00000002.history", "RECOVERYHISTORY", (0, b"restored\n")),
+            (streamed, streamed, (0, b"restored\n")),  # pg_rewind
+        ):
+            with self.subTest(name=name, destination=destination):
+                self.assertEqual(self.call("s3://backups", "server", name, str(self.root / destination))[:2], expected)
+
     def test_concurrent_calls_share_one_server(self) -> None:
         self.install("print(resident)")
         clients = [subprocess.Popen([self.client], env=self.environment, stdout=subprocess.PIPE) for _ in range(3)]

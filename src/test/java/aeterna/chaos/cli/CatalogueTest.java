@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import aeterna.chaos.expect.Expectations;
 import aeterna.chaos.expect.PromisePage;
 import aeterna.chaos.junit.EveryFault;
+import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.time.DurationText;
 import java.nio.file.Path;
@@ -63,7 +64,9 @@ class CatalogueTest {
     @Test
     void expectationsAreOfScenariosThatThereAre() {
         var known = new TreeSet<String>();
-        Stream.concat(catalogue.chosen(List.of()).stream(), catalogue.chosen(List.of("TwoZoneOutage")).stream())
+        Stream.concat(
+                        catalogue.chosen(List.of()).stream(),
+                        catalogue.chosen(List.of("TwoZoneOutage", "known-issues", "duplicates")).stream())
                 .forEach(one -> {
                     var name = one.toString();
                     known.addAll(List.of(name, name.replaceFirst("\\[.*", ""), name.replaceFirst("\\..*", "")));
@@ -89,13 +92,45 @@ class CatalogueTest {
                 .containsExactly("ZoneOutageScenario.freezes[zone-b]");
         assertThat(catalogue.chosen(List.of("ZoneOutage.freezes"))).hasSize(3);
         assertThat(catalogue.chosen(List.of("ZoneOutage", "ZoneOutageScenario")))
-                .hasSize(9);
+                .hasSize(10);
     }
 
     @Test
     void aGroupCanBeChosen() {
         assertThat(catalogue.chosen(List.of("smoke"))).hasSizeBetween(4, 10);
-        assertThat(catalogue.chosen(List.of("gate"))).hasSizeGreaterThan(10);
+    }
+
+    @Test
+    void theGateCoversTheMissionAndAcceptsNoBrokenPromise() {
+        var expectations = Expectations.read(Path.of("scenarios/expected.yaml"));
+        assertThat(catalogue.chosen(List.of("gate")))
+                .extracting(Object::toString)
+                .containsExactlyInAnyOrder(
+                        "AeternaPodLossScenario.theOthersServeOnWhenAPodDies",
+                        "PostgresPrimaryLossScenario.aStandbyTakesOverFromADyingPrimary",
+                        "PostgresPrimaryNodeLossScenario.aStandbyTakesOverWhenTheNodeLosesItsPower",
+                        "QdrantPeerLossScenario.anotherPeerLeadsWhenTheLeaderDies",
+                        "QdrantQuorumLossScenario.onePeerAloneAcknowledgesNothingItCannotKeep",
+                        "NodeDrainScenario.thePrimarysNodeIsDrained",
+                        "ZoneOutageScenario.thePrimarysZoneLosesPower",
+                        "PowerCutScenario.everyCommitSurvivesWhenAllInstancesLosePower")
+                .allSatisfy(name -> assertThat(expectations.of(name, "recommended", "k3s-offline", "k3s"))
+                        .isEqualTo(Expectation.held()));
+    }
+
+    @Test
+    void groupsOnRequestRunOnlyWhenTheyAreNamed() {
+        for (var group : Catalogue.ON_REQUEST) {
+            var experiments = catalogue.chosen(List.of(group));
+            assertThat(catalogue.chosen(List.of())).doesNotContainAnyElementsOf(experiments);
+            assertThat(catalogue.chosen(List.of(), group)).isEqualTo(experiments);
+            assertThat(catalogue.chosen(
+                            experiments.stream().map(Object::toString).toList()))
+                    .isEqualTo(experiments);
+        }
+        assertThat(Path.of("pom.xml"))
+                .content()
+                .contains("<scenarios.onRequest>" + String.join(",", Catalogue.ON_REQUEST) + "<");
     }
 
     @Test

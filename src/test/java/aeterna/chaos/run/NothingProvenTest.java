@@ -132,6 +132,15 @@ class NothingProvenTest extends RunnerRig {
     }
 
     @Test
+    void aStackThatIsNeverReadyForTheFaultWhileClientsRun() {
+        var busy = SteadyCheck.named("operator at rest", () -> new SteadyCheck.Look(false, "it asked 2 s ago"));
+        var result = runVoid(rig.experiment().injectWhen(busy).inject(rig.fault));
+        assertThat(result.because()).isEqualTo("not ready for the fault: operator at rest: it asked 2 s ago");
+        assertThat(result.history().users()).isNotEmpty();
+        assertThat(rig.fault.injected()).isFalse();
+    }
+
+    @Test
     void aSteadyCheckThatHangs() {
         var hung = new SteadyCheck() {
             @Override

@@ -16,6 +16,7 @@ import aeterna.chaos.fakes.Rig;
 import aeterna.chaos.fakes.StackWorld;
 import aeterna.chaos.junit.EachOf;
 import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Op;
@@ -38,6 +39,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -167,6 +169,8 @@ class ScenarioMutantsTest {
             Map.entry(
                     "RollingUpdate",
                     new Planted("faultCompletes", s -> s.fault().seenAs(Observation.Extent.REQUESTED, untilRemoval()))),
+            Map.entry("thePrimarysNodeIsDrained", RESTARTS_IN_PLACE),
+            Map.entry("thePrimarysZoneLosesPower", RESTARTS_IN_PLACE),
             Map.entry("TwoZoneOutage", NO_FAILOVER),
             Map.entry("ZoneDrain", UNDRAINABLE),
             Map.entry("ZoneOutage", NO_FAILOVER));
@@ -197,13 +201,7 @@ class ScenarioMutantsTest {
     void hasThePromisesThatItsExpectationsAndBaselinesName(Method method) throws Exception {
         var promises = declared(method).promises();
         var expectations = Expectations.read(Path.of("scenarios/expected.yaml"));
-        var name = method.getDeclaringClass().getSimpleName() + "." + method.getName();
-        var cases = Optional.ofNullable(method.getAnnotation(EachOf.class))
-                .map(each -> Stream.of(each.value())
-                        .map(one -> name + "[" + one + "]")
-                        .toList())
-                .orElse(List.of(name));
-        for (var scenario : cases) {
+        for (var scenario : names(method)) {
             for (var profile : List.of("recommended", "as-documented")) {
                 expectations.demandNamed(expectations.of(scenario, profile), promises, ImplicitChecks.IDS);
             }
@@ -219,6 +217,44 @@ class ScenarioMutantsTest {
                                         .replaceAll("\\W+", " ")
                                         .strip()
                                         .replace(' ', '-')));
+    }
+
+    @ParameterizedTest
+    @MethodSource("experiments")
+    void noExpectationOnRecommendedHidesARegression(Method method) throws Exception {
+        var expectations = Expectations.read(Path.of("scenarios/expected.yaml"));
+        var knownIssue = Stream.of(method.getAnnotationsByType(Tag.class))
+                .anyMatch(tag -> tag.value().equals("known-issues"));
+        var times = declared(method).promises().stream()
+                .filter(promise -> promise.limit().isPresent())
+                .toList();
+        for (var scenario : names(method)) {
+            for (var provider : List.of("k3s", "kind", "k3s-offline", "kind-offline")) {
+                var expected = expectations.of(scenario, "recommended", provider);
+                if (knownIssue) {
+                    assertThat(expected.reason())
+                            .as("the reason that reports list")
+                            .isNotBlank();
+                } else if (expected.metBy(Verdict.BROKEN)) {
+                    assertThat(expected.mayBreak()).isNotEmpty();
+                    assertThat(expected.endings()).doesNotContainValue(Expectation.WorstEnding.NEVER);
+                    assertThat(times)
+                            .filteredOn(time -> expected.mayBreak().stream()
+                                    .anyMatch(name -> Expectation.names(name, time.id(), time.toString())))
+                            .allSatisfy(
+                                    time -> assertThat(expected.ceiling(time)).isPresent());
+                }
+            }
+        }
+    }
+
+    private static List<String> names(Method method) {
+        var name = method.getDeclaringClass().getSimpleName() + "." + method.getName();
+        return Optional.ofNullable(method.getAnnotation(EachOf.class))
+                .map(each -> Stream.of(each.value())
+                        .map(one -> name + "[" + one + "]")
+                        .toList())
+                .orElse(List.of(name));
     }
 
     private List<String> broken(Experiment real, Consumer<Simulation> script) {
