@@ -36,7 +36,7 @@ record ResumedRun(RunFolder folder, List<History> histories) {
             return new ResumedRun(report.reports().begin(newRun + suffix.orElse("")), List.of());
         }
         var folder = report.into().get();
-        var parts = new ResumedRun(folder, HistoryFile.salvage(folder.history()).histories());
+        var parts = read(folder);
         parts.setting().ifPresent(setting -> {
             demandSame(
                     folder,
@@ -52,6 +52,18 @@ record ResumedRun(RunFolder folder, List<History> histories) {
                     "--profile");
         });
         return parts;
+    }
+
+    /** @throws Problem if the history is damaged: a damaged BROKEN result reads as VOID, and would be repeated */
+    static ResumedRun read(RunFolder folder) {
+        var salvaged = HistoryFile.salvage(folder.history());
+        if (!salvaged.damage().isEmpty()) {
+            throw new Problem(
+                    "the run " + folder.name() + " cannot be resumed, because its history is damaged: "
+                            + salvaged.damage().get(0).getMessage(),
+                    "Copy the run's directory again, or omit --resume to start a new run.");
+        }
+        return new ResumedRun(folder, salvaged.histories());
     }
 
     private static void demandSame(RunFolder folder, String what, String there, String here, String option) {
