@@ -62,7 +62,7 @@ test_go() {
   done < <(project_files)
 }
 
-# The resident Barman of the stack: format, lint, types and tests. The tools are installed into target/.
+# The resident Barman of the stack, and the tests of the action: format, lint, types and tests. The tools are installed into target/.
 test_python() {
   local usable='import sys, ensurepip; sys.exit(sys.version_info < (3, 11))'
   if ! python3 -c "$usable" 2>/dev/null && may_install; then
@@ -86,7 +86,7 @@ test_python() {
   )
 }
 
-# The example workflow. This release of actionlint still builds with the Go of Debian 12; it is installed into target/.
+# The action and the workflows. This release of actionlint still builds with the Go of Debian 12; it is installed into target/.
 test_workflows() {
   local version=v1.7.7
   local -x GOBIN=$home/target/actionlint-$version
@@ -102,8 +102,8 @@ test_workflows() {
     CGO_ENABLED=0 go install "github.com/rhysd/actionlint/cmd/actionlint@$version" ||
       problem "actionlint $version cannot be installed" "See the output above. Go downloads it through GOPROXY."
   fi
-  (cd "$home" && "$GOBIN/actionlint" docs/ci/*.yaml)
-  say "actionlint: the example workflow is clean"
+  "$home/src/test/lint-workflows.sh" "$GOBIN/actionlint"
+  say "actionlint: the action and the workflows are clean"
 }
 
 test_project() {

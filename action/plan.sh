@@ -1,0 +1,82 @@
+#!/bin/bash
+# Checks the action's inputs, and creates the directory that its steps share:
+#
+#   arguments    the harness's arguments, separated by NUL
+#   downloads/   one directory for each downloaded artifact
+#   notes        paragraphs for the summary
+#   result/      the artifact: the run's directory, `job` (a checksum of the job and its arguments), and `exit-code` once the harness exits
+set -euo pipefail
+
+refuse() {
+  echo "::error::$1"
+  exit 2
+}
+
+require_boolean() {
+  [[ $2 == true || $2 == false ]] || refuse "The input $1 must be true or false."
+}
+
+require_boolean gate "$INPUT_GATE"
+require_boolean merge "$INPUT_MERGE"
+require_boolean record-baseline "$INPUT_RECORD_BASELINE"
+require_boolean keep-testbed "$INPUT_KEEP_TESTBED"
+[[ $INPUT_NAME =~ ^[A-Za-z0-9_-]+$ ]] || refuse "The input name must consist of letters, digits, hyphens and underscores."
+[[ -z $INPUT_BASELINE || $INPUT_GATE == true ]] || refuse "Only the gate uses the input baseline. Set gate to true."
+
+name=$INPUT_NAME
+if [ "$INPUT_MERGE" = true ]; then
+  [[ -z $INPUT_STACK$INPUT_SELECT$INPUT_TRIALS$INPUT_SHARD$INPUT_TESTBED && $INPUT_KEEP_TESTBED == false ]] ||
+    refuse "A merge runs no experiments. Omit the inputs stack, select, trials, shard, testbed and keep-testbed."
+  name+=.merged
+  arguments=(report)
+else
+  arguments=(run)
+fi
+if [ -n "$INPUT_SHARD" ]; then
+  [[ $INPUT_SHARD =~ ^[0-9]+/[0-9]+$ ]] || refuse "The input shard must be I/N, such as 2/4."
+  [ "$INPUT_RECORD_BASELINE" = false ] || refuse "A baseline needs all shards. Set record-baseline in the job that merges them."
+  name+=.shard-${INPUT_SHARD/\//-of-}
+fi
+
+# Names such as kill-pod-abruptly[web] are not file patterns.
+set -f
+for selected in $INPUT_SELECT; do
+  [[ $selected != -* ]] || refuse "The input select takes only names. Put options into the input arguments."
+  arguments+=("$selected")
+done
+[ -z "$INPUT_STACK" ] || arguments+=("--stack=$INPUT_STACK")
+[ -z "$INPUT_TRIALS" ] || arguments+=("--trials=$INPUT_TRIALS")
+[ -z "$INPUT_SHARD" ] || arguments+=("--shard=$INPUT_SHARD")
+[ -z "$INPUT_TESTBED" ] || arguments+=("--name=$INPUT_TESTBED")
+if [ -n "$INPUT_BASELINE" ]; then
+  arguments+=(--gate "--baseline=$INPUT_BASELINE")
+elif [ "$INPUT_GATE" = true ]; then
+  # The default baseline is the one in the action's own checkout, which was measured elsewhere.
+  arguments+=(--gate --no-baseline)
+fi
+while read -r argument; do
+  case ${argument%%[= ]*} in
+    --reports | --resume | --into | --shard | --merge | --name | --gate | --baseline)
+      refuse "The action sets ${argument%%[= ]*} itself. Remove it from the input arguments, and see docs/ci.md for the other inputs."
+      ;;
+  esac
+  [ -z "$argument" ] || arguments+=("$argument")
+done <<<"$INPUT_ARGUMENTS"
+
+state=$RUNNER_TEMP/aeterna-chaos/$name
+[ ! -e "$state" ] || refuse "This job has already used the name $INPUT_NAME. Set the input name to another value."
+mkdir -p "$state/result" "$state/downloads"
+touch "$state/notes"
+printf '%s\0' "${arguments[@]}" >"$state/arguments"
+printf '%s\0' "$GITHUB_JOB" "$JOB_INDEX" "${arguments[@]}" | cksum >"$state/result/job"
+
+{
+  echo "state=$state"
+  echo "artifact=$name.attempt-$GITHUB_RUN_ATTEMPT"
+  if [ "$INPUT_MERGE" = true ]; then
+    echo "download=$INPUT_NAME.shard-*"
+  elif [ "$GITHUB_RUN_ATTEMPT" -gt 1 ]; then
+    # An older artifact is not enough: the attempt after it may have been BROKEN, and have failed to upload.
+    echo "download=$name.attempt-$((GITHUB_RUN_ATTEMPT - 1))"
+  fi
+} >>"$GITHUB_OUTPUT"

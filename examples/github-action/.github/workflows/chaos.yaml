@@ -1,0 +1,37 @@
+# Builds the application's image, injects a fault into it, and comments on the pull request.
+name: chaos
+on:
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+  pull-requests: write
+
+jobs:
+  chaos:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v4
+
+      # The testbed loads the image from Docker. Each commit needs its own tag, because a machine loads each tag only once.
+      - name: Build the image
+        run: |
+          docker build --tag "hello:$GITHUB_SHA" .
+          sed -i "s/image: hello:dev/image: hello:$GITHUB_SHA/" k8s/web.yaml
+
+      - id: chaos
+        uses: YOUR_ORG/aeterna-chaos/action@COMMIT
+        with:
+          stack: stack.yaml
+          select: kill-pod-gracefully[web]
+
+      # A pull request from a fork has a read-only token.
+      - name: Comment on the pull request
+        if: ${{ !cancelled() && steps.chaos.outputs.summary != '' && github.event.pull_request.head.repo.full_name == github.repository }}
+        env:
+          GH_TOKEN: ${{ github.token }}
+          PULL_REQUEST: ${{ github.event.pull_request.number }}
+          SUMMARY: ${{ steps.chaos.outputs.summary }}
+        run: gh pr comment "$PULL_REQUEST" --body-file "$SUMMARY"
