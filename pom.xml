@@ -236,6 +236,7 @@
                 <targetPath>aeterna/chaos/home/scenarios</targetPath>
                 <includes>
                     <include>expected.yaml</include>
+                    <include>requirements.yaml</include>
                 </includes>
             </resource>
             <resource>

@@ -2,14 +2,16 @@ package aeterna.chaos.cli;
 
 import aeterna.chaos.console.Console;
 import aeterna.chaos.expect.Tally;
+import aeterna.chaos.junit.ScenarioIndex;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.report.ElleExport;
 import aeterna.chaos.report.Report;
 import aeterna.chaos.report.Reports;
 import aeterna.chaos.report.ShardSet;
-import aeterna.chaos.report.VerdictTable;
+import aeterna.chaos.wiring.RunReporter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,7 +23,7 @@ import picocli.CommandLine.Option;
         description = "Regenerate a run's report from its history, or merge the shards of a run.",
         footer = {
             "",
-            "Writes report.html, summary.json, junit.xml, metrics.prom and allure-results/ to the run's directory.",
+            "Writes report.html, summary.md, summary.json, junit.xml, metrics.prom and allure-results/ to the run's directory.",
             "",
             "Exit codes: 0 written, 2 usage error or a damaged history (the readable part is still reported), 3 a"
                     + " merged run is incomplete.",
@@ -112,10 +114,9 @@ final class ReportCommand implements Callable<Integer> {
     }
 
     private void write(Report report) {
-        report.write();
-        console.out().print(VerdictTable.of(report.histories()));
-        console.out().println();
-        console.out().println("report: " + report.folder().page().toUri());
+        RunReporter.publish(
+                new RunReporter(cliContext.home()).describe(report, ScenarioIndex.builtIn(), Optional.empty()),
+                console);
         if (elle != null) {
             console.out()
                     .println("histories for elle-cli: " + ElleExport.write(report.histories(), elle) + " in " + elle);

@@ -13,8 +13,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,6 +51,12 @@ public final class Expectations {
     /** Where each was read, for messages. */
     private final Map<Expectation, Yaml> places;
 
+    /** By identity, because two entries may have the same text. */
+    private final IdentityHashMap<Expectation, EntrySource> sources = new IdentityHashMap<>();
+
+    /** An entry's file and line, and its keys as the user wrote them. */
+    record EntrySource(String place, String name, String profile) {}
+
     private Expectations(Map<List<String>, Expectation> expected, Map<Expectation, Yaml> places) {
         this.expected = expected;
         this.places = places;
@@ -68,27 +77,32 @@ public final class Expectations {
     }
 
     static Expectations of(Yaml root) {
-        Map<List<String>, Expectation> expected = new HashMap<>();
-        Map<Expectation, Yaml> places = new HashMap<>();
+        var all = new Expectations(new HashMap<>(), new HashMap<>());
         root.map()
                 .forEach((scenario, profiles) -> profiles.map()
                         .forEach((profile, providers) -> providers.map().forEach((provider, value) -> {
                             var expectation = expectation(value);
-                            expected.put(List.of(scenario, profile, provider), expectation);
-                            places.putIfAbsent(expectation, value);
+                            all.expected.put(List.of(scenario, profile, provider), expectation);
+                            all.places.putIfAbsent(expectation, value);
+                            all.sources.put(expectation, new EntrySource(value.place(), scenario, profile));
                         })));
-        return new Expectations(expected, places);
+        return all;
     }
 
     /**
      * The expectations of a custom stack.
      *
-     * @param losses by experiment name, or by fault kind for all its experiments
+     * @param entries each for an experiment, or for all experiments of a fault kind
+     * @param storedName turns the name of an entry into the one that histories have
      */
-    public static Expectations ofStack(String stack, Map<String, Expectation> losses) {
-        Map<List<String>, Expectation> expected = new HashMap<>();
-        losses.forEach((loss, expectation) -> expected.put(List.of(stack + "." + loss, ANY, ANY), expectation));
-        return new Expectations(expected, Map.of());
+    public static Expectations ofStack(String stack, List<ExpectedVerdict> entries, UnaryOperator<String> storedName) {
+        var all = new Expectations(new HashMap<>(), Map.of());
+        for (var entry : entries) {
+            var name = entry.loss().text();
+            all.expected.put(List.of(stack + "." + storedName.apply(name), ANY, ANY), entry.expectation());
+            all.sources.put(entry.expectation(), new EntrySource(entry.loss().place(), name, ANY));
+        }
+        return all;
     }
 
     /** Both: what the other file says counts where both say something. */
@@ -97,7 +111,14 @@ public final class Expectations {
         both.putAll(other.expected);
         var allPlaces = new HashMap<>(places);
         allPlaces.putAll(other.places);
-        return new Expectations(both, allPlaces);
+        var all = new Expectations(both, allPlaces);
+        all.sources.putAll(sources);
+        all.sources.putAll(other.sources);
+        return all;
+    }
+
+    Optional<EntrySource> source(Expectation expectation) {
+        return Optional.ofNullable(sources.get(expectation));
     }
 
     /** As {@link #demandNamed(Yaml, Expectation, List, List)}, for one that was read from this file. */

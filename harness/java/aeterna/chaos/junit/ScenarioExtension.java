@@ -118,7 +118,7 @@ public final class ScenarioExtension implements ParameterResolver {
     private record OpenSession(Session session, Store run) implements AutoCloseable {
         @Override
         public void close() {
-            run.put(RunResult.class, session.finish());
+            run.put(RunResult.class, session.finish(ScenarioIndex.builtIn()));
         }
     }
 }

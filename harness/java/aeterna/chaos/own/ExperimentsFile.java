@@ -2,14 +2,13 @@ package aeterna.chaos.own;
 
 import aeterna.chaos.check.ImplicitChecks;
 import aeterna.chaos.expect.Expectations;
-import aeterna.chaos.model.Expectation;
+import aeterna.chaos.expect.ExpectedVerdict;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.yaml.Objections;
 import aeterna.chaos.yaml.Yaml;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -55,7 +54,7 @@ public record ExperimentsFile(Yaml section) {
      *
      * @param expected their expected verdicts
      */
-    public record BuiltInExperiments(List<ExperimentSpec> experiments, Map<String, Expectation> expected) {}
+    public record BuiltInExperiments(List<ExperimentSpec> experiments, List<ExpectedVerdict> expected) {}
 
     /**
      * Reads the entries for a built-in stack, whose clients are fixed.
@@ -99,7 +98,7 @@ public record ExperimentsFile(Yaml section) {
                 .ifPresent(place -> objections.attempt(() -> Expectations.demandNamed(
                         place, expected.get(spec.name()), promises.apply(spec), ImplicitChecks.IDS))));
         raise(objections);
-        return new BuiltInExperiments(experiments, expected);
+        return new BuiltInExperiments(experiments, entries.expected());
     }
 
     private void raise(Objections objections) {

@@ -1,6 +1,7 @@
 package aeterna.chaos.own;
 
 import aeterna.chaos.expect.Expectations;
+import aeterna.chaos.expect.ExpectedVerdict;
 import aeterna.chaos.fault.FaultKind;
 import aeterna.chaos.model.BlastRadiusLimit;
 import aeterna.chaos.model.Hold;

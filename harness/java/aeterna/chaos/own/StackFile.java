@@ -8,6 +8,7 @@ import static aeterna.chaos.check.Promises.servedAgainWithin;
 
 import aeterna.chaos.client.EndpointSpec.Protocol;
 import aeterna.chaos.expect.Expectations;
+import aeterna.chaos.expect.ExpectedVerdict;
 import aeterna.chaos.fault.FaultKind;
 import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Problem;
@@ -22,7 +23,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * The contents of a custom stack's {@code stack.yaml}.
@@ -164,11 +164,7 @@ public record StackFile(
 
     /** The expected verdicts of its experiments. */
     public Expectations expectations() {
-        return Expectations.ofStack(
-                name,
-                expected.stream()
-                        .collect(Collectors.toMap(
-                                one -> FaultKind.storedName(one.loss().text()), ExpectedVerdict::expectation)));
+        return Expectations.ofStack(name, expected, FaultKind::storedName);
     }
 
     /**

@@ -2,6 +2,7 @@ package aeterna.chaos.own;
 
 import aeterna.chaos.check.ImplicitChecks;
 import aeterna.chaos.expect.Expectations;
+import aeterna.chaos.expect.ExpectedVerdict;
 import aeterna.chaos.fault.FaultKind;
 import aeterna.chaos.probe.ProbeMain;
 import aeterna.chaos.yaml.Objections;

@@ -64,7 +64,8 @@ final class Overview {
             page.raw("</a>");
             page.raw(
                     series.asExpected()
-                            ? " <span class=\"soft\">as expected</span>"
+                            ? " <span class=\"soft\">" + (Headline.accepted(series) ? "accepted" : "as expected")
+                                    + "</span>"
                             : " <strong class=\"deviation\">unexpected</strong>");
             page.element("p", "", VerdictLine.because(history));
             if (series.asExpected() && !series.expected().reason().isEmpty()) {

@@ -2,17 +2,14 @@ package aeterna.chaos.report;
 
 import aeterna.chaos.html.Html;
 import aeterna.chaos.model.History;
-import aeterna.chaos.model.Series;
 import aeterna.chaos.model.TrialEvidence;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.commons.codec.digest.DigestUtils;
 
@@ -66,13 +63,15 @@ final class Page {
                 + "\">\n");
         page.raw("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n");
         page.raw("<meta name=\"color-scheme\" content=\"light dark\">\n");
-        page.element("title", "", overall() + " · " + report.folder().name()).raw("\n<style>\n");
+        page.element("title", "", Headline.of(report) + " · " + report.folder().name())
+                .raw("\n<style>\n");
         page.raw(charts.style()).raw("\n").raw(Html.style());
         page.raw("</style>\n</head>\n<body>\n<a class=\"skip\" href=\"#main\">Skip to the scenarios</a>\n");
         header();
         page.raw("<main id=\"main\">\n");
         damage();
         incomplete();
+        new RequirementSection(report, page).write();
         if (histories.size() > 1) {
             new Overview(report, page).write();
         }
@@ -119,36 +118,10 @@ final class Page {
         return history.began().setting().expected().metBy(history);
     }
 
-    /** Such as {@code As expected: 2 HELD, 1 BROKEN}. */
-    private String overall() {
-        var scenarios = report.series();
-        var unexpected =
-                scenarios.stream().filter(series -> !series.asExpected()).toList();
-        if (!report.incomplete().isEmpty()) {
-            return "Incomplete: " + verdicts(scenarios)
-                    + (unexpected.isEmpty() ? "" : "; " + unexpected.size() + " not as expected");
-        }
-        return unexpected.isEmpty()
-                ? "As expected: " + verdicts(scenarios)
-                : unexpected.size() + " of " + scenarios.size() + " not as expected: " + verdicts(unexpected);
-    }
-
-    private static String verdicts(List<Series> scenarios) {
-        return scenarios.stream()
-                .collect(Collectors.groupingBy(Series::verdict, TreeMap::new, Collectors.counting()))
-                .entrySet()
-                .stream()
-                .map(count -> count.getValue() + " " + count.getKey())
-                .collect(Collectors.joining(", "));
-    }
-
     private void header() {
         var histories = report.histories();
         var began = histories.get(0).began();
         var setting = began.setting();
-        var good = report.series().stream().allMatch(Series::asExpected)
-                && report.damage().isEmpty()
-                && report.incomplete().isEmpty();
         page.raw("<header>\n");
         Summary.ownersEnds(histories)
                 .forEach(command -> page.raw("<p class=\"owner\">")
@@ -156,7 +129,7 @@ final class Page {
                         .element("code", "", command)
                         .raw("</p>\n"));
         page.raw("<p class=\"kicker\">aeterna-chaos · run ").text(setting.run()).raw("</p>\n");
-        page.element("h1", "class=\"" + (good ? "good" : "bad") + "\"", overall())
+        page.element("h1", "class=\"" + Headline.style(report) + "\"", Headline.of(report))
                 .raw("\n");
         page.raw("<dl class=\"facts\">");
         fact("Started", WALL_TIME.format(began.wallTime()));

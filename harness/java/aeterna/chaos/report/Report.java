@@ -13,23 +13,44 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A stored run and its outputs: {@code summary.json}, {@code report.html}, {@code junit.xml}, {@code metrics.prom} and {@code
- * allure-results/}. The same histories and evidence always produce the same bytes.
+ * A stored run and its outputs: {@code summary.json}, {@code summary.md}, {@code report.html}, {@code junit.xml}, {@code
+ * metrics.prom} and {@code allure-results/}. The same histories, evidence and context always produce the same bytes.
  *
  * @param folder the run's directory
  * @param histories at least one, in the order in which they were written
  * @param damage the parts of the history that could not be read
  * @param merge the shards that it was merged from; empty for any other run
+ * @param context the requirements, known issues, baseline and gate result
  */
-public record Report(RunFolder folder, List<History> histories, List<Problem> damage, Optional<MergeFile> merge) {
+public record Report(
+        RunFolder folder,
+        List<History> histories,
+        List<Problem> damage,
+        Optional<MergeFile> merge,
+        ReportContext context) {
     public Report {
         histories = List.copyOf(histories);
         damage = List.copyOf(damage);
     }
 
+    /** One without requirements and a baseline. */
+    public Report(RunFolder folder, List<History> histories, List<Problem> damage, Optional<MergeFile> merge) {
+        this(folder, histories, damage, merge, ReportContext.NONE);
+    }
+
     /** That of a run that was not merged from shards. */
     public Report(RunFolder folder, List<History> histories, List<Problem> damage) {
         this(folder, histories, damage, Optional.empty());
+    }
+
+    /** The same run in that context. */
+    public Report with(ReportContext other) {
+        return new Report(folder, histories, damage, merge, other);
+    }
+
+    /** Whether no shard is missing and the whole history is readable. */
+    boolean complete() {
+        return damage.isEmpty() && incomplete().isEmpty();
     }
 
     /** The evidence that a merged run lacks, one line each; empty for any other run. */
@@ -67,7 +88,8 @@ public record Report(RunFolder folder, List<History> histories, List<Problem> da
      */
     public void write() {
         try {
-            replace(folder.summary(), Summary.of(histories, merge).json());
+            replace(folder.summary(), Summary.of(this).json());
+            replace(folder.markdown(), MarkdownSummary.of(this));
             replace(folder.junit(), new JUnitXml(histories, damage, incomplete()).text());
             replace(folder.metrics(), Metrics.of(histories));
             replace(folder.page(), Page.of(this));

@@ -44,6 +44,11 @@ public record RunFolder(Path path) {
         return path.resolve("summary.json");
     }
 
+    /** For a CI job's page or a pull request. */
+    public Path markdown() {
+        return path.resolve("summary.md");
+    }
+
     /** For people. */
     public Path page() {
         return path.resolve("report.html");

@@ -38,6 +38,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param ownersEnd the command that aborts a run in an existing cluster and deletes its resources; omitted on testbeds
  * @param timeSpentMs the run's duration, by activity
  * @param shards the shards that it was merged from; omitted for any other run
+ * @param overview the report's first screen; omitted in the summary of a single experiment, which Allure attaches
  */
 public record Summary(
         String run,
@@ -49,7 +50,8 @@ public record Summary(
         List<ScenarioSummary> scenarios,
         @JsonInclude(JsonInclude.Include.NON_NULL) String ownersEnd,
         Map<String, Long> timeSpentMs,
-        @JsonInclude(JsonInclude.Include.NON_NULL) MergeFile shards) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) MergeFile shards,
+        @JsonInclude(JsonInclude.Include.NON_NULL) OverviewSummary overview) {
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
             .enable(SerializationFeature.INDENT_OUTPUT)
@@ -65,8 +67,21 @@ public record Summary(
             SortedMap<String, String> flavours,
             List<ScenarioSummary> scenarios,
             String ownersEnd) {
-        this(run, seed, provider, topology, profile, flavours, scenarios, ownersEnd, Map.of(), null);
+        this(run, seed, provider, topology, profile, flavours, scenarios, ownersEnd, Map.of(), null, null);
     }
+
+    /**
+     * The report's first screen.
+     *
+     * @param baseline names the baseline, or says why nothing is compared
+     * @param gate null unless the run was gated
+     */
+    public record OverviewSummary(
+            String headline,
+            List<RequirementResult> requirements,
+            List<ReportContext.OpenIssue> knownIssues,
+            String baseline,
+            ReportContext.GateSummary gate) {}
 
     /**
      * One experiment, as its decisive trial was.
@@ -212,10 +227,23 @@ public record Summary(
      * @param histories at least one
      */
     public static Summary of(List<History> histories) {
-        return of(histories, Optional.empty());
+        return of(histories, Optional.empty(), null);
     }
 
-    static Summary of(List<History> histories, Optional<MergeFile> merge) {
+    static Summary of(Report report) {
+        var context = report.context();
+        return of(
+                report.histories(),
+                report.merge(),
+                new OverviewSummary(
+                        Headline.of(report),
+                        RequirementResult.of(report),
+                        context.knownIssues(),
+                        context.baseline().note(),
+                        context.gate().orElse(null)));
+    }
+
+    private static Summary of(List<History> histories, Optional<MergeFile> merge, OverviewSummary overview) {
         var setting = histories.get(0).began().setting();
 
         return new Summary(
@@ -228,7 +256,8 @@ public record Summary(
                 Series.of(histories).stream().map(Summary::scenario).toList(),
                 ownersEnds(histories).reduce((earlier, last) -> last).orElse(null),
                 TimeSpent.of(histories).millis(),
-                merge.orElse(null));
+                merge.orElse(null),
+                overview);
     }
 
     static SortedMap<String, String> flavours(List<History> histories) {

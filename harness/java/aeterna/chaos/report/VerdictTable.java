@@ -118,18 +118,22 @@ public final class VerdictTable {
     }
 
     private static void row(StringBuilder text, String... cells) {
+        row(text, WIDTHS, cells);
+    }
+
+    static void row(StringBuilder text, int[] widths, String... cells) {
         var columns = new ArrayList<List<String>>();
         var height = 1;
         for (var i = 0; i < cells.length; i++) {
-            var lines = wrap(cells[i], WIDTHS[i]);
+            var lines = wrap(cells[i], widths[i]);
             columns.add(lines);
             height = Math.max(height, lines.size());
         }
         for (var line = 0; line < height; line++) {
             var out = new StringBuilder();
-            for (var i = 0; i < WIDTHS.length; i++) {
+            for (var i = 0; i < widths.length; i++) {
                 var cell = line < columns.get(i).size() ? columns.get(i).get(line) : "";
-                out.append(cell).append(" ".repeat(WIDTHS[i] - cell.length())).append(i < WIDTHS.length - 1 ? GAP : "");
+                out.append(cell).append(" ".repeat(widths[i] - cell.length())).append(i < widths.length - 1 ? GAP : "");
             }
             text.append(out.toString().stripTrailing()).append('\n');
         }

@@ -7,6 +7,7 @@ import aeterna.chaos.console.Console;
 import aeterna.chaos.console.ConsoleProgress;
 import aeterna.chaos.doctor.Host;
 import aeterna.chaos.doctor.HostSpeedCheck;
+import aeterna.chaos.expect.CeilingWarnings;
 import aeterna.chaos.expect.Expectations;
 import aeterna.chaos.expect.PromisePage;
 import aeterna.chaos.history.HistoryFile;
@@ -24,9 +25,8 @@ import aeterna.chaos.model.Verdict;
 import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.plan.StackPlan;
 import aeterna.chaos.process.Programs;
-import aeterna.chaos.report.Report;
+import aeterna.chaos.report.CatalogueNames;
 import aeterna.chaos.report.RunFolder;
-import aeterna.chaos.report.VerdictTable;
 import aeterna.chaos.run.RunContext;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.run.StopConditions;
@@ -59,6 +59,8 @@ public final class Session implements AeternaSession {
     private final Progress progress;
     private final RunRequest request;
     private final Expectations expectations;
+    private final CeilingWarnings ceilings;
+    private final RunReporter reporter;
     private final PromisePage page;
     private final ResumedRun earlier;
     private final ShardProgress shard;
@@ -87,6 +89,8 @@ public final class Session implements AeternaSession {
         setup = new TestbedSetup(harness, request.testbed(), request.stack(), time, progress, console.out()::println);
         expectations = Expectations.read(request.home().resolve("scenarios/expected.yaml"))
                 .and(plan().expectations());
+        reporter = new RunReporter(request.home());
+        ceilings = new CeilingWarnings(expectations, reporter.profilesWithoutCeilings());
         page = PromisePage.read(request.home().resolve("docs/promises.md"));
         earlier = ResumedRun.of(request, RUN_NAME.format(time.wallTime()));
         shard = new ShardProgress(request, earlier.folder(), console.out()::println);
@@ -315,6 +319,8 @@ public final class Session implements AeternaSession {
                 .stoppedBy(stops);
         var patient = runner.changing(experiment -> {
             expectations.demandNamed(setting.expected(), experiment.promises(), ImplicitChecks.IDS);
+            ceilings.of(setting.expected(), experiment.promises())
+                    .ifPresent(warning -> console.err().println("chaos: warning: " + warning));
             return trials.healAfter().map(experiment::healAfter).orElse(experiment);
         });
         return end.running(trials.dryRun() ? patient.dry() : patient);
@@ -354,11 +360,18 @@ public final class Session implements AeternaSession {
 
     /** Ends the run and writes the report. The testbed keeps running. */
     public RunResult finish() {
+        return finish(CatalogueNames.NONE);
+    }
+
+    /** The same for a run whose experiments may belong to that catalogue. */
+    public RunResult finish(CatalogueNames catalogue) {
         // Writing files is refused to an interrupted thread, and the report is wanted all the same.
         var interrupted = Thread.interrupted();
         try {
             histories.close();
-            var result = shard.idle() ? new RunResult(folder(), List.of()) : report();
+            var result = shard.idle()
+                    ? new RunResult(folder(), List.of())
+                    : reporter.finish(folder(), catalogue, request, console);
             if (!interrupted && !end.ending()) {
                 shard.finish(result.histories().size());
             }
@@ -370,23 +383,6 @@ public final class Session implements AeternaSession {
                 Thread.currentThread().interrupt();
             }
         }
-    }
-
-    private RunResult report() {
-        var report = Report.read(folder());
-        if (request.trials().dryRun()) {
-            report.write();
-            return new RunResult(folder(), report.histories());
-        }
-        // First what needs no disk: it may be full.
-        console.out().println(VerdictTable.of(report.histories()));
-        report.write();
-        console.out().println("report: " + folder().page().toUri());
-        request.report()
-                .pushMetrics()
-                .flatMap(push -> push.send(folder().metrics()))
-                .ifPresent(failed -> console.err().println("chaos: the metrics were not sent: " + failed));
-        return new RunResult(folder(), report.histories());
     }
 
     private void release() {

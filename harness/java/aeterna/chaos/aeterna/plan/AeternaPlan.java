@@ -111,7 +111,7 @@ public final class AeternaPlan implements StackPlan {
     public Expectations expectations() {
         return experiments
                 .map(file -> Expectations.ofStack(
-                        AeternaExperiments.PREFIX, read(file).expected()))
+                        AeternaExperiments.PREFIX, read(file).expected(), name -> name))
                 .orElseGet(Expectations::none);
     }
 

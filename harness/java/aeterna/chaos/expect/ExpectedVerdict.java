@@ -1,4 +1,4 @@
-package aeterna.chaos.own;
+package aeterna.chaos.expect;
 
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.yaml.Yaml;

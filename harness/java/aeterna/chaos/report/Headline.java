@@ -1,0 +1,68 @@
+package aeterna.chaos.report;
+
+import aeterna.chaos.model.Series;
+import aeterna.chaos.model.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** A run's result in one line, which is the same in every output. */
+final class Headline {
+    private Headline() {}
+
+    static String of(Report report) {
+        var all = report.series();
+        var unexpected = all.stream().filter(series -> !series.asExpected()).toList();
+        var accepted = all.stream().filter(Headline::accepted).count();
+        var parts = new ArrayList<String>();
+        report.context()
+                .gate()
+                .filter(gate -> gate.exitCode() != 0)
+                .ifPresent(gate -> parts.add(gate.exitCode() == 1 ? "Gate failed" : "Gate unproven"));
+        if (!report.complete()) {
+            parts.add("Incomplete: " + verdicts(all)
+                    + (unexpected.isEmpty() ? "" : "; " + unexpected.size() + " not as expected"));
+        } else if (!unexpected.isEmpty()) {
+            parts.add(unexpected.size() + " of " + all.size() + " not as expected: " + verdicts(unexpected)
+                    + (accepted == 0 ? "" : "; " + accepted + " BROKEN (accepted)"));
+        } else if (accepted > 0) {
+            var others = all.stream().filter(series -> !accepted(series)).toList();
+            parts.add(accepted + " BROKEN (accepted)" + (others.isEmpty() ? "" : ", " + verdicts(others)));
+        } else {
+            parts.add((parts.isEmpty() ? "As expected: " : "") + verdicts(all));
+        }
+        if (!report.context().knownIssues().isEmpty()) {
+            parts.add(openIssues(report.context().knownIssues().size()));
+        }
+        return String.join("; ", parts);
+    }
+
+    /** The CSS class. An accepted failure is neither good nor a reason to fail the run. */
+    static String style(Report report) {
+        var all = report.series();
+        if (!report.complete()
+                || !all.stream().allMatch(Series::asExpected)
+                || report.context().gate().filter(gate -> gate.exitCode() != 0).isPresent()) {
+            return "bad";
+        }
+        return all.stream().allMatch(series -> series.verdict() == Verdict.HELD) ? "good" : "mixed";
+    }
+
+    static boolean accepted(Series series) {
+        return series.asExpected() && series.verdict() == Verdict.BROKEN;
+    }
+
+    static String openIssues(int count) {
+        return count + (count == 1 ? " known issue open" : " known issues open");
+    }
+
+    private static String verdicts(List<Series> scenarios) {
+        return scenarios.stream()
+                .collect(Collectors.groupingBy(Series::verdict, TreeMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .map(count -> count.getValue() + " " + count.getKey())
+                .collect(Collectors.joining(", "));
+    }
+}

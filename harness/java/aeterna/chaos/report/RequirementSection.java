@@ -1,0 +1,49 @@
+package aeterna.chaos.report;
+
+import aeterna.chaos.html.Html;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The first screen of the page: the requirements, the gate's result and the open issues. */
+record RequirementSection(Report report, Html page) {
+    void write() {
+        var table = new RequirementTable(report);
+        page.raw("<section class=\"requirements\" aria-label=\"Requirements\"><div class=\"wide\"><table><thead>");
+        page.row("th", table.headings()).raw("</thead><tbody>\n");
+        for (var result : table.results()) {
+            page.raw("<tr class=\"" + result.status() + "\">").element("th", "scope=\"row\"", result.title());
+            table.cells(result).stream().skip(1).forEach(this::cell);
+            page.raw("</tr>\n");
+        }
+        page.raw("</tbody></table></div>\n").element("p", "class=\"soft\"", String.join(" ", table.notes()));
+        report.context()
+                .gate()
+                .ifPresent(gate -> list(
+                        "Gate",
+                        Stream.concat(Stream.of(gate.text()), gate.details().stream())
+                                .toList()));
+        list("Open known issues", table.knownIssues());
+        page.raw("</section>\n");
+    }
+
+    private void cell(RequirementTable.TableCell cell) {
+        page.raw("<td>").element("span", "", cell.text()).raw(" ").element("small", "", cell.detail());
+        report.series().stream()
+                .filter(series -> series.scenario().equals(cell.experiment()))
+                .findFirst()
+                .ifPresent(series -> {
+                    page.raw(" <a href=\"#s" + (report.histories().indexOf(series.decisive()) + 1) + "\">");
+                    new VerdictBadge(page).scenario(cell.shortName());
+                    page.raw("</a>");
+                });
+        page.raw("</td>");
+    }
+
+    private void list(String title, List<String> lines) {
+        if (!lines.isEmpty()) {
+            page.element("h2", "", title).raw("<ul>");
+            lines.forEach(line -> page.element("li", "", line));
+            page.raw("</ul>\n");
+        }
+    }
+}

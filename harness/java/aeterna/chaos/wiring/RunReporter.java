@@ -1,0 +1,135 @@
+package aeterna.chaos.wiring;
+
+import aeterna.chaos.console.Console;
+import aeterna.chaos.expect.Expectations;
+import aeterna.chaos.gate.Baseline;
+import aeterna.chaos.gate.GatePolicy;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Setting;
+import aeterna.chaos.report.BaselineTimes;
+import aeterna.chaos.report.CatalogueNames;
+import aeterna.chaos.report.ConsoleSummary;
+import aeterna.chaos.report.Report;
+import aeterna.chaos.report.ReportContext;
+import aeterna.chaos.report.RequirementsFile;
+import aeterna.chaos.report.RunFolder;
+import aeterna.chaos.report.VerdictTable;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Gives a run's report its requirements, known issues, baseline and gate result. */
+public final class RunReporter {
+    private final Path home;
+    private final RequirementsFile file;
+    private final Expectations expectations;
+
+    /** Reads the project's files now, so that a mistake in one cannot cost a finished run its report. */
+    public RunReporter(Path home) {
+        this.home = home;
+        file = RequirementsFile.read(home.resolve("scenarios/requirements.yaml"));
+        var expected = home.resolve("scenarios/expected.yaml");
+        expectations = Files.exists(expected) ? Expectations.read(expected) : Expectations.none();
+    }
+
+    List<String> profilesWithoutCeilings() {
+        return file.profilesWithoutCeilings();
+    }
+
+    /**
+     * The report with its context.
+     *
+     * @param policy the gate that is about to judge the run; without one, an earlier gate's result or the default baseline is used
+     */
+    public Report describe(Report report, CatalogueNames catalogue, Optional<GatePolicy> policy) {
+        var baseline = baseline(report, policy);
+        var setting = report.histories().stream()
+                .map(history -> history.began().setting())
+                .filter(one -> one.conditions().stackFile().isEmpty()
+                        && catalogue.all().contains(one.scenario()))
+                .findFirst();
+        return report.with(new ReportContext(
+                setting.isPresent() ? file.requirements() : List.of(),
+                catalogue,
+                setting.stream()
+                        .flatMap(one -> catalogue.knownIssues().stream().map(name -> issue(name, one)))
+                        .toList(),
+                baseline,
+                Optional.empty()));
+    }
+
+    /** Prints and writes the report of a run that has just ended. */
+    RunResult finish(RunFolder folder, CatalogueNames catalogue, RunRequest request, Console console) {
+        var report = describe(Report.read(folder), catalogue, request.trials().gate());
+        if (request.trials().dryRun()) {
+            report.write();
+        } else {
+            publish(report, console);
+            request.report()
+                    .pushMetrics()
+                    .flatMap(push -> push.send(folder.metrics()))
+                    .ifPresent(failed -> console.err().println("chaos: the metrics were not sent: " + failed));
+        }
+        return new RunResult(folder, report.histories(), Optional.of(report));
+    }
+
+    /** Prints the results before it writes the files, because the disk may be full. */
+    public static void publish(Report report, Console console) {
+        console.out().println(VerdictTable.of(report.histories()));
+        console.out().println(ConsoleSummary.of(report));
+        report.write();
+        console.out().println("report: " + report.folder().page().toUri());
+    }
+
+    private ReportContext.OpenIssue issue(String name, Setting setting) {
+        var expected = expectations.of(name, setting.profile(), setting.provider());
+        return new ReportContext.OpenIssue(
+                name,
+                expected.mayBreak(),
+                expected.reason().isEmpty() ? "scenarios/expected.yaml gives no reason" : expected.reason());
+    }
+
+    /** An unusable baseline fails only the gate. The report says why it compares nothing. */
+    private BaselineTimes baseline(Report report, Optional<GatePolicy> policy) {
+        try {
+            var baseline = policy.isPresent()
+                    ? policy.map(GatePolicy::baseline)
+                    : Baseline.read(Home.ofResults(home).resolve("reports/baseline.json"));
+            return baseline.map(found -> times(found, report))
+                    .orElseGet(() -> BaselineTimes.none("there is no baseline"));
+        } catch (Problem unusable) {
+            return BaselineTimes.none(unusable.getMessage().replaceFirst("^cannot compare .*?\\): ", ""));
+        }
+    }
+
+    private static BaselineTimes times(Baseline baseline, Report report) {
+        report.histories()
+                .forEach(history -> baseline.demandComparable(history.began().setting()));
+        var run = report.histories().get(0).began().setting().run();
+        if (baseline.runs().equals(List.of(run))) {
+            return BaselineTimes.none("this run is the baseline");
+        }
+        var experiments = new TreeMap<String, Map<String, BaselineTimes.PromiseTimes>>();
+        baseline.scenarios().forEach((name, scenario) -> {
+            // Formats 1 and 2 did not record which promises broke.
+            if (scenario.missesKnown()) {
+                var promises = new TreeMap<String, BaselineTimes.PromiseTimes>();
+                scenario.promises()
+                        .forEach((id, promise) -> promises.put(
+                                id,
+                                new BaselineTimes.PromiseTimes(
+                                        promise.trials().of() - promise.trials().kept(),
+                                        promise.trials().of(),
+                                        promise.measuredMs())));
+                experiments.put(name, promises);
+            }
+        });
+        return new BaselineTimes(
+                "Baseline: " + baseline.names() + (baseline.runs().contains(run) ? ", including this run" : "")
+                        + ". Changes compare medians of the same experiment, and may be noise.",
+                experiments);
+    }
+}
