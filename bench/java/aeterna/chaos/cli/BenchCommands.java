@@ -18,6 +18,7 @@ public final class BenchCommands implements CommandProvider {
                         .addSubcommand(hidden("foreign", new BenchExistingClusterCommand(cliContext)))
                         .addSubcommand(new BenchAuditCommand(cliContext))
                         .addSubcommand(new BenchJudgeCommand(cliContext))
+                        .addSubcommand(new BenchGateCommand(cliContext))
                         .addSubcommand(new BenchReportCommand(cliContext))
                         .addSubcommand(new BenchConsistencyCommand(cliContext))
                         .addSubcommand(new BenchContainerClientCommand(cliContext))

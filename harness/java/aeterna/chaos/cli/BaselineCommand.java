@@ -1,10 +1,13 @@
 package aeterna.chaos.cli;
 
 import aeterna.chaos.gate.Baseline;
+import aeterna.chaos.model.History;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.report.Report;
 import aeterna.chaos.report.Reports;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -17,8 +20,7 @@ import picocli.CommandLine.Option;
         description = "Record a run as the baseline for ./chaos gate and ./chaos run --gate.",
         footer = {
             "",
-            "Times are compared only if the run and the baseline each have at least five trials. Noisy times need"
-                    + " about 30 trials in the baseline: use --trials auto, or combine several runs with --add. Commit"
+            "Record five trials of each experiment: ./chaos run gate --trials 5, or several runs with --add. Commit"
                     + " reports/baseline.json."
         })
 final class BaselineCommand implements Callable<Integer> {
@@ -34,6 +36,12 @@ final class BaselineCommand implements Callable<Integer> {
     @Option(names = "--add", description = "Add the run's trials to the baseline instead of replacing it.")
     private boolean add;
 
+    @Option(
+            names = "--only",
+            paramLabel = "SCENARIO",
+            description = "Record only this scenario or group of the run, such as gate. Repeatable.")
+    private List<String> only = List.of();
+
     BaselineCommand(CliContext cliContext, Reports reports) {
         this.cliContext = cliContext;
         this.reports = reports;
@@ -47,7 +55,7 @@ final class BaselineCommand implements Callable<Integer> {
                     "run " + report.folder().name() + " is incomplete: " + String.join("; ", report.incomplete()),
                     "Rerun those shards, then repeat the merge.");
         }
-        var histories = report.histories();
+        var histories = only.isEmpty() ? report.histories() : selected(report);
         var file = baselineFile.file(cliContext.home()).toAbsolutePath();
         var before = add ? Baseline.read(file) : Optional.<Baseline>empty();
         var made = before.isEmpty() ? Baseline.of(histories) : Baseline.proven(histories);
@@ -67,5 +75,20 @@ final class BaselineCommand implements Callable<Integer> {
         Baseline.unproven(histories).forEach(line -> out.println("not added: " + line));
         out.println(file + ": " + baseline.scenarios().size() + " scenarios from " + baseline.names());
         return ExitCode.OK;
+    }
+
+    private List<History> selected(Report report) {
+        var names = StoredSelection.of(only, report, Optional.empty());
+        var histories = report.histories().stream()
+                .filter(history -> names.contains(history.began().setting().scenario()))
+                .toList();
+        if (histories.isEmpty()) {
+            throw new Problem(
+                    "run " + report.folder().name() + " has no experiment of " + String.join(", ", only),
+                    "Name another run, or change --only.");
+        }
+        histories.forEach(history -> names.remove(history.began().setting().scenario()));
+        names.forEach(name -> cliContext.console().out().println("not added: " + name + " is not in the run"));
+        return histories;
     }
 }

@@ -1,7 +1,8 @@
 package aeterna.chaos.cli;
 
-import aeterna.chaos.wiring.Home;
+import aeterna.chaos.wiring.GateRequest;
 import java.nio.file.Path;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** Where the baseline is; used as a picocli mixin. */
@@ -12,11 +13,14 @@ final class BaselineOption {
             description = "The baseline file (default: reports/baseline.json).")
     private Path file;
 
-    boolean isGiven() {
-        return file != null;
+    Optional<Path> named() {
+        return Optional.ofNullable(file)
+                .or(() -> Optional.of(System.getProperty("chaos.baseline", ""))
+                        .filter(name -> !name.isEmpty())
+                        .map(Path::of));
     }
 
     Path file(Path home) {
-        return file == null ? Home.ofResults(home).resolve("reports/baseline.json") : file;
+        return named().orElseGet(() -> GateRequest.defaultBaseline(home));
     }
 }

@@ -1,26 +1,24 @@
 package aeterna.chaos.cli;
 
-import aeterna.chaos.model.Problem;
+import aeterna.chaos.gate.GateScope;
 import aeterna.chaos.report.Reports;
+import aeterna.chaos.wiring.RunGate;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Compares a run with the baseline. */
+/** Applies the release gate to a stored run. */
 @Command(
         name = "gate",
-        description = "Compare a run with the baseline, and fail on a regression.",
+        description = "Check a run's promises, and compare it with the baseline if there is one.",
         footer = {
             "",
-            "A regression is a worse verdict, a lower pass rate or a longer time. Promises are matched by id. The"
-                    + " gate passes only with enough trials, and prints the smallest slowdown that they could detect.",
-            "Exit codes: 0 passed, 1 regression, 2 usage or environment error, or the runs are not comparable, 3 a"
-                    + " required experiment is missing or lacks evidence."
+            "The gate fails on an unexpected verdict, a safety violation, a lower pass rate, or a slowdown beyond the"
+                    + " margin. It prints the slowdown that the trials could have missed in each time (docs/gate.md).",
+            "Exit codes: 0 passed, 1 failed, 2 usage or environment error, or a requested baseline is missing or not"
+                    + " comparable, 3 a required experiment is missing or lacks evidence."
         })
 final class GateCommand implements Callable<Integer> {
     private final CliContext cliContext;
@@ -37,7 +35,7 @@ final class GateCommand implements Callable<Integer> {
             paramLabel = "SCENARIO",
             description =
                     "A scenario that the run must cover, named as in ./chaos run or in the report. Repeatable (default:"
-                            + " every experiment in the baseline).")
+                            + " every experiment of the run and of the baseline).")
     private List<String> selection = List.of();
 
     GateCommand(CliContext cliContext, Reports reports) {
@@ -47,35 +45,13 @@ final class GateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var policy = gate.policy(cliContext.home());
+        var policy = gate.request().policy(cliContext.home());
         var report = run.report(reports);
-        var required = new TreeSet<>(policy.baseline().scenarios().keySet());
-        if (!selection.isEmpty()) {
-            var known = new TreeSet<>(required);
-            report.histories()
-                    .forEach(history -> known.add(history.began().setting().scenario()));
-            required.clear();
-            selection.forEach(name -> required.addAll(experiments(name, known)));
-        }
-        return GateOptions.compare(policy, report, required, cliContext.console());
-    }
-
-    /** The catalogue does not know the experiments of a custom stack, so those are looked up in the baseline and the run. */
-    private static List<String> experiments(String name, Set<String> known) {
-        try {
-            return Catalogue.onClassPath().chosen(List.of(name)).stream()
-                    .map(Catalogue.Case::toString)
-                    .toList();
-        } catch (Problem notInCatalogue) {
-            var found = known.stream()
-                    .filter(one -> Stream.of(one, one.substring(one.indexOf('.') + 1))
-                            .anyMatch(form ->
-                                    form.equals(name) || form.startsWith(name + ".") || form.startsWith(name + "[")))
-                    .toList();
-            if (found.isEmpty()) {
-                throw notInCatalogue;
-            }
-            return found;
-        }
+        var scope = selection.isEmpty()
+                ? GateScope.ALL
+                : GateScope.only(StoredSelection.of(selection, report, policy.baseline()));
+        return new RunGate(policy, cliContext.console().out()::println)
+                .inspect(report, scope)
+                .exitCode();
     }
 }

@@ -2,12 +2,15 @@ package aeterna.chaos.cli;
 
 import aeterna.chaos.console.Console;
 import aeterna.chaos.expect.Tally;
+import aeterna.chaos.gate.GateScope;
 import aeterna.chaos.junit.ScenarioIndex;
+import aeterna.chaos.model.GateResult;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.report.ElleExport;
 import aeterna.chaos.report.Report;
 import aeterna.chaos.report.Reports;
 import aeterna.chaos.report.ShardSet;
+import aeterna.chaos.wiring.RunGate;
 import aeterna.chaos.wiring.RunReporter;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,7 +53,7 @@ final class ReportCommand implements Callable<Integer> {
     @Option(
             names = "--gate",
             description =
-                    "With --merge: compare the merged run with the baseline. Implied by --baseline, by --max-slowdown,"
+                    "With --merge: apply the gate to the merged run. Implied by --baseline, --margin or --max-slowdown,"
                             + " or if a shard ran with --gate.")
     private boolean gated;
 
@@ -76,9 +79,9 @@ final class ReportCommand implements Callable<Integer> {
         if (!shards.isEmpty()) {
             return merge();
         }
-        if (gated || gate.isGiven()) {
+        if (gated || gate.request().isGiven()) {
             throw new Problem(
-                    "--gate, --baseline and --max-slowdown require --merge",
+                    "--gate and its options require --merge",
                     "To compare a stored run with the baseline, use ./chaos gate.");
         }
         var report = run.report(reports);
@@ -105,12 +108,17 @@ final class ReportCommand implements Callable<Integer> {
         var report = merged.get();
         write(report);
         var code = RunCommand.worst(Tally.of(report.histories()).exitCode(), completeness(report.incomplete()));
-        if (!gated && !gate.isGiven() && !found.gated()) {
+        if (!gated && !gate.request().isGiven() && !found.gated()) {
             return code;
         }
-        var policy = gate.policy(cliContext.home());
-        var required = found.required(policy.baseline().scenarios().keySet());
-        return RunCommand.worst(GateOptions.compare(policy, report, required, console), code);
+        // The shards may have had a baseline or a margin that this command was not given.
+        var ofShards = gate.request().isGiven() ? List.<GateResult>of() : found.gateResults();
+        var policy = gate.request().policy(cliContext.home());
+        var described =
+                new RunReporter(cliContext.home()).describe(report, ScenarioIndex.builtIn(), Optional.of(policy));
+        var result = new RunGate(policy, console.out()::println)
+                .apply(described, new GateScope(found.selection(), found.narrowed(), false), ofShards);
+        return RunCommand.worst(result.exitCode(), code);
     }
 
     private void write(Report report) {

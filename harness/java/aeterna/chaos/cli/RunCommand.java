@@ -5,16 +5,17 @@ import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.junit.EveryFault;
 import aeterna.chaos.junit.ScenarioRun;
 import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.GateResult;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Shard;
 import aeterna.chaos.observe.StopWhen;
 import aeterna.chaos.own.ExperimentsFile;
-import aeterna.chaos.report.Report;
-import aeterna.chaos.report.ShardFile;
 import aeterna.chaos.time.DurationText;
 import aeterna.chaos.wiring.ExperimentsRequest;
+import aeterna.chaos.wiring.GateRequest;
 import aeterna.chaos.wiring.ReportRequest;
+import aeterna.chaos.wiring.RunGate;
 import aeterna.chaos.wiring.RunRequest;
 import aeterna.chaos.wiring.RunResult;
 import aeterna.chaos.wiring.ShardProgress;
@@ -23,7 +24,6 @@ import aeterna.chaos.wiring.StackRequest;
 import aeterna.chaos.wiring.TrialRequest;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -138,10 +138,8 @@ final class RunCommand implements Callable<Integer> {
     @Option(
             names = "--trials",
             paramLabel = "N|auto",
-            defaultValue = "${sys:chaos.trials:-1}",
-            description =
-                    "The number of trials of each experiment (default: ${DEFAULT-VALUE}). With auto, trials continue"
-                            + " until a sequential test decides or the trial budget ends.")
+            description = "The number of trials of each experiment (default: 1, or auto with --gate). With auto, trials"
+                    + " continue until a sequential test decides or the trial budget ends.")
     private String trials;
 
     @Option(
@@ -172,8 +170,8 @@ final class RunCommand implements Callable<Integer> {
 
     @Option(
             names = "--gate",
-            description =
-                    "Compare the run with the baseline. Each selected experiment needs evidence that it is no worse.")
+            description = "Apply the release gate: check the promises, and compare times with the baseline if one"
+                    + " matches. Implied by --baseline, --margin and --max-slowdown.")
     private boolean gated;
 
     @Mixin
@@ -224,8 +222,6 @@ final class RunCommand implements Callable<Integer> {
                         .isEmpty())
                 .toList();
 
-        var policy = request.trials().gate();
-        policy.ifPresent(with -> warnIfUnprovable(with, required(with, selected, List.of())));
         if (!context.isGiven()) {
             prerequisites.complete(cliContext);
         }
@@ -237,21 +233,17 @@ final class RunCommand implements Callable<Integer> {
         if (request.trials().dryRun()) {
             return previewed(result.histories());
         }
-        return policy.map(with -> worst(gate(with, scenarios, result), result.exitCode()))
+        return request.trials()
+                .gate()
+                .map(policy -> worst(gate(policy, scenarios, result), result.exitCode()))
                 .orElseGet(result::exitCode);
     }
 
-    /** A shard answers only for its own experiments. The merge requires those of the other shards, and those that no shard has. */
     int gate(GatePolicy policy, List<Catalogue.Case> scenarios, RunResult result) {
-        var required = new ArrayList<>(required(policy, scenarios, result.histories()));
-        var plan = ShardFile.read(result.folder()).map(ShardFile::plan);
-        plan.ifPresent(part -> required.retainAll(part.experiments()));
-        if (plan.isPresent() && required.isEmpty()) {
-            cliContext.console().out().println("gate: shard " + plan.get().shard() + " has no required experiment");
-            return ExitCode.OK;
-        }
-        return GateOptions.compare(
-                policy, new Report(result.folder(), result.histories(), List.of()), required, cliContext.console());
+        return new RunGate(policy, cliContext.console().out()::println)
+                .after(result, scenarios.stream().map(Catalogue.Case::toString).toList(), narrowed())
+                .map(GateResult::exitCode)
+                .orElse(ExitCode.OK);
     }
 
     /** A proven failure outranks a lack of evidence. */
@@ -259,34 +251,9 @@ final class RunCommand implements Callable<Integer> {
         return gateCode == ExitCode.MISSED || runCode == ExitCode.OK ? gateCode : runCode;
     }
 
-    /** The selected experiments, or the baseline's if none is selected. Faults get their names only when they run. */
-    List<String> required(GatePolicy policy, List<Catalogue.Case> scenarios, List<History> histories) {
-        if (!narrowed()) {
-            return List.copyOf(policy.baseline().scenarios().keySet());
-        }
-        return scenarios.isEmpty()
-                ? histories.stream()
-                        .map(history -> history.began().setting().scenario())
-                        .distinct()
-                        .toList()
-                : scenarios.stream().map(Catalogue.Case::toString).toList();
-    }
-
+    /** On the built-in stack, faults and a file's experiments replace the scenarios, so they are a selection too. */
     private boolean narrowed() {
-        return !names.isEmpty() || group != null;
-    }
-
-    /** Said before the run, which may take hours. */
-    private void warnIfUnprovable(GatePolicy policy, List<String> required) {
-        var unprovable = policy.unprovable(required);
-        if (!unprovable.isEmpty()) {
-            cliContext
-                    .console()
-                    .out()
-                    .println("gate: cannot pass, since the baseline has too few trials of " + unprovable.size()
-                            + " of the required experiments, such as " + unprovable.get(0)
-                            + ". Run with --trials auto and without --gate, then ./chaos baseline.");
-        }
+        return !names.isEmpty() || group != null || (!own.isGiven() && (faults || experiments != null));
     }
 
     private static List<DiscoverySelector> selectors(List<Catalogue.Case> scenarios) {
@@ -348,6 +315,10 @@ final class RunCommand implements Callable<Integer> {
 
     private RunRequest request(StackRequest wanted, List<Catalogue.Case> scenarios) {
         var home = cliContext.home();
+        var policy =
+                gate.request().policyIf(gated || GateRequest.switchedOn(System.getProperties(), "chaos.gate"), home);
+        var count = TrialRequest.trialsOrDefault(
+                trials == null ? System.getProperty("chaos.trials") : trials, policy.isPresent());
         var whole = new RunRequest(
                 home,
                 context.of(testbed.request(cliContext, wanted.profile())),
@@ -355,12 +326,12 @@ final class RunCommand implements Callable<Integer> {
                 wanted,
                 new TrialRequest(
                         seed == null ? TrialRequest.seed(System.getProperty("chaos.seed", "")) : OptionalLong.of(seed),
-                        TrialRequest.number(trials),
+                        TrialRequest.number(count),
                         repeatVoid,
                         TrialRequest.healAfter(healAfter),
                         dryRun || (context.isGiven() && !yes),
-                        TrialRequest.budget(trials, trialBudget),
-                        gated ? Optional.of(gate.policy(home)) : Optional.empty()),
+                        TrialRequest.budget(count, trialBudget),
+                        policy),
                 ReportRequest.of(reports.or(cliContext.reports()), resumedRun(), pushMetrics),
                 faults ? FaultKind.named(own.isGiven() ? "" : String.join(",", names)) : List.of(),
                 scenarios.stream().map(one -> DurationText.parse(one.usually())).toList());

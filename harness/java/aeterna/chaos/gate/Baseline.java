@@ -236,6 +236,23 @@ public record Baseline(
         demandComparable(empty(setting));
     }
 
+    /** Why a run in that setting cannot be compared with this baseline; empty if it can. */
+    public Optional<Problem> mismatch(Setting setting) {
+        try {
+            demandComparable(setting);
+            return Optional.empty();
+        } catch (Problem different) {
+            return Optional.of(different);
+        }
+    }
+
+    /** Whether a run in that setting has the same experiments, although its images or timers may differ. */
+    boolean sameStack(Setting setting) {
+        return provider.equals(setting.provider())
+                && topology.equals(setting.topology())
+                && profile.equals(setting.profile());
+    }
+
     private void demandComparable(Baseline other) {
         demandSame("provider", provider, other.provider, "Compare it with ");
         demandSame("topology", topology, other.topology, "Compare it with ");

@@ -118,7 +118,7 @@ final class BaselineFile {
         };
     }
 
-    private static double limitMillis(String text) {
+    static double limitMillis(String text) {
         var limit = LIMIT.matcher(text);
         return limit.find()
                 ? Double.parseDouble(limit.group(1)) * (limit.group(2).equals("s") ? 1_000 : 60_000)

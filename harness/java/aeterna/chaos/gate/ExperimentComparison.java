@@ -2,8 +2,9 @@ package aeterna.chaos.gate;
 
 import aeterna.chaos.attribution.Attribution;
 import aeterna.chaos.gate.Baseline.ScenarioBaseline;
+import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Finding;
-import aeterna.chaos.model.History;
+import aeterna.chaos.model.GateResult;
 import aeterna.chaos.model.Series;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
@@ -13,204 +14,150 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** One experiment of a run, compared with the same experiment of the baseline. Each list holds one line apiece. */
+/** One experiment of a run, compared with its expectation and then with the baseline. Each list has one line per item. */
 final class ExperimentComparison {
-    /** A lower kept-rate passes only if chance explains it at least this well. */
-    private static final double SUSPECT_RATE_LEVEL = 0.1;
-
     final List<String> worse = new ArrayList<>();
     final List<String> unproven = new ArrayList<>();
     final List<String> notCompared = new ArrayList<>();
-    final List<String> withinTolerance = new ArrayList<>();
-
-    /** The smallest detectable slowdown of each time that was compared. */
-    final List<Double> detectable = new ArrayList<>();
+    final List<GateResult.GatedTime> times = new ArrayList<>();
 
     private final Series series;
-    private final ScenarioBaseline before;
-    private final Slowdown slowdown;
-    private final double rateLevel;
-    private int untold;
-    private int noisy;
+    private final SlowdownTolerance tolerance;
     private boolean needsTrials;
 
-    /** @param rateLevel a lower kept-rate is worse if it is at most this likely by chance */
-    ExperimentComparison(Series series, ScenarioBaseline before, Slowdown slowdown, double rateLevel) {
+    ExperimentComparison(Series series, Optional<ScenarioBaseline> before, SlowdownTolerance tolerance) {
         this.series = series;
-        this.before = before;
-        this.slowdown = slowdown;
-        this.rateLevel = rateLevel;
+        this.tolerance = tolerance;
         var now = ScenarioBaseline.of(series);
-        var explained = verdict(now);
+        checkPromises();
+        if (worse.isEmpty()) {
+            before.ifPresent(was -> compareRates(was, now));
+        }
         now.promises().forEach((id, promise) -> {
-            if (!explained) {
-                kept(id, promise);
+            if (!promise.measuredMs().isEmpty()) {
+                compareTimes(
+                        id,
+                        promise,
+                        before.map(was -> was.promises().get(id))
+                                .filter(was -> !was.measuredMs().isEmpty()));
             }
-            times(id, promise);
         });
-        before.promises().forEach((id, promise) -> judged(id, promise, now));
     }
 
-    /** How many times could not be compared. */
-    int untold() {
-        return untold;
-    }
-
-    /** How many times pass only because the baseline's noise exceeds the tolerance. */
-    int noisy() {
-        return noisy;
-    }
-
-    /** Whether more trials of the run would not change the result. */
+    /** Whether the experiment needs no further trial. No trial undoes a result that is not as expected. */
     boolean decided() {
-        return !worse.isEmpty() || !needsTrials;
+        return !needsTrials
+                || !worse.isEmpty()
+                || !series.asExpected()
+                || (!tolerance.needsProof() && series.counted().size() >= Slowdown.MOST_TRIALS);
     }
 
-    /** Compares the experiment as a whole; true if it is BROKEN for the first time, so that its promises need no lines. */
-    private boolean verdict(ScenarioBaseline now) {
-        var notApplicable = before.trials().of() == 0 && series.asExpected();
-        first(Verdict.VOID)
-                .filter(history -> !notApplicable)
-                .ifPresent(history -> unproven.add(line(
-                        before.verdict() + " became VOID: " + history.judged().because())));
-        var broken = first(Verdict.BROKEN).filter(history -> before.trials().missed() == 0);
-        if (broken.isPresent()) {
-            worse.add(line(before.verdict() + " became BROKEN: "
-                    + broken.get().judged().because()));
-        } else {
-            rate("held", before.trials(), now.trials());
-        }
-        return broken.isPresent();
-    }
-
-    private Optional<History> first(Verdict verdict) {
-        return series.counted().stream()
-                .filter(history -> history.judged().verdict() == verdict)
-                .findFirst();
-    }
-
-    /** A promise that was dropped, or is VOID beside a BROKEN one, has no evidence although the experiment has a verdict. */
-    private void judged(String id, PromiseRecord was, ScenarioBaseline now) {
-        var judged =
-                now.promises().containsKey(id) ? now.promises().get(id).trials().of() : 0;
-        var trials = now.trials().of();
-        if (judged < trials
-                && (judged == 0 || was.trials().of() >= before.trials().of())) {
-            unproven.add(line(id + " is in the baseline, but this run evaluated it in only " + judged + " of " + trials
-                    + " trials"));
-        }
-    }
-
-    private void kept(String id, PromiseRecord now) {
-        var known = Optional.ofNullable(before.promises().get(id));
-        var rate = known.map(PromiseRecord::trials).orElse(KeptRate.NONE);
-        var broken = series.counted().stream()
-                .flatMap(history -> history.all(Finding.class))
-                .filter(finding -> finding.id().equals(id) && finding.verdict() == Verdict.BROKEN)
-                .findFirst();
-        if (broken.isEmpty() || rate.missed() > 0) {
-            known.ifPresent(promise -> {
-                rate(id + ": held", rate, now.trials());
-                finished(id, promise, now);
-            });
-        } else if (before.missesKnown()
-                || known.filter(promise -> !promise.measuredMs().isEmpty()).isPresent()) {
-            worse.add(line(id + " is BROKEN, but was never BROKEN in the baseline: "
-                    + broken.get().because()));
-        } else {
-            unproven.add(
-                    line(id + " is BROKEN, and the baseline's old format does not record whether it was BROKEN before: "
-                            + broken.get().because() + ". Record a new baseline"));
-        }
-    }
-
-    /** A promise that was late and is now never kept has the same kept-rate and no time to compare. */
-    private void finished(String id, PromiseRecord was, PromiseRecord now) {
-        if (now.never() > 0 && was.never() == 0 && !was.measuredMs().isEmpty()) {
-            worse.add(line(id + ": never finished in " + now.never() + " of "
-                    + now.finished().of() + " trials, but always finished in the baseline"));
-        } else {
-            rate(id + ": finished", was.finished(), now.finished());
-        }
-    }
-
-    private void rate(String what, KeptRate was, KeptRate now) {
-        if (was.of() == 0 || !now.below(was)) {
+    private void checkPromises() {
+        var history = series.decisive();
+        var expected = history.began().setting().expected();
+        var match = expected.match(history);
+        var result = line(history.judged().verdict() + " (" + history.judged().because() + "), expected " + expected);
+        if (match == Expectation.Match.DEVIATED) {
+            worse.add(result);
             return;
         }
-        var chance = now.chanceGiven(was);
-        var line = line(what + " in " + now + " trials, compared with " + was + " in the baseline");
-        if (chance <= rateLevel) {
-            worse.add(line);
-        } else if (chance <= SUSPECT_RATE_LEVEL || now.farBelow(was) || now.of() < Slowdown.TRIALS) {
-            unproven.add(line + ": too few trials to rule out chance");
-            needsTrials = true;
+        if (match == Expectation.Match.UNPROVEN) {
+            unproven.add(result + (history.judged().verdict() == Verdict.VOID ? "" : "; a promise is VOID"));
+        } else if (history.judged().verdict() == Verdict.VOID) {
+            notCompared.add(line(expected.toString()));
         }
+        SafetyViolations.firstUnnamed(series)
+                .ifPresent(finding -> worse.add(line(finding.id()
+                        + " is BROKEN, and the expectation does not name this safety promise: " + finding.because())));
     }
 
-    private void times(String id, PromiseRecord promise) {
+    private void compareRates(ScenarioBaseline before, ScenarioBaseline now) {
+        var trials = before.trials().of();
+        if (trials > 0 && now.trials().of() == 0 && unproven.isEmpty()) {
+            unproven.add(line("not applicable in this run, but " + before.verdict() + " in the baseline"));
+        }
+        compareRate("held", before.trials(), now.trials());
+        // An implicit check has a finding only when it fails.
+        var unlisted = before.missesKnown() ? new KeptRate(trials, trials) : KeptRate.NONE;
+        now.promises().forEach((id, promise) -> {
+            var was = Optional.ofNullable(before.promises().get(id));
+            var rate = was.map(PromiseRecord::trials).orElse(unlisted);
+            if (!rate.equals(before.trials()) || !promise.trials().equals(now.trials())) {
+                compareRate(id + " held", rate, promise.trials());
+            }
+            was.ifPresent(known -> compareRate(id + " finished", known.finished(), promise.finished()));
+        });
+        before.promises().forEach((id, was) -> {
+            var judged = now.promises().containsKey(id)
+                    ? now.promises().get(id).trials().of()
+                    : 0;
+            var dropped = judged == 0 && was.trials().kept() > 0;
+            if (judged < now.trials().of() && (dropped || was.trials().of() >= trials)) {
+                unproven.add(line(id + " is in the baseline, but this run evaluated it in only " + judged + " of "
+                        + now.trials().of() + " trials"));
+            }
+        });
+    }
+
+    private void compareRate(String what, KeptRate was, KeptRate now) {
+        add(now.comparedWith(was), what + " in " + now + " trials, compared with " + was + " in the baseline");
+    }
+
+    private void compareTimes(String id, PromiseRecord promise, Optional<PromiseRecord> before) {
         var now = promise.measuredMs();
-        var was = Optional.ofNullable(before.promises().get(id))
-                .map(PromiseRecord::measuredMs)
-                .orElse(List.of());
-        if (now.isEmpty()) {
-            if (!was.isEmpty()) {
-                untold++;
-                notCompared.add(line(id + " has no measurement in this run"));
-            }
-        } else if (was.isEmpty()) {
-            untold++;
-            notCompared.add(line(id + " has no measurement in the baseline"));
-        } else if (Slowdown.comparable(was, now)) {
-            compare(id, was, now);
-        } else {
-            untold++;
-            var runIsShort = was.size() >= Slowdown.TRIALS;
-            needsTrials |= runIsShort;
-            unproven.add(medians(id, was, now) + ": not compared, because " + (runIsShort ? "the run" : "the baseline")
-                    + " has fewer than " + Slowdown.TRIALS + " trials");
+        var limit = limit(id);
+        var mean = Math.round(Slowdown.mean(now));
+        if (before.isEmpty()) {
+            times.add(new GateResult.GatedTime(
+                    series.scenario(), id, limit, mean, now.size(), Optional.empty(), Optional.empty()));
+            return;
         }
-    }
-
-    private void compare(String id, List<Long> was, List<Long> now) {
-        var smallest = slowdown.detectable(was, now);
-        detectable.add(smallest);
-        var medians = medians(id, was, now);
-        switch (slowdown.of(was, now)) {
-            case SLOWER_MEDIAN -> worse.add(medians + slowest(id));
-            case SLOWER_TAIL -> worse.add(medians + tail(was, now) + slowest(id));
-            case WITHIN_TOLERANCE -> withinTolerance.add(medians + "; detectable: " + Gate.percent(smallest));
-            case WITHIN_NOISE -> {
-                noisy++;
-                withinTolerance.add(medians + possible(was, now)
-                        + ", which is within the baseline's noise; detectable: " + Gate.percent(smallest));
-            }
-            case UNDECIDED -> {
-                needsTrials = true;
-                unproven.add(medians + tail(was, now) + possible(was, now) + ", and the tolerance is "
-                        + Gate.percent(slowdown.tolerance()));
-            }
+        var was = before.get();
+        // Raising a limit must not widen the margin until a new baseline is recorded.
+        var lower = was.limitMillis() < promise.limitMillis() ? Math.min(limit, was.limitMillis()) : limit;
+        var slowdown = new Slowdown(was.measuredMs(), now, lower, tolerance);
+        var state = slowdown.state();
+        var slower = state == ComparisonState.WORSE;
+        add(
+                state,
+                id + ": " + words(slowdown.baselineMean()) + " became " + words(Slowdown.mean(now))
+                        + ", and the margin is " + words(slowdown.margin()) + (slower ? slowest(id) : ""));
+        if (!slower) {
+            compareRate(
+                    id + " stayed under " + words(slowdown.tailFrom()),
+                    slowdown.outsideTail(was.measuredMs()),
+                    slowdown.outsideTail(now));
         }
+        if (slowdown.unseen().isEmpty()) {
+            notCompared.add(line(id + " has one trial on each side, so its noise is unknown"));
+        }
+        times.add(new GateResult.GatedTime(
+                series.scenario(),
+                id,
+                limit,
+                mean,
+                now.size(),
+                Optional.of(Math.round(slowdown.baselineMean())),
+                slower ? Optional.empty() : slowdown.unseen()));
     }
 
-    private static String possible(List<Long> was, List<Long> now) {
-        return "; may be up to " + Gate.percent(Math.max(0, Slowdown.possible(was, now))) + " slower";
+    private long limit(String id) {
+        return series.counted().stream()
+                .flatMap(history -> history.all(Finding.class))
+                .filter(finding -> finding.id().equals(id))
+                .flatMap(finding -> finding.limit().stream())
+                .mapToLong(Duration::toMillis)
+                .min()
+                .orElseThrow();
     }
 
-    private String medians(String id, List<Long> was, List<Long> now) {
-        var from = Slowdown.median(was);
-        var to = Slowdown.median(now);
-        var change = from == 0 ? "" : " (" + (to < from ? "-" : "+") + Gate.percent(Math.abs(to / from - 1)) + ")";
-        return line(id + ": " + words(from) + " became " + words(to) + change + ", medians of " + was.size() + " and "
-                + now.size() + " trials");
-    }
-
-    private static String tail(List<Long> was, List<Long> now) {
-        var slow = Slowdown.outsideTail(was, now).missed();
-        return slow == 0
-                ? ""
-                : "; " + slow + " took over " + words(Slowdown.tailFrom(was)) + ", compared with "
-                        + Slowdown.outsideTail(was, was).missed() + " in the baseline";
+    private void add(ComparisonState state, String text) {
+        needsTrials |= state != ComparisonState.FINE;
+        if (state == ComparisonState.WORSE) {
+            worse.add(line(text));
+        } else if (state == ComparisonState.SUSPICIOUS) {
+            unproven.add(line(text + ": too few trials to decide"));
+        }
     }
 
     /** Where the time went in the slowest trial, for promises about outages. */

@@ -1,121 +1,135 @@
 package aeterna.chaos.gate;
 
+import aeterna.chaos.model.GateResult;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Series;
+import aeterna.chaos.model.Setting;
+import aeterna.chaos.model.Verdict;
+import aeterna.chaos.model.Words;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.Set;
 
 /**
- * The rules of the gate. The significance levels depend only on the baseline, so {@code --trials auto} and a later {@code chaos
- * gate} reach the same result.
+ * The rules of the gate. They depend only on the trials, so {@code run --gate} and a later {@code chaos gate} agree.
  *
- * @param baseline what the run is compared with
- * @param maxSlowdown the slowdown that the trials must rule out in every time, such as 0.5 for 50 %; empty for 30 %, widened
- *     for each time whose baseline is too noisy for that
+ * @param baseline empty to check only the promises
+ * @param demanded whether the user asked for a comparison. Otherwise, a baseline that does not match the run is left out
  */
-public record GatePolicy(Baseline baseline, OptionalDouble maxSlowdown) {
-    static final double DEFAULT_TOLERANCE = 0.3;
-
-    /** Shared among the experiments that the baseline kept only sometimes. */
-    private static final double RATE_LEVEL = 0.003;
-
-    /** More missing experiments than this are counted, not named. */
+public record GatePolicy(Optional<Baseline> baseline, boolean demanded, SlowdownTolerance tolerance) {
+    /** More experiments than this are counted, not named. */
     private static final int NAMED = 3;
 
-    /** One with the default tolerance. */
+    /** A demanded comparison with the default tolerance. */
     public GatePolicy(Baseline baseline) {
-        this(baseline, OptionalDouble.empty());
-    }
-
-    /** Whether an experiment has had enough trials. One that the baseline lacks is {@linkplain Series#decided() decided} alone. */
-    public boolean decided(Series series) {
-        return comparison(series).map(ExperimentComparison::decided).orElseGet(series::decided);
+        this(Optional.of(baseline), true, SlowdownTolerance.DEFAULT);
     }
 
     /**
-     * Compares a run with the baseline. Any experiment can be worse, but only required ones can be unproven.
+     * Why only the promises of a run in that setting are checked; empty if the baseline applies.
      *
-     * @param required the names of the experiments that need evidence
-     * @throws aeterna.chaos.model.Problem when the run and the baseline are about different things
+     * @throws Problem if a demanded baseline does not match
      */
-    public Gate compare(List<History> histories, Collection<String> required) {
-        histories.forEach(history -> baseline.demandComparable(history.began().setting()));
+    public Optional<String> promisesOnly(Setting setting) {
+        if (baseline.isEmpty()) {
+            return Optional.of("no baseline is in use. To compare times, record one with ./chaos baseline");
+        }
+        var mismatch = baseline.get().mismatch(setting);
+        if (demanded && mismatch.isPresent()) {
+            throw mismatch.get();
+        }
+        return mismatch.map(
+                problem -> problem.getMessage() + ". To compare times, record your own with ./chaos baseline");
+    }
+
+    /** Whether an experiment has had enough trials. Without a baseline, one is enough. */
+    public boolean decided(Series series) {
+        return comparison(
+                        series,
+                        baseline.filter(any -> leftOut(series.histories()).isEmpty()))
+                .decided();
+    }
+
+    /**
+     * Applies the gate to a run. Any experiment can fail it, but only required ones can be unproven.
+     *
+     * @param histories at least one
+     * @throws Problem if a demanded baseline does not match
+     */
+    public GateResult compare(List<History> histories, GateScope scope) {
+        var setting = histories.get(0).began().setting();
+        var leftOut = leftOut(histories);
+        var used = baseline.filter(any -> leftOut.isEmpty());
+        var all = Series.of(histories);
+        var names = all.stream().map(Series::scenario).toList();
+        var required = scope.required(
+                names,
+                baseline.filter(known -> known.sameStack(setting))
+                        .map(known -> known.scenarios().keySet())
+                        .orElse(Set.of()));
+
         var worse = new ArrayList<String>();
         var unproven = new ArrayList<String>();
-        var notCompared = new ArrayList<String>();
-        var withinTolerance = new ArrayList<String>();
-        var detectable = new ArrayList<Double>();
-        var untold = 0;
-        var noisy = 0;
-        var missing = new TreeSet<>(required);
-        for (var series : Series.of(histories)) {
-            missing.remove(series.scenario());
-            var doubts = required.contains(series.scenario()) ? unproven : notCompared;
-            var comparison = comparison(series).orElse(null);
-            if (comparison == null) {
-                doubts.add(series.scenario() + " is not in the baseline");
-                untold += series.measured().size();
-                continue;
-            }
+        var notCompared = new ArrayList<>(leftOut.stream().toList());
+        var times = new ArrayList<GateResult.GatedTime>();
+        for (var series : all) {
+            var name = series.scenario();
+            var comparison = comparison(series, used);
             worse.addAll(comparison.worse);
-            doubts.addAll(comparison.unproven);
+            (required.contains(name) ? unproven : notCompared).addAll(comparison.unproven);
             notCompared.addAll(comparison.notCompared);
-            withinTolerance.addAll(comparison.withinTolerance);
-            detectable.addAll(comparison.detectable);
-            untold += comparison.untold();
-            noisy += comparison.noisy();
+            times.addAll(comparison.times);
+            if (demanded
+                    && scope.narrowed()
+                    && required.contains(name)
+                    && !used.orElseThrow().scenarios().containsKey(name)) {
+                unproven.add(name + " is not in the baseline");
+            }
         }
+        used.ifPresent(known -> notCompared.addAll(caveats(known, setting, names)));
+
+        var missing = required.stream().filter(name -> !names.contains(name)).toList();
         if (!missing.isEmpty()) {
             unproven.add(missing.size() + " of " + required.size() + " required experiments were not run: "
-                    + missing.stream().limit(NAMED).collect(Collectors.joining(", "))
-                    + (missing.size() > NAMED ? ", …" : ""));
+                    + Words.first(NAMED, missing));
         }
-        if (required.isEmpty()) {
-            unproven.add("no experiment is required, so nothing is proven");
+        if (unproven.isEmpty()
+                && !scope.shard()
+                && all.stream()
+                        .noneMatch(
+                                series -> required.contains(series.scenario()) && series.verdict() != Verdict.VOID)) {
+            unproven.add("no required experiment was applicable, so nothing is proven");
         }
-        return new Gate(
-                worse,
-                unproven,
-                notCompared,
-                detectable.size(),
-                untold,
-                withinTolerance,
-                noisy,
-                detectable.stream().mapToDouble(Double::doubleValue).max());
+        return new GateResult(used.map(Baseline::runs).orElse(List.of()), worse, unproven, notCompared, times);
     }
 
-    /** The required experiments that no run can prove, because the baseline lacks them or has too few trials of their times. */
-    public List<String> unprovable(Collection<String> required) {
-        return required.stream()
-                .filter(name -> !baseline.scenarios().containsKey(name)
-                        || times(baseline.scenarios().get(name)).anyMatch(times -> times.size() < Slowdown.TRIALS))
+    private static List<String> caveats(Baseline used, Setting setting, List<String> experiments) {
+        var lines = new ArrayList<String>();
+        var unknown = experiments.stream()
+                .filter(name -> !used.scenarios().containsKey(name))
                 .toList();
+        if (!unknown.isEmpty()) {
+            lines.add("the baseline lacks " + Words.first(NAMED, unknown));
+        }
+        if (used.flavours().isEmpty() && !setting.flavours().isEmpty()) {
+            lines.add("the baseline does not record its flavours, substitutes and node timers");
+        }
+        if (used.runs().contains(setting.run())) {
+            lines.add("this run is part of the baseline, so the comparison is not independent");
+        }
+        return lines;
     }
 
-    private Optional<ExperimentComparison> comparison(Series series) {
-        var all = baseline.scenarios().values();
-        var times = all.stream()
-                .flatMap(GatePolicy::times)
-                .filter(some -> some.size() >= Slowdown.TRIALS)
-                .count();
-        var mixed = all.stream()
-                .filter(one -> one.trials().kept() > 0 && one.trials().missed() > 0)
-                .count();
-        var slowdown =
-                new Slowdown((int) Math.max(1, times), maxSlowdown.orElse(DEFAULT_TOLERANCE), maxSlowdown.isPresent());
-        return Optional.ofNullable(baseline.scenarios().get(series.scenario()))
-                .map(before -> new ExperimentComparison(series, before, slowdown, RATE_LEVEL / Math.max(1, mixed)));
+    private Optional<String> leftOut(List<History> histories) {
+        return histories.stream()
+                .flatMap(history -> promisesOnly(history.began().setting()).stream())
+                .findFirst();
     }
 
-    private static Stream<List<Long>> times(Baseline.ScenarioBaseline scenario) {
-        return scenario.promises().values().stream()
-                .map(PromiseRecord::measuredMs)
-                .filter(times -> !times.isEmpty());
+    private ExperimentComparison comparison(Series series, Optional<Baseline> used) {
+        return new ExperimentComparison(
+                series, used.map(known -> known.scenarios().get(series.scenario())), tolerance);
     }
 }

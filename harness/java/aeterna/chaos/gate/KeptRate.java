@@ -11,6 +11,12 @@ import org.apache.commons.statistics.distribution.HypergeometricDistribution;
 public record KeptRate(int kept, int of) {
     static final KeptRate NONE = new KeptRate(0, 0);
 
+    private static final double WORSE_LEVEL = 0.01;
+    private static final double SUSPICIOUS_LEVEL = 0.05;
+
+    /** In percentage points. With a short baseline, even a drop of this size is not significant. */
+    private static final int SUSPICIOUS_DROP = 40;
+
     /** @throws IllegalArgumentException when a number is out of its range */
     public KeptRate {
         if (kept < 0 || kept > of) {
@@ -30,23 +36,25 @@ public record KeptRate(int kept, int of) {
         return new KeptRate(kept + other.kept, of + other.of);
     }
 
-    boolean below(KeptRate other) {
-        return missed() > 0 && (other.missed() == 0 || (long) kept * other.of < (long) other.kept * of);
-    }
-
-    /** Whether it misses at least twice as often as the other, or holds at most half as often. A single miss shows neither. */
-    boolean farBelow(KeptRate other) {
-        return missed() > 1
-                && ((long) missed() * other.of >= 2L * other.missed() * of
-                        || 2L * kept * other.of <= (long) other.kept * of);
+    /** Compares this rate of a run with the baseline's. */
+    ComparisonState comparedWith(KeptRate before) {
+        if (missed() == 0 || before.of == 0) {
+            return ComparisonState.FINE;
+        }
+        var chance = chanceGiven(before);
+        if (chance <= WORSE_LEVEL) {
+            return ComparisonState.WORSE;
+        }
+        var drop = 100 * ((long) before.kept * of - (long) kept * before.of) / ((long) of * before.of);
+        return chance <= SUSPICIOUS_LEVEL || drop >= SUSPICIOUS_DROP
+                ? ComparisonState.SUSPICIOUS
+                : ComparisonState.FINE;
     }
 
     /** Fisher's exact test: the probability of at least this many misses here, if the true rate is the same in both. */
-    double chanceGiven(KeptRate before) {
-        return missed() == 0
-                ? 1
-                : HypergeometricDistribution.of(of + before.of, missed() + before.missed(), of)
-                        .survivalProbability(missed() - 1);
+    private double chanceGiven(KeptRate before) {
+        return HypergeometricDistribution.of(of + before.of, missed() + before.missed(), of)
+                .survivalProbability(missed() - 1);
     }
 
     @Override

@@ -73,4 +73,9 @@ public record PromiseRecord(String text, KeptRate trials, List<Long> measuredMs,
     KeptRate finished() {
         return new KeptRate(measuredMs.size(), measuredMs.size() + never);
     }
+
+    /** The limit that the text states; infinite if it states none. */
+    public double limitMillis() {
+        return BaselineFile.limitMillis(text);
+    }
 }

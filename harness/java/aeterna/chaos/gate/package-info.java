@@ -1,2 +1,2 @@
-/** The regression gate: compares the verdicts, pass rates and recovery times of a run with a baseline. */
+/** The release gate: checks the promises of a run, and compares its pass rates and times with a baseline. */
 package aeterna.chaos.gate;

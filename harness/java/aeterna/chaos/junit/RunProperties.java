@@ -2,12 +2,14 @@ package aeterna.chaos.junit;
 
 import aeterna.chaos.console.Console;
 import aeterna.chaos.fault.FaultKind;
+import aeterna.chaos.gate.SlowdownTolerance;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.model.Shard;
 import aeterna.chaos.process.Environment;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.time.DurationText;
 import aeterna.chaos.wiring.FlavourChoice;
+import aeterna.chaos.wiring.GateRequest;
 import aeterna.chaos.wiring.Home;
 import aeterna.chaos.wiring.ReportRequest;
 import aeterna.chaos.wiring.RunRequest;
@@ -47,17 +49,29 @@ final class RunProperties {
     static RunRequest request(Properties properties, List<Duration> planned, Map<String, Duration> experiments) {
         var given = new RunProperties(properties);
         var whole = given.request(planned);
-        var narrowed = SELECTING.stream()
-                .anyMatch(name -> !properties.getProperty(name, "").isBlank());
         return Shard.parse(given.text("shard", ""))
-                .map(shard -> whole.in(new ShardRequest(shard, narrowed, experiments)))
+                .map(shard -> whole.in(new ShardRequest(shard, narrowed(properties), experiments)))
                 .orElse(whole);
+    }
+
+    /** Whether Maven selected the tests by names or groups. */
+    static boolean narrowed(Properties properties) {
+        return SELECTING.stream()
+                .anyMatch(name -> !properties.getProperty(name, "").isBlank());
     }
 
     private RunRequest request(List<Duration> planned) {
         var home = Home.of(properties, Environment.ofProcess());
         var stack = stack(home);
         var profile = stack.profile();
+        var gate = new GateRequest(
+                        Optional.of(text("baseline", ""))
+                                .filter(name -> !name.isEmpty())
+                                .map(Path::of),
+                        SlowdownTolerance.parse(text("margin", ""), text("maxSlowdown", "")),
+                        GateRequest.switchedOn(properties, "chaos.noBaseline"))
+                .policyIf(GateRequest.switchedOn(properties, "chaos.gate"), home);
+        var trials = TrialRequest.trialsOrDefault(text("trials", null), gate.isPresent());
         return new RunRequest(
                 home,
                 TestbedDefaults.request(
@@ -72,12 +86,12 @@ final class RunProperties {
                 stack,
                 new TrialRequest(
                         TrialRequest.seed(text("seed", "")),
-                        TrialRequest.number(text("trials", "1")),
+                        TrialRequest.number(trials),
                         Boolean.parseBoolean(text("repeatVoid", "true")),
                         TrialRequest.healAfter(text("healAfter", "")),
                         flag("dryRun"),
-                        TrialRequest.budget(text("trials", "1"), text("trialBudget", "")),
-                        Optional.empty()),
+                        TrialRequest.budget(trials, text("trialBudget", "")),
+                        gate),
                 ReportRequest.of(
                         ReportRequest.reports(home, properties),
                         text("resume", text("into", "")),

@@ -13,7 +13,6 @@ import aeterna.chaos.time.DurationText;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.wiring.Harness;
 import aeterna.chaos.wiring.RunRequest;
-import aeterna.chaos.wiring.RunResult;
 import aeterna.chaos.wiring.Session;
 import aeterna.chaos.wiring.Stacks;
 import java.util.Optional;
@@ -118,7 +117,7 @@ public final class ScenarioExtension implements ParameterResolver {
     private record OpenSession(Session session, Store run) implements AutoCloseable {
         @Override
         public void close() {
-            run.put(RunResult.class, session.finish(ScenarioIndex.builtIn()));
+            ScenarioRun.finish(run, session.finish(ScenarioIndex.builtIn()));
         }
     }
 }

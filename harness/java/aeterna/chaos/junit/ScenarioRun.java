@@ -27,6 +27,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 public final class ScenarioRun {
     private static final String STORE = ScenarioRun.class.getName();
     private static final String PLANNED = "planned";
+    private static final String HANDED_OVER = "handed over";
 
     private ScenarioRun() {}
 
@@ -40,6 +41,7 @@ public final class ScenarioRun {
         try (var junit = LauncherFactory.openSession()) {
             var store = junit.getStore();
             store.put(Namespace.create(STORE), RunRequest.class, request);
+            store.put(Namespace.create(STORE), HANDED_OVER, true);
             junit.getLauncher()
                     .execute(
                             LauncherDiscoveryRequestBuilder.request()
@@ -71,11 +73,26 @@ public final class ScenarioRun {
         return store.getOrComputeIfAbsent(
                 RunRequest.class,
                 key -> {
-                    var selected =
-                            store.getOrDefault(PLANNED, SelectedTests.class, new SelectedTests(List.of(), Map.of()));
+                    var selected = selected(store);
                     return RunProperties.request(System.getProperties(), selected.planned(), selected.experiments());
                 },
                 RunRequest.class);
+    }
+
+    /** Stores the result of the run. The caller of {@link #of} applies the gate itself; for any other run it is applied here. */
+    static void finish(Store store, RunResult result) {
+        store.put(RunResult.class, result);
+        if (store.get(HANDED_OVER) == null) {
+            new BuildGate(
+                            store.get(RunRequest.class, RunRequest.class).trials(),
+                            selected(store).experiments().keySet(),
+                            RunProperties.narrowed(System.getProperties()))
+                    .check(result);
+        }
+    }
+
+    private static SelectedTests selected(Store store) {
+        return store.getOrDefault(PLANNED, SelectedTests.class, new SelectedTests(List.of(), Map.of()));
     }
 
     /** The components that the scenarios of this run use. */
@@ -103,7 +120,10 @@ public final class ScenarioRun {
 
         /** VOID may carry the problem that was its cause: that is in the history, and no reason to give up the report. */
         private static boolean isVerdict(Throwable thrown) {
-            return thrown instanceof Verdicts.NothingProven || thrown instanceof AssertionError;
+            return thrown instanceof Verdicts.NothingProven
+                    || thrown instanceof AssertionError
+                    // JUnit wraps what is thrown when the session closes.
+                    || thrown.getCause() instanceof BuildGate.GateNotPassed;
         }
 
         /** The problem that it came from, else the defect, which must not pass for a scenario that was run. */

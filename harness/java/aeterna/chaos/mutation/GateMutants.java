@@ -10,8 +10,8 @@ import static java.time.Duration.ofSeconds;
 import aeterna.chaos.expect.Expectations;
 import aeterna.chaos.expect.Tally;
 import aeterna.chaos.gate.Baseline;
-import aeterna.chaos.gate.Gate;
 import aeterna.chaos.gate.GatePolicy;
+import aeterna.chaos.gate.GateScope;
 import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Series;
@@ -111,9 +111,10 @@ final class GateMutants {
                         Ruling.HELD,
                         "BROKEN (recoveryTime under 40s or never): known",
                         s -> held(s, after(0))),
-                losing("loses data in 3 of 5 trials, up from 1", UNPROVEN, 1, 3),
-                losing("loses data in 5 of 5 trials, up from 3", UNPROVEN, 3, 5),
-                losing("loses data in 1 of 5 trials, as before", Ruling.HELD, 1, 1),
+                losing("loses data in 3 of 5 trials, up from 1", WORSE, 1, 3),
+                losing("loses data in 5 of 5 trials, up from 3", WORSE, 3, 5),
+                losing("loses data in 1 of 5 trials, as before", WORSE, 1, 1),
+                losing("no longer loses data", Ruling.HELD, 1, 0),
                 gated(
                         "four of five trials are six times slower",
                         WORSE,
@@ -142,7 +143,7 @@ final class GateMutants {
                     var required = List.of(Series.of(histories).get(0).scenario(), "Missing.experiment");
                     return ruling(
                             new GatePolicy(Baseline.of(histories))
-                                    .compare(histories, required)
+                                    .compare(histories, GateScope.only(required))
                                     .exitCode(),
                             WORSE);
                 }),
@@ -158,7 +159,8 @@ final class GateMutants {
                 name,
                 right,
                 runs -> ruling(
-                        Gate.of(Baseline.of(runs.trials(5, losesIn(before))), runs.trials(5, losesIn(now)))
+                        new GatePolicy(Baseline.of(runs.trials(5, losesIn(before))))
+                                .compare(runs.trials(5, losesIn(now)), GateScope.ALL)
                                 .exitCode(),
                         WORSE));
     }
@@ -184,7 +186,8 @@ final class GateMutants {
                 name,
                 right,
                 runs -> ruling(
-                        Gate.of(Baseline.of(runs.trials(before, GateMutants::usual)), runs.trials(now, script))
+                        new GatePolicy(Baseline.of(runs.trials(before, GateMutants::usual)))
+                                .compare(runs.trials(now, script), GateScope.ALL)
                                 .exitCode(),
                         WORSE));
     }

@@ -1,5 +1,6 @@
 package aeterna.chaos.report;
 
+import aeterna.chaos.model.GateResult;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Shard;
 import aeterna.chaos.model.StoredEntries;
@@ -10,8 +11,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The shards of one run, checked to belong together. Some may be missing. */
@@ -138,12 +137,21 @@ public final class ShardSet {
         return shards.stream().anyMatch(shard -> shard.file().gated());
     }
 
-    /** The experiments that need evidence, as in a run without shards: a narrowed selection, or else those of the baseline. */
-    public Set<String> required(Collection<String> ofBaseline) {
-        var required = new TreeSet<String>();
-        shards.forEach(shard ->
-                required.addAll(shard.file().narrowed() ? shard.file().plan().selection() : ofBaseline));
-        return required;
+    /** The results of the shards' own gates. */
+    public List<GateResult> gateResults() {
+        return shards.stream()
+                .flatMap(shard -> GateFile.read(new Report(shard.folder(), shard.histories(), shard.damage())).stream())
+                .toList();
+    }
+
+    /** The experiments of all shards. At least one shard must be there. */
+    public Collection<String> selection() {
+        return shards.get(0).file().plan().selection();
+    }
+
+    /** Whether the experiments were selected by names or groups. */
+    public boolean narrowed() {
+        return shards.stream().allMatch(shard -> shard.file().narrowed());
     }
 
     /** Stores the shards as one run, in place of an earlier merge of them; empty if none has a history. */

@@ -96,7 +96,7 @@ public final class RunReporter {
     private BaselineTimes baseline(Report report, Optional<GatePolicy> policy) {
         try {
             var baseline = policy.isPresent()
-                    ? policy.map(GatePolicy::baseline)
+                    ? policy.flatMap(GatePolicy::baseline)
                     : Baseline.read(Home.ofResults(home).resolve("reports/baseline.json"));
             return baseline.map(found -> times(found, report))
                     .orElseGet(() -> BaselineTimes.none("there is no baseline"));

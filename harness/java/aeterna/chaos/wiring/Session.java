@@ -153,7 +153,7 @@ public final class Session implements AeternaSession {
                         .experiments()
                         .map(added -> added.file().section().file())
                         .orElse(""));
-        request.trials().gate().ifPresent(gate -> gate.baseline().demandComparable(setting("")));
+        request.trials().gate().ifPresent(gate -> new RunGate(gate, console.out()::println).announce(setting("")));
         shard.begin();
         histories = HistoryFile.open(earlier.folder().history(), setup.times()::take);
         request.report().reports().markLatest(earlier.folder());

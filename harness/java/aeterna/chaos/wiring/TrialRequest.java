@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  * @param healAfter when to remove a fault although clients have not recovered; empty for each experiment's timeout
  * @param dryRun true to print the targets without injecting any fault
  * @param budget how long each experiment may add trials until a sequential test decides; empty for a fixed number of trials
- * @param gate what the run will be compared with; empty if it is not gated
+ * @param gate the rules of the gate; empty if the run is not gated
  */
 public record TrialRequest(
         OptionalLong seed,
@@ -56,6 +56,14 @@ public record TrialRequest(
                     "Copy the seed from a report, or omit it.",
                     notANumber);
         }
+    }
+
+    /** The given text of the trials, or else the default: a gate chooses its own number. */
+    public static String trialsOrDefault(String text, boolean gated) {
+        if (text != null) {
+            return text;
+        }
+        return gated ? AUTO : "1";
     }
 
     /** The number of trials in a text; 1 for {@code auto}, which is the least that it runs. */

@@ -4,8 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.console.Console;
 import aeterna.chaos.fakes.JudgedTrials;
+import aeterna.chaos.gate.Baseline;
+import aeterna.chaos.gate.GatePolicy;
+import aeterna.chaos.gate.GateScope;
 import aeterna.chaos.history.HistoryFile;
+import aeterna.chaos.model.GateResult;
+import aeterna.chaos.report.GateFile;
+import aeterna.chaos.report.Report;
 import aeterna.chaos.report.Reports;
+import aeterna.chaos.wiring.RunGate;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -69,8 +76,7 @@ class GateCommandTest {
         assertThat(said())
                 .contains("gate: unproven: 1 of 2 required experiments were not run: shop.drain-node", "UNPROVEN");
         assertThat(chaos("gate run-2 --require kill-pod")).isZero();
-        assertThat(said())
-                .contains("gate against run run-1: passed; recovery times compared: 1; smallest detectable slowdown: ");
+        assertThat(said()).contains("gate: passed; 1 of 1 times compared", "baseline 3 s; could miss +3 s");
         assertThat(chaos("gate run-2 --require shop")).isEqualTo(3);
         assertThat(chaos("gate run-2 --require kill-pod --require smoke")).isEqualTo(3);
         assertThat(chaos("gate run-2 --require smok")).isEqualTo(2);
@@ -128,5 +134,38 @@ class GateCommandTest {
         assertThat(chaos("baseline run-2 --add")).isZero();
         assertThat(said())
                 .contains("recorded as a pass rate: shop.kill-pod: HELD in the baseline, BROKEN in run run-2");
+    }
+
+    @Test
+    void aSelectionOfARunIsAdded() {
+        store("run-2", trials("run-2", "kill-pod", 3_000), trials("run-2", "freeze-pod", 3_000));
+        assertThat(chaos("baseline run-2 --add --only smoke")).isEqualTo(2);
+        assertThat(chaos("baseline run-2 --add --only kill-pod")).isZero();
+        var scenarios =
+                Baseline.read(folder.resolve("baseline.json")).orElseThrow().scenarios();
+        assertThat(scenarios).containsOnlyKeys("shop.kill-pod", "shop.drain-node");
+        assertThat(scenarios.get("shop.kill-pod").trials().of()).isEqualTo(10);
+    }
+
+    @Test
+    void aDamagedHistoryDoesNotPass() throws IOException {
+        assertThat(chaos("gate run-1")).isZero();
+        var history = new Reports(folder).find("run-1").history();
+        Files.writeString(history, "junk\n" + Files.readString(history));
+        assertThat(chaos("gate run-1")).isEqualTo(3);
+    }
+
+    @Test
+    void theResultIsStoredUntilTheRunChanges() {
+        store("run-2", trials("run-2", "kill-pod", 29_000));
+        assertThat(chaos("gate run-2")).isOne();
+        var run = Report.read(new Reports(folder).find("run-2"));
+        assertThat(GateFile.read(run)).as("the command only reads").isEmpty();
+        var policy =
+                new GatePolicy(Baseline.read(folder.resolve("baseline.json")).orElseThrow());
+        new RunGate(policy, line -> {}).apply(run, GateScope.ALL, List.of());
+        assertThat(GateFile.read(run).map(GateResult::exitCode)).contains(1);
+        assertThat(GateFile.read(new Report(run.folder(), run.histories().subList(0, 1), List.of())))
+                .isEmpty();
     }
 }

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import aeterna.chaos.fault.FaultKind;
-import aeterna.chaos.gate.Baseline;
-import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Shard;
@@ -43,6 +41,8 @@ class RunCommandTest {
             "--gate",
             "--baseline",
             "--max-slowdown",
+            "--margin",
+            "--no-baseline",
             "--no-install",
             "--context",
             "--yes",
@@ -180,22 +180,28 @@ class RunCommandTest {
                         "--max-slowdown=50")
                 .trials();
         assertThat(trials.budget()).contains(Duration.ofMinutes(10));
-        assertThat(trials.gate().orElseThrow().maxSlowdown()).hasValue(0.5);
+        assertThat(trials.gate().orElseThrow().tolerance().maxSlowdown()).hasValue(0.5);
         assertThat(request("--trials=auto").trials().gate()).isEmpty();
         assertThatThrownBy(() -> request("--gate", "--max-slowdown=0.3")).hasMessageContaining("not a percentage");
     }
 
     @Test
-    void theGateRequiresTheSelectionOrElseTheBaselinesExperiments() {
-        var policy =
-                new GatePolicy(Baseline.read(Path.of("reports/baseline.json")).orElseThrow());
-        var all = Catalogue.onClassPath().chosen(List.of());
-        var command = new RunCommand(CliContext.ofProcess());
-        assertThat(command.required(policy, all, List.of()))
-                .containsExactlyElementsOf(policy.baseline().scenarios().keySet());
-        new CommandLine(command).parseArgs(all.get(0).toString());
-        assertThat(command.required(policy, all.subList(0, 1), List.of()))
-                .containsExactly(all.get(0).toString());
+    void theGateChoosesItsTrialsUnlessTheyAreGiven() {
+        assertThat(request().trials().budget()).isEmpty();
+        assertThat(request("--gate").trials().budget()).isPresent();
+        assertThat(request("--gate", "--trials=1").trials().budget()).isEmpty();
+    }
+
+    @Test
+    void anOptionOfTheGateImpliesItAndDemandsTheBaseline() {
+        assertThat(request("--gate").trials().gate().orElseThrow().demanded()).isFalse();
+        assertThat(request("--margin=20").trials().gate().orElseThrow().demanded())
+                .isTrue();
+        assertThatThrownBy(() -> request("--baseline=none.json")).hasMessageContaining("there is no baseline");
+        assertThat(request("--no-baseline").trials().gate().orElseThrow().baseline())
+                .isEmpty();
+        assertThatThrownBy(() -> request("--no-baseline", "--margin=5")).hasMessageContaining("cannot be combined");
+        assertThatThrownBy(() -> request("--margin=101")).hasMessageContaining("not a percentage");
     }
 
     @Test

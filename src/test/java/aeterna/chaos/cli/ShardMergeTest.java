@@ -8,6 +8,7 @@ import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.fakes.JudgedTrials;
 import aeterna.chaos.gate.Baseline;
 import aeterna.chaos.gate.GatePolicy;
+import aeterna.chaos.gate.GateScope;
 import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
@@ -16,10 +17,12 @@ import aeterna.chaos.model.Shard;
 import aeterna.chaos.model.ShardPlan;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.Verdict;
+import aeterna.chaos.report.Report;
 import aeterna.chaos.report.Reports;
 import aeterna.chaos.report.RunFolder;
 import aeterna.chaos.report.ShardFile;
 import aeterna.chaos.report.ShardSet;
+import aeterna.chaos.wiring.RunGate;
 import aeterna.chaos.wiring.RunResult;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -159,7 +162,7 @@ class ShardMergeTest {
 
         assertThat(merge(baseline())).as(this::said).isZero();
 
-        assertThat(said()).contains("gate against run before: passed; recovery times compared: 2");
+        assertThat(said()).contains("gate: passed; 2 of 2 times compared");
         var summary = JsonMapper.shared().readTree(Files.readString(merged().summary()));
         assertThat(summary.get("run").asString()).isEqualTo("night-merged").isEqualTo(merged().name());
         assertThat(summary.get("scenarios")
@@ -336,7 +339,19 @@ class ShardMergeTest {
         }
         assertThat(merge(baseline())).as(this::said).isZero();
         // The project's own baseline is of another provider.
-        assertThat(merge()).isEqualTo(2);
-        assertThat(said()).contains("cannot compare this run with the baseline");
+        assertThat(merge()).isZero();
+        assertThat(said())
+                .contains("cannot compare this run with the baseline", "gate: passed; times were not compared");
+    }
+
+    @Test
+    void aMergeWithoutTheShardsBaselineKeepsTheirRegressions() throws IOException {
+        store(1, trials -> trials.recovered(29_000, 29_000, 29_000, 29_000, 29_000));
+        assertThat(merge("--gate")).isZero();
+        var policy =
+                new GatePolicy(Baseline.read(folder.resolve("baseline.json")).orElseThrow());
+        new RunGate(policy, line -> {}).apply(Report.read(shard(1)), GateScope.only(List.of("A.a")), List.of());
+        assertThat(merge("--gate")).isOne();
+        assertThat(merge("--no-baseline")).isZero();
     }
 }

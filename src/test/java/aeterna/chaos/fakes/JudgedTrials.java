@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The trials of one experiment, made of findings alone: what the gate reads. */
 public final class JudgedTrials {
@@ -27,6 +28,7 @@ public final class JudgedTrials {
     private String flavour = "offline";
     private String timers = "tuned";
     private int limit = 30;
+    private Expectation expected = Expectation.held();
     private String profile = "recommended";
     private List<String> substitutes = List.of();
 
@@ -39,6 +41,12 @@ public final class JudgedTrials {
     public JudgedTrials under(String postgres, String nodeTimers) {
         flavour = postgres;
         timers = nodeTimers;
+        return this;
+    }
+
+    /** The next trials have that expectation. */
+    public JudgedTrials expecting(Expectation expectation) {
+        expected = expectation;
         return this;
     }
 
@@ -114,12 +122,19 @@ public final class JudgedTrials {
                 "two-nodes",
                 profile,
                 new TreeMap<>(Map.of("postgres", flavour)),
-                Expectation.held(),
+                expected,
                 List.of(),
                 "",
                 new ExperimentConditions(timers, Duration.ZERO, Duration.ZERO, substitutes, "", ""));
         var entries = new ArrayList<Entry>();
-        entries.add(new Entry.Began(0, Instant.EPOCH, setting, "it survives", "break it", Hold.oneShot(), List.of()));
+        entries.add(new Entry.Began(
+                0,
+                Instant.EPOCH,
+                setting,
+                "it survives",
+                "break it",
+                Hold.oneShot(),
+                Stream.of(findings).map(Finding::promise).toList()));
         entries.add(Histories.injecting(Duration.ofSeconds(10).toNanos() + 1));
         var verdict = Verdict.HELD;
         for (var finding : findings) {

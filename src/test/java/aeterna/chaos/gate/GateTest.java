@@ -5,225 +5,238 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.fakes.JudgedTrials;
+import aeterna.chaos.model.Expectation;
+import aeterna.chaos.model.GateResult;
+import aeterna.chaos.model.History;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Series;
 import aeterna.chaos.model.Verdict;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.TreeMap;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class GateTest {
     private final JudgedTrials before = new JudgedTrials("run-1", "A.a");
     private final JudgedTrials now = new JudgedTrials("run-2", "A.a");
 
-    private Gate gate() {
-        return Gate.of(Baseline.of(before.histories()), now.histories());
+    private static GateResult gateWith(Baseline baseline, List<History> run) {
+        return new GatePolicy(baseline).compare(run, GateScope.ALL);
     }
 
-    private boolean decided() {
-        return new GatePolicy(Baseline.of(before.histories())).decided(new Series(now.histories()));
+    private GatePolicy policy(String margin, String maxSlowdown) {
+        return new GatePolicy(
+                Optional.of(Baseline.of(before.histories())), true, SlowdownTolerance.parse(margin, maxSlowdown));
     }
 
-    private static long[] times(int trials, long around) {
-        return LongStream.range(0, trials).map(i -> around + 50 * (i % 5 - 2)).toArray();
+    private GateResult gate() {
+        return gateWith(Baseline.of(before.histories()), now.histories());
     }
 
-    @Test
-    void theSameAgainPassesAndSaysWhatItCouldHaveDetected() {
-        before.recovered(times(10, 3_000));
-        now.recovered(times(5, 3_000));
-        assertThat(gate().exitCode()).isZero();
-        assertThat(gate()).hasToString("passed; recovery times compared: 1; smallest detectable slowdown: 14 %");
-        assertThat(gate().withinTolerance())
-                .containsExactly(
-                        "A.a: recoveryTime: 3 s became 3 s (+0 %), medians of 10 and 5 trials; detectable: 14 %");
-        assertThat(decided()).isTrue();
+    /** The gate without options, which uses a baseline only if there is one that matches. */
+    private GateResult defaultGate(GateScope scope) {
+        var baseline =
+                Optional.of(before.histories()).filter(all -> !all.isEmpty()).map(Baseline::of);
+        return new GatePolicy(baseline, false, SlowdownTolerance.DEFAULT).compare(now.histories(), scope);
     }
 
-    @Test
-    void aSlowerMedianFailsAlsoUnderARaisedLimit() {
-        before.recovered(times(10, 3_000));
-        now.limit(45).recovered(times(5, 3_900));
-        assertThat(gate().exitCode()).isOne();
-        assertThat(gate().worse())
-                .containsExactly("A.a: recoveryTime: 3 s became 3.9 s (+30 %), medians of 10 and 5 trials;"
-                        + " no pod failure or failover was observed during the outage");
+    private static long[] seconds(String times) {
+        return Stream.of(times.split(" "))
+                .mapToLong(time -> Math.round(1_000 * Double.parseDouble(time)))
+                .toArray();
+    }
+
+    private static Expectation either(String... promises) {
+        return new Expectation(Expectation.Word.EITHER, "known", List.of(promises));
+    }
+
+    /** Repeats those times until the gate has enough, or a budget of 30 trials ends. */
+    private int sequential(GatePolicy policy, String times) {
+        var cycle = seconds(times);
+        do {
+            now.recovered(cycle[now.histories().size() % cycle.length]);
+        } while (!policy.decided(new Series(now.histories())) && now.histories().size() < 30);
+        return policy.compare(now.histories(), GateScope.ALL).exitCode();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({
+        "unchanged,                       13 14 15 14 14, 15,          0, 1",
+        "tripled but far below the limit, 0.3 0.3 0.3,    0.9,         0, 1",
+        "within the margin,               14 14 14,       16.9,        0, 8",
+        "beyond the margin,               14 14 14,       17.1,        1, 6",
+        "one slow trial,                  13 14 15,       20 14 14,    0, 3",
+        "8 s slower,                      13 14 15 14 14, 22 21 23,    1, 4",
+        "a baseline of one trial,         14,             22 21 23,    1, 8",
+        "a miss in the baseline,          13 14 15 14 43, 22 21 23,    1, 5",
+        "an outlier among slower trials,  5 5 5,          29 9 9 9 9,  1, 8",
+        "a new tail,                      5 5 5,          29 5,        3, 8",
+        "a known second mode,             5 20 5 20,      20 5,        0, 2",
+        "BROKEN as in the baseline,       40 40 40,       40,          1, 1"
+    })
+    void trialsAreAddedOnlyWhileATimeIsInDoubt(String name, String baseline, String run, int exitCode, int trials) {
+        before.recovered(seconds(baseline));
+        assertThat(sequential(policy("", ""), run)).as(name).isEqualTo(exitCode);
+        assertThat(now.histories()).hasSize(trials);
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {5, 10, 29})
-    void fourOfFiveTrialsSixTimesSlowerFail(int baselineTrials) {
-        before.recovered(times(baselineTrials, 5_000));
-        now.recovered(29_000, 29_000, 4_800, 29_000, 29_000);
-        assertThat(gate().exitCode()).isOne();
-        assertThat(gate().worse())
-                .singleElement()
-                .asString()
-                .contains("4 took over 11 s, compared with 0 in the baseline");
+    @CsvSource({"16.5, 0", "22, 3", "31, 1"})
+    void aStoredRunOfOneTrialHasAResult(String time, int exitCode) {
+        before.recovered(seconds("12 14 16"));
+        now.recovered(seconds(time));
+        assertThat(gate().exitCode()).isEqualTo(exitCode);
     }
 
     @Test
-    void aBaselineOfOneTrialPassesNoTime() {
-        before.recovered(390);
-        now.recovered(times(5, 29_000));
-        assertThat(gate().exitCode()).isEqualTo(3);
-        assertThat(gate().unproven())
-                .singleElement()
-                .asString()
-                .contains("0.39 s became 29 s", "the baseline has fewer than 5");
-        assertThat(gate())
-                .hasToString("UNPROVEN: 1 without enough evidence; recovery times compared: 0, not compared: 1;"
-                        + " smallest detectable slowdown: none");
-        assertThat(decided()).as("more trials of the run do not help").isTrue();
-        assertThat(new GatePolicy(Baseline.of(before.histories())).unprovable(List.of("A.a", "B.b")))
-                .containsExactly("A.a", "B.b");
+    void theResultBoundsTheSlowdownThatItCouldHaveMissed() {
+        before.recovered(seconds("12 14 16"));
+        now.recovered(15_000);
+        // 1 s + t(0.95, 2) * 2 s * sqrt(1/3 + 1)
+        assertThat(gate().times().get(0).unseenMs()).contains(7_743L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', '', 5, 0", "5, '', 5, 1", "'', 30, 5, 1", "'', 30, 3.2, 0", "'', 30, 3.3 4.4, 3", "10, 30, 5, 0"})
+    void theToleranceIsConfigurable(String margin, String maxSlowdown, String run, int exitCode) {
+        before.recovered(seconds("3 3.1 2.9 3 3"));
+        assertThat(sequential(policy(margin, maxSlowdown), run)).isEqualTo(exitCode);
     }
 
     @Test
-    void noisyTimesAreUnprovenUntilTheToleranceIsRuledOut() {
-        before.recovered(16_000, 20_000, 25_000, 18_000, 28_000);
-        now.recovered(17_000, 21_000, 26_000, 19_000);
-        assertThat(decided()).isFalse();
-        now.recovered(29_000);
-        assertThat(decided()).isFalse();
-        assertThat(gate().unproven())
-                .singleElement()
-                .asString()
-                .contains("may be up to 46 % slower, and the tolerance is 30 %");
-        assertThat(new GatePolicy(Baseline.of(before.histories()), OptionalDouble.of(0.5))
-                        .compare(now.histories(), List.of("A.a"))
-                        .passed())
-                .isTrue();
+    void aRaisedLimitDoesNotWidenTheMargin() {
+        before.recovered(seconds("13 14 15"));
+        now.limit(300);
+        assertThat(sequential(policy("", ""), "22")).isOne();
     }
 
     @Test
-    void aLongNoisyBaselineWidensTheDefaultToleranceAndTheGateSaysSo() {
-        for (var i = 0; i < 4; i++) {
-            before.recovered(2_000, 4_000, 7_000, 11_000, 15_000);
-            now.recovered(2_000, 4_000, 7_000, 11_000, 15_000);
+    void aTailFailsAlthoughTheMeanIsUnchanged() {
+        for (var i = 0; i < 6; i++) {
+            before.recovered(seconds("14 14 14 14"));
+            now.recovered(seconds("28 7 7"));
         }
-        assertThat(gate().passed()).isTrue();
-        assertThat(gate().toString()).contains("with a tolerance widened for noise: 1");
-        assertThat(gate().withinTolerance())
-                .singleElement()
-                .asString()
-                .contains("slower, which is within the baseline's noise");
-        var strict = new GatePolicy(Baseline.of(before.histories()), OptionalDouble.of(0.3));
-        assertThat(strict.compare(now.histories(), List.of("A.a")).exitCode()).isEqualTo(3);
+        assertThat(gate().worse()).singleElement().asString().contains("under 22 s in 12 of 18");
     }
 
     @Test
-    void aFirstBrokenIsWorse() {
-        before.recovered(3_000);
-        now.recovered(3_000, 31_000);
-        assertThat(gate().worse()).containsExactly("A.a: HELD became BROKEN: as it was");
+    void promisesAreCheckedWithoutABaseline() {
+        assertThat(sequential(new GatePolicy(Optional.empty(), false, SlowdownTolerance.DEFAULT), "29"))
+                .isZero();
+        assertThat(now.histories()).hasSize(1);
+        assertThat(defaultGate(GateScope.ALL).toString()).contains("times were not compared");
+        assertThat(defaultGate(GateScope.only(List.of("A.a", "B.b"))).exitCode())
+                .isEqualTo(3);
+        now.trial(now.recovery(Verdict.VOID, Optional.empty()));
+        assertThat(defaultGate(GateScope.ALL).exitCode()).isEqualTo(3);
+        now.recovered(31_000);
+        assertThat(defaultGate(GateScope.ALL).exitCode()).isOne();
     }
 
     @Test
-    void aVoidIsUnprovenAndNotWorse() {
-        before.recovered(times(10, 3_000));
-        now.recovered(times(5, 3_000)).trial(now.recovery(Verdict.VOID, Optional.empty()));
-        assertThat(gate().exitCode()).isEqualTo(3);
-        assertThat(gate().unproven()).containsExactly("A.a: HELD became VOID: as it was");
+    void aDefaultBaselineOfOtherFlavoursIsLeftOut() {
+        before.recovered(seconds("3 3 3"));
+        now.under("real", "tuned").recovered(29_000);
+        var result = defaultGate(GateScope.ALL);
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.baseline()).isEmpty();
+        assertThat(result.notCompared()).singleElement().asString().contains("postgres=real");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"recommended, 3", "shop, 0"})
+    void aDefaultBaselineRequiresItsExperimentsOnlyOfTheSameStack(String profile, int exitCode) {
+        var baseline =
+                Baseline.of(new JudgedTrials("run-1", "B.b").recovered(3_000).histories());
+        now.profile(profile).under("real", "tuned").recovered(3_000);
+        assertThat(new GatePolicy(Optional.of(baseline), false, SlowdownTolerance.DEFAULT)
+                        .compare(now.histories(), GateScope.ALL)
+                        .exitCode())
+                .isEqualTo(exitCode);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 1", "recoveryTime, 1", "noDataLoss, 0"})
+    void dataLossFailsUnlessTheExpectationNamesIt(String named, int exitCode) {
+        before.trial(dataLoss(Verdict.BROKEN));
+        now.expecting(named.isEmpty() ? either() : either(named)).trial(dataLoss(Verdict.BROKEN));
+        assertThat(gate().exitCode()).isEqualTo(exitCode);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30.1 29 29, 0", "30.1 29, 3", "30.1, 1"})
+    void anAcceptedMissMustNotBecomeFrequent(String run, int exitCode) {
+        before.recovered(seconds("29 29 29 29 29"));
+        now.expecting(either("recoveryTime"));
+        assertThat(sequential(policy("", ""), run)).isEqualTo(exitCode);
     }
 
     @Test
-    void excusedMissesCountInTimesAndKeptRates() {
-        before.recovered(times(10, 20_000));
-        var excused = now.recovery(Verdict.VOID, Optional.of(Duration.ofSeconds(40)));
-        now.trial(excused, dataLoss(Verdict.HELD));
-        assertThat(gate().exitCode()).isEqualTo(3);
-        for (var i = 0; i < 4; i++) {
-            now.trial(excused, dataLoss(Verdict.HELD));
+    void excusedMissesCountInTimesAndPassRates() {
+        before.recovered(seconds("20 20 20 20 20"));
+        for (var i = 0; i < 5; i++) {
+            now.trial(now.recovery(Verdict.VOID, Optional.of(Duration.ofSeconds(40))), dataLoss(Verdict.HELD));
         }
         assertThat(gate().worse())
-                .contains("A.a: held in 0 of 5 trials, compared with 10 of 10 in the baseline")
+                .anyMatch(line -> line.contains("held in 0 of 5"))
                 .anyMatch(line -> line.contains("20 s became 40 s"));
     }
 
     @Test
-    void newDataLossInAnExperimentThatWasBrokenAlreadyIsWorse() {
-        before.recovered(times(5, 40_000));
-        now.recovered(times(5, 40_000));
-        assertThat(gate().passed()).isTrue();
-        now.trial(now.recovery(40_000), dataLoss(Verdict.BROKEN));
-        assertThat(gate().worse())
-                .containsExactly("A.a: noDataLoss is BROKEN, but was never BROKEN in the baseline: the ledger says so");
+    void lateThatBecomesNeverFailsEvenIfItIsAccepted() {
+        before.recovered(seconds("40 40 40 40 40"));
+        now.expecting(new Expectation(
+                Expectation.Word.BROKEN,
+                "known",
+                List.of("recoveryTime"),
+                Map.of(),
+                List.of(),
+                Map.of("recoveryTime", Expectation.WorstEnding.NEVER)));
+        for (var i = 0; i < 5; i++) {
+            now.trial(now.recovery(Verdict.BROKEN, Optional.empty()), dataLoss(Verdict.HELD));
+        }
+        assertThat(gate().worse()).singleElement().asString().contains("finished in 0 of 5");
     }
 
     @Test
-    void anOldBaselineCannotVouchForAPromiseWithoutATime() {
-        var old = new Baseline.ScenarioBaseline(
-                Verdict.BROKEN,
-                new TreeMap<>(Map.of(
-                        "served again within 30 s",
-                        LongStream.of(times(5, 40_000)).boxed().toList())));
-        var baseline =
-                new Baseline(List.of("r"), "fake", "two-nodes", "recommended", new TreeMap<>(Map.of("A.a", old)));
-        now.recovered(times(5, 40_000));
-        assertThat(Gate.of(baseline, now.histories()).passed()).isTrue();
-        now.trial(now.recovery(40_000), dataLoss(Verdict.BROKEN));
-        assertThat(Gate.of(baseline, now.histories()).unproven())
-                .singleElement()
-                .asString()
-                .contains("noDataLoss is BROKEN");
+    void aDroppedPromiseIsUnproven() {
+        before.recovered(3_000);
+        now.trial(now.recovery(3_000));
+        assertThat(gate().unproven()).singleElement().asString().contains("noDataLoss");
     }
 
     @Test
-    void aPromiseThatIsNoLongerJudgedIsUnproven() {
-        before.recovered(times(5, 40_000));
-        now.recovered(times(5, 40_000)).trial(now.recovery(40_000), dataLoss(Verdict.VOID));
-        assertThat(gate().unproven())
-                .containsExactly("A.a: noDataLoss is in the baseline, but this run evaluated it in only 5 of 6 trials");
+    void notApplicableProvesNothing() {
+        now.expecting(new Expectation(
+                        Expectation.Word.NOT_APPLICABLE, "known", List.of(), Map.of(), List.of(Reason.values())))
+                .trial(now.recovery(Verdict.VOID, Optional.empty()));
+        var shard = new GateScope(List.of("A.a"), true, true);
+        assertThat(defaultGate(GateScope.ALL).exitCode()).isEqualTo(3);
+        assertThat(defaultGate(shard).exitCode())
+                .as("other shards may have evidence")
+                .isZero();
+        before.recovered(3_000);
+        assertThat(defaultGate(shard).exitCode())
+                .as("it was applicable in the baseline")
+                .isEqualTo(3);
     }
 
     @Test
-    void lateThatBecomesNeverIsWorse() {
-        before.recovered(times(5, 40_000));
-        now.recovered(times(5, 40_000)).trial(now.recovery(Verdict.BROKEN, Optional.empty()), dataLoss(Verdict.HELD));
-        assertThat(gate().worse())
-                .containsExactly(
-                        "A.a: recoveryTime: never finished in 1 of 6 trials, but always finished in the baseline");
-    }
-
-    @Test
-    void aLowerKeptRatePassesOnlyWhileChanceExplainsIt() {
-        before.recovered(times(18, 29_000)).recovered(31_000, 31_000);
-        now.recovered(times(4, 29_000)).recovered(31_000);
-        assertThat(gate().exitCode()).isZero();
-        now.recovered(31_000, 31_000);
-        assertThat(gate().exitCode()).isEqualTo(3);
-        assertThat(decided()).isFalse();
-        now.recovered(times(5, 31_000));
-        assertThat(gate().worse()).contains("A.a: held in 4 of 12 trials, compared with 18 of 20 in the baseline");
-    }
-
-    @Test
-    void onlyRequiredExperimentsNeedEvidence() {
-        var other = new JudgedTrials("run-1", "B.b").recovered(3_000).histories();
-        var policy = new GatePolicy(Baseline.of(
-                Stream.concat(before.recovered(times(5, 3_000)).histories().stream(), other.stream())
-                        .toList()));
-        var run = now.recovered(times(5, 3_000)).histories();
-        assertThat(Gate.of(policy.baseline(), run).unproven())
-                .containsExactly("1 of 2 required experiments were not run: B.b");
-        assertThat(policy.compare(run, List.of("A.a")).passed()).isTrue();
-        assertThat(policy.compare(run, List.of()).exitCode()).isEqualTo(3);
-
-        var more = Stream.concat(run.stream(), new JudgedTrials("run-2", "C.c").recovered(3_000).histories().stream())
+    void aDemandedBaselineMustHaveTheNamedExperiments() {
+        before.recovered(3_000);
+        var run = Stream.of(now, new JudgedTrials("run-2", "C.c"))
+                .flatMap(one -> one.recovered(3_000).histories().stream())
                 .toList();
-        assertThat(policy.compare(more, List.of("A.a", "C.c")).unproven())
+        var policy = policy("", "");
+        assertThat(policy.compare(run, GateScope.only(List.of("A.a", "C.c"))).unproven())
                 .containsExactly("C.c is not in the baseline");
-        assertThat(policy.compare(more, List.of("A.a")).toString())
-                .startsWith("passed, but some results were not compared");
+        assertThat(policy.compare(run, GateScope.ALL).exitCode()).isZero();
+        assertThat(policy.compare(run, GateScope.only(List.of())).exitCode()).isEqualTo(3);
     }
 
     @Test
@@ -240,7 +253,7 @@ class GateTest {
                 .under("real", "tuned")
                 .recovered(3_000)
                 .histories();
-        assertThatThrownBy(() -> Gate.of(Baseline.of(before.histories()), real))
+        assertThatThrownBy(() -> gateWith(Baseline.of(before.histories()), real))
                 .isInstanceOfSatisfying(Problem.class, refused -> {
                     assertThat(refused)
                             .hasMessageContaining("flavours 'postgres=offline', but this run has 'postgres=real'");
@@ -253,15 +266,15 @@ class GateTest {
         var scenarios = Baseline.of(before.recovered(3_000).histories()).scenarios();
         var run = now.recovered(3_000).histories();
         assertThatThrownBy(
-                        () -> Gate.of(new Baseline(List.of("r"), "kind", "two-nodes", "recommended", scenarios), run))
+                        () -> gateWith(new Baseline(List.of("r"), "kind", "two-nodes", "recommended", scenarios), run))
                 .isInstanceOf(Problem.class)
                 .hasMessage(
                         "cannot compare this run with the baseline (run r): the baseline has provider 'kind', but this run has 'fake'");
         assertThatThrownBy(
-                        () -> Gate.of(new Baseline(List.of("r"), "fake", "two-zones", "recommended", scenarios), run))
+                        () -> gateWith(new Baseline(List.of("r"), "fake", "two-zones", "recommended", scenarios), run))
                 .hasMessageContaining("topology 'two-zones'");
-        assertThatThrownBy(
-                        () -> Gate.of(new Baseline(List.of("r"), "fake", "two-nodes", "as-documented", scenarios), run))
+        assertThatThrownBy(() ->
+                        gateWith(new Baseline(List.of("r"), "fake", "two-nodes", "as-documented", scenarios), run))
                 .hasMessageContaining("profile 'as-documented'");
     }
 }

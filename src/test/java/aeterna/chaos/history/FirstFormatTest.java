@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import aeterna.chaos.check.Promises;
 import aeterna.chaos.expect.Tally;
 import aeterna.chaos.gate.Baseline;
-import aeterna.chaos.gate.Gate;
+import aeterna.chaos.gate.GatePolicy;
+import aeterna.chaos.gate.GateScope;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
@@ -88,7 +89,7 @@ class FirstFormatTest {
     }
 
     @Test
-    void isReportedAndGatedAsItWas() throws IOException {
+    void isReportedAsItWasAndCanBeGated() throws IOException {
         var json = JsonMapper.shared();
         assertKeeps(
                 json.readTree(Summary.of(histories()).json()), json.readTree(Files.readString(file("summary.json"))));
@@ -101,7 +102,11 @@ class FirstFormatTest {
             assertThat(migrated.measuredMs()).isEqualTo(remade.get(name).measuredMs());
             assertThat(remade.get(name).promises()).containsAllEntriesOf(migrated.promises());
         });
-        assertThat(Gate.of(baseline, histories()).worse()).isEmpty();
+        assertThat(new GatePolicy(baseline).compare(histories(), GateScope.ALL).worse())
+                .as("the baseline does not excuse an unexpected BROKEN")
+                .singleElement()
+                .asString()
+                .startsWith("NodeHangsScenario.mostPromisesAreBroken: BROKEN");
         assertThat(Tally.of(histories()).exitCode()).isOne();
     }
 

@@ -1,0 +1,33 @@
+package aeterna.chaos.junit;
+
+import aeterna.chaos.console.Console;
+import aeterna.chaos.model.GateResult;
+import aeterna.chaos.wiring.RunGate;
+import aeterna.chaos.wiring.RunResult;
+import aeterna.chaos.wiring.TrialRequest;
+import java.util.Collection;
+
+/** The gate of a run that Maven or an IDE started. Such a run has no exit code, so the gate fails the build by throwing. */
+record BuildGate(TrialRequest trials, Collection<String> selected, boolean narrowed) {
+    /** Throws {@link GateNotPassed} if the run is gated and does not pass. */
+    void check(RunResult run) {
+        trials.gate()
+                .filter(any -> !trials.dryRun())
+                .flatMap(
+                        policy -> new RunGate(policy, Console.ofSystem().out()::println).after(run, selected, narrowed))
+                .filter(result -> result.exitCode() != 0)
+                .ifPresent(result -> {
+                    throw new GateNotPassed(result);
+                });
+    }
+
+    /** The gate failed, or lacks evidence. */
+    static final class GateNotPassed extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        GateNotPassed(GateResult result) {
+            super("gate: " + result + "\n"
+                    + String.join("\n", result.worse().isEmpty() ? result.unproven() : result.worse()));
+        }
+    }
+}

@@ -1,0 +1,175 @@
+package aeterna.chaos.mutation;
+
+import aeterna.chaos.gate.Baseline;
+import aeterna.chaos.gate.GatePolicy;
+import aeterna.chaos.gate.GateScope;
+import aeterna.chaos.gate.PromiseRecord;
+import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.Expectation;
+import aeterna.chaos.model.Finding;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.Hold;
+import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.Setting;
+import aeterna.chaos.model.Trial;
+import aeterna.chaos.model.Verdict;
+import aeterna.chaos.run.Repetition;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.apache.commons.statistics.distribution.GammaDistribution;
+
+/**
+ * Runs the real gate and its trial rule on times that are drawn from a baseline's noise. Each run gets a new baseline with as many
+ * trials as the measured one. A drawn time above its limit is BROKEN, which is expected only if the measured baseline has a miss.
+ *
+ * @param durations how long one trial of each experiment takes
+ */
+public record GateSimulation(Baseline measured, NoiseModel noise, Function<String, Duration> durations) {
+    private static final String RECOVERY = "recoveryTime";
+
+    /** How a time is drawn. A few trials do not show the shape of a distribution, so there are two. */
+    public enum NoiseModel {
+        /** A gamma distribution with the measured mean and variance, which is skewed towards slow times. */
+        GAMMA,
+        /** One of the measured times with some jitter, which keeps separate modes and outliers. */
+        RESAMPLED
+    }
+
+    /** The exit codes of the simulated runs, and their durations in ascending order. */
+    public record SimulatedGates(List<Integer> exitCodes, List<Duration> durations) {
+        /** The share of the runs with that exit code. */
+        public double share(int exitCode) {
+            return (double) Collections.frequency(exitCodes, exitCode) / exitCodes.size();
+        }
+
+        /** The duration that this share of the runs did not exceed. */
+        public Duration duration(double share) {
+            return durations.get((int) Math.ceil(share * durations.size()) - 1);
+        }
+    }
+
+    /** The experiments that promise a promotion and a recovery time. */
+    public List<String> failovers() {
+        return measured.scenarios().entrySet().stream()
+                .filter(one -> one.getValue().promises().keySet().containsAll(List.of("promotion", RECOVERY)))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Simulates whole gates in which the recovery of those experiments takes that much longer. */
+    public SimulatedGates run(int runs, long seed, Collection<String> slower, Duration by) {
+        var random = new Random(seed);
+        var codes = new ArrayList<Integer>();
+        var took = new ArrayList<Duration>();
+        for (var run = 0; run < runs; run++) {
+            var policy = new GatePolicy(redrawn(random));
+            var rule = new Repetition.StoppingRule(Duration.ofDays(1), policy::decided);
+            var histories = new ArrayList<History>();
+            var elapsed = Duration.ZERO;
+            for (var name : measured.scenarios().keySet()) {
+                var trials = new ArrayList<History>();
+                while (!Repetition.sequential(trials, rule, true).complete()) {
+                    trials.add(trial(
+                            "release", name, trials.size() + 1, slower.contains(name) ? by : Duration.ZERO, random));
+                    elapsed = elapsed.plus(durations.apply(name));
+                }
+                histories.addAll(trials);
+            }
+            codes.add(policy.compare(histories, GateScope.ALL).exitCode());
+            took.add(elapsed);
+        }
+        Collections.sort(took);
+        return new SimulatedGates(codes, took);
+    }
+
+    private Baseline redrawn(Random random) {
+        var histories = new ArrayList<History>();
+        measured.scenarios().forEach((name, scenario) -> {
+            for (var number = 1; number <= Math.max(1, scenario.trials().of()); number++) {
+                histories.add(trial("baseline", name, number, Duration.ZERO, random));
+            }
+        });
+        return Baseline.of(histories);
+    }
+
+    private History trial(String run, String name, int number, Duration delay, Random random) {
+        var findings = new ArrayList<Finding>();
+        var mayBreak = new ArrayList<String>();
+        measured.scenarios().get(name).promises().forEach((id, promise) -> {
+            if (!promise.measuredMs().isEmpty() && Double.isFinite(promise.limitMillis())) {
+                var time = Duration.ofMillis(Math.round(draw(promise.measuredMs(), random)));
+                findings.add(finding(id, promise, id.equals(RECOVERY) ? time.plus(delay) : time));
+                if (promise.trials().kept() < promise.trials().of()) {
+                    mayBreak.add(id);
+                }
+            }
+        });
+        var expected = mayBreak.isEmpty()
+                ? Expectation.held()
+                : new Expectation(Expectation.Word.EITHER, "measured", mayBreak);
+        var setting = new Setting(
+                run,
+                name,
+                new Trial(number, Trial.OPEN_ENDED, 1),
+                1,
+                measured.provider(),
+                measured.topology(),
+                measured.profile(),
+                new TreeMap<>(),
+                expected,
+                List.of());
+        var entries = new ArrayList<Entry>();
+        entries.add(new Entry.Began(0, Instant.EPOCH, setting, name, "simulated", Hold.oneShot(), List.of()));
+        entries.addAll(findings);
+        entries.add(new Entry.Judged(
+                1, findings.stream().anyMatch(Finding::overLimit) ? Verdict.BROKEN : Verdict.HELD, "simulated"));
+        return new History(entries);
+    }
+
+    private static Finding finding(String id, PromiseRecord promise, Duration time) {
+        var limit = Duration.ofMillis(Math.round(promise.limitMillis()));
+        var late = time.compareTo(limit) > 0;
+        return new Finding(
+                promise.text(),
+                late ? Verdict.BROKEN : Verdict.HELD,
+                Optional.of(limit),
+                Optional.of(time),
+                Duration.ZERO,
+                "simulated",
+                List.of(),
+                id,
+                late ? Reason.LATE : Reason.NONE);
+    }
+
+    private double draw(List<Long> times, Random random) {
+        var mean = times.stream().mapToLong(Long::longValue).average().orElseThrow();
+        var squares = times.stream()
+                .mapToDouble(time -> (time - mean) * (time - mean))
+                .sum();
+        if (squares == 0) {
+            return mean;
+        }
+        var variance = squares / (times.size() - 1);
+        return switch (noise) {
+            case GAMMA ->
+                GammaDistribution.of(mean * mean / variance, variance / mean)
+                        .createSampler(random::nextLong)
+                        .sample();
+            // The jitter adds the variance that resampling loses.
+            case RESAMPLED ->
+                Math.max(
+                        0,
+                        times.get(random.nextInt(times.size()))
+                                + random.nextGaussian() * Math.sqrt(variance / times.size()));
+        };
+    }
+}

@@ -1,0 +1,31 @@
+package aeterna.chaos.report;
+
+import aeterna.chaos.model.GateResult;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The contents of {@code gate.json}: the last gate that was applied to a run.
+ *
+ * @param attempts how many histories the run had then
+ */
+public record GateFile(int attempts, GateResult result) {
+    private static final String NAME = "gate.json";
+
+    public GateFile {
+        Objects.requireNonNull(result, "the result is missing");
+    }
+
+    /** The gate's result; empty if there is none, or if the run was resumed since. */
+    public static Optional<GateResult> read(Report run) {
+        return RecordFile.read(run.folder().path().resolve(NAME), GateFile.class)
+                .filter(file -> file.attempts == run.histories().size())
+                .map(GateFile::result);
+    }
+
+    /** Stores a result with its run. */
+    public static void write(Report run, GateResult result) {
+        RecordFile.write(
+                run.folder().path().resolve(NAME), new GateFile(run.histories().size(), result));
+    }
+}

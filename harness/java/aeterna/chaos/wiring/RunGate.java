@@ -1,0 +1,92 @@
+package aeterna.chaos.wiring;
+
+import aeterna.chaos.gate.GatePolicy;
+import aeterna.chaos.gate.GateScope;
+import aeterna.chaos.model.GateResult;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Setting;
+import aeterna.chaos.report.GateFile;
+import aeterna.chaos.report.Report;
+import aeterna.chaos.report.ShardFile;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Applies the gate to a stored run, prints the result and adds it to the run's report. */
+public record RunGate(GatePolicy policy, Consumer<String> out) {
+    /** Before any fault: refuses a demanded baseline that does not match, or says that times will not be compared. */
+    void announce(Setting setting) {
+        policy.promisesOnly(setting).ifPresent(why -> out.accept("gate: checks only the promises: " + why));
+    }
+
+    /**
+     * Gates a run that has just ended; empty for a shard without experiments.
+     *
+     * @param selected the selected scenarios. Faults get their names only when they run
+     */
+    public Optional<GateResult> after(RunResult result, Collection<String> selected, boolean narrowed) {
+        if (result.histories().isEmpty()) {
+            return Optional.empty();
+        }
+        var names = new TreeSet<>(selected);
+        result.histories()
+                .forEach(history -> names.add(history.began().setting().scenario()));
+        var scope = ShardFile.read(result.folder())
+                .map(shard -> new GateScope(shard.plan().experiments(), narrowed, true))
+                .orElseGet(() -> new GateScope(names, narrowed, false));
+        return Optional.of(apply(result.report().orElseGet(() -> Report.read(result.folder())), scope, List.of()));
+    }
+
+    /** Gates a stored run without changing it: a narrower or looser gate must not replace the result in its report. */
+    public GateResult inspect(Report run, GateScope scope) {
+        var result = compare(run, scope);
+        print(result, run);
+        return result;
+    }
+
+    /** Gates a run, keeps the objections of its shards' gates, and adds the result to its report. */
+    public GateResult apply(Report run, GateScope scope, List<GateResult> shards) {
+        var result = compare(run, scope);
+        for (var shard : shards) {
+            result = result.and(shard.worse(), shard.unproven());
+        }
+        print(result, run);
+        GateFile.write(run, result);
+        run.write();
+        return result;
+    }
+
+    private GateResult compare(Report run, GateScope scope) {
+        var lacking =
+                Stream.concat(run.incomplete().stream(), run.damage().stream().map(Problem::getMessage));
+        return policy.compare(run.histories(), scope).and(List.of(), lacking.toList());
+    }
+
+    private void print(GateResult result, Report run) {
+        var experiment = "";
+        for (var time : result.times()) {
+            if (time.baselineMs().isPresent()) {
+                if (!time.experiment().equals(experiment)) {
+                    experiment = time.experiment();
+                    out.accept("gate: " + experiment);
+                }
+                out.accept("gate:   " + time.text());
+            }
+        }
+        result.notCompared().forEach(line -> out.accept("gate: not compared: " + line));
+        result.unproven().forEach(line -> out.accept("gate: unproven: " + line));
+        result.worse().forEach(line -> out.accept("gate: REGRESSION: " + line));
+        if (result.worse().isEmpty() && !result.unproven().isEmpty()) {
+            out.accept("gate: to add trials, "
+                    + (run.merge().isPresent()
+                            ? "resume the shards with --gate, and merge them again"
+                            : "repeat the run with --gate --resume "
+                                    + run.folder().name())
+                    + ". If that adds none, see docs/gate.md");
+        }
+        out.accept("gate: " + result);
+    }
+}
