@@ -85,7 +85,7 @@ final class ReportCommand implements Callable<Integer> {
                     "To compare a stored run with the baseline, use ./chaos gate.");
         }
         var report = run.report(reports);
-        write(report);
+        write(report, false);
         for (var problem : report.damage()) {
             console.err().println("chaos: " + problem.getMessage());
             console.err().println("  " + problem.remedy());
@@ -106,9 +106,10 @@ final class ReportCommand implements Callable<Integer> {
             return ExitCode.UNPROVEN;
         }
         var report = merged.get();
-        write(report);
+        var gateFollows = gated || gate.request().isGiven() || found.gated();
+        write(report, gateFollows);
         var code = RunCommand.worst(Tally.of(report.histories()).exitCode(), completeness(report.incomplete()));
-        if (!gated && !gate.request().isGiven() && !found.gated()) {
+        if (!gateFollows) {
             return code;
         }
         // The shards may have had a baseline or a margin that this command was not given.
@@ -121,10 +122,11 @@ final class ReportCommand implements Callable<Integer> {
         return RunCommand.worst(result.exitCode(), code);
     }
 
-    private void write(Report report) {
+    private void write(Report report, boolean gateFollows) {
         RunReporter.publish(
                 new RunReporter(cliContext.home()).describe(report, ScenarioIndex.builtIn(), Optional.empty()),
-                console);
+                console,
+                gateFollows);
         if (elle != null) {
             console.out()
                     .println("histories for elle-cli: " + ElleExport.write(report.histories(), elle) + " in " + elle);

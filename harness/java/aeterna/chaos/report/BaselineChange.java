@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  * A requirement's least favourable change since the baseline. Only the same promise of the same experiment is compared.
  *
  * @param compared the number of experiments that both the run and the baseline have judged
- * @param baselineMs the baseline's median; null if times are not compared
- * @param measuredMs the run's median; null if times are not compared
+ * @param baselineMs the baseline's mean; null if times are not compared
+ * @param measuredMs the run's mean; null if times are not compared
  */
 public record BaselineChange(
         int compared, String experiment, String promise, Long baselineMs, Long measuredMs, String text) {
@@ -76,11 +76,11 @@ public record BaselineChange(
 
         double slowdown() {
             var limit = now.get(0).limit().map(Duration::toMillis).orElse(0L);
-            return (double) (measuredMs() - median(before.measuredMs())) / Math.max(1, limit);
+            return (double) (measuredMs() - mean(before.measuredMs())) / Math.max(1, limit);
         }
 
         long measuredMs() {
-            return median(now.stream()
+            return mean(now.stream()
                     .map(one -> one.measured().orElseThrow().toMillis())
                     .toList());
         }
@@ -94,7 +94,7 @@ public record BaselineChange(
             if (!timed()) {
                 return new BaselineChange(compared, experiment, id, null, null, misses.isEmpty() ? UNCHANGED : misses);
             }
-            var was = median(before.measuredMs());
+            var was = mean(before.measuredMs());
             var is = measuredMs();
             var text =
                     (is < was ? "-" : "+") + words(Math.abs(is - was)) + " (" + words(was) + " to " + words(is) + ")";
@@ -103,9 +103,9 @@ public record BaselineChange(
         }
     }
 
-    private static long median(List<Long> times) {
-        var sorted = times.stream().sorted().toList();
-        return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;
+    /** The gate compares means too. */
+    private static long mean(List<Long> times) {
+        return Math.round(times.stream().mapToLong(Long::longValue).average().orElseThrow());
     }
 
     private static String words(long millis) {

@@ -18,8 +18,12 @@ final class Headline {
         var parts = new ArrayList<String>();
         report.context()
                 .gate()
-                .filter(gate -> gate.exitCode() != 0)
-                .ifPresent(gate -> parts.add(gate.exitCode() == 1 ? "Gate failed" : "Gate unproven"));
+                .ifPresent(gate -> parts.add(
+                        switch (gate.exitCode()) {
+                            case 0 -> "Gate passed";
+                            case 1 -> "Gate failed";
+                            default -> "Gate unproven";
+                        }));
         if (!report.complete()) {
             parts.add("Incomplete: " + verdicts(all)
                     + (unexpected.isEmpty() ? "" : "; " + unexpected.size() + " not as expected"));

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** The contents of {@code summary.md}, for a GitHub job page or a pull request comment. */
 final class MarkdownSummary {
-    /** The table and all seven lists together stay below GitHub's limit of 65,536 characters for a comment. */
+    /** The table and all eight lists together stay below GitHub's limit of 65,536 characters for a comment. */
     private static final int LIST_BYTES = 5_500;
 
     private static final int TABLE_BYTES = 12_000;
@@ -51,6 +51,13 @@ final class MarkdownSummary {
                         .map(series ->
                                 series.scenario() + ": " + series.expected().reason()));
         file.list("Conditions", conditions(report, table));
+        gate.map(ReportContext.GateSummary::times)
+                .filter(times -> !times.isEmpty())
+                .ifPresent(times -> {
+                    file.paragraph("<details><summary>Times that the gate compared</summary>");
+                    file.items(times);
+                    file.paragraph("</details>");
+                });
         return file.text + "The details are in `report.html`.\n";
     }
 

@@ -1,7 +1,9 @@
 package aeterna.chaos.report;
 
+import aeterna.chaos.model.GateResult;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a report compares a run's histories with.
@@ -24,6 +26,11 @@ public record ReportContext(
         knownIssues = List.copyOf(knownIssues);
     }
 
+    /** The same with the gate's result. */
+    public ReportContext gated(GateResult result) {
+        return new ReportContext(requirements, catalogue, knownIssues, baseline, Optional.of(GateSummary.of(result)));
+    }
+
     /**
      * An experiment of the group {@code known-issues}.
      *
@@ -39,7 +46,24 @@ public record ReportContext(
     /**
      * The gate's result.
      *
-     * @param details its regressions, then the evidence that it lacks
+     * @param details its regressions, the evidence that it lacks, and what it did not compare
+     * @param times each compared time, with the slowdown that the trials could have missed
      */
-    public record GateSummary(int exitCode, String text, List<String> details) {}
+    public record GateSummary(int exitCode, String text, List<String> details, List<String> times) {
+        /** The lines that a report shows of that result. */
+        public static GateSummary of(GateResult result) {
+            var details = Stream.of(
+                    result.worse().stream().map(line -> "Regression: " + line),
+                    result.unproven().stream().map(line -> "Unproven: " + line),
+                    result.notCompared().stream().map(line -> "Not compared: " + line));
+            return new GateSummary(
+                    result.exitCode(),
+                    result.toString(),
+                    details.flatMap(lines -> lines).toList(),
+                    result.times().stream()
+                            .filter(time -> time.baselineMs().isPresent())
+                            .map(GateResult.GatedTime::toString)
+                            .toList());
+        }
+    }
 }

@@ -87,7 +87,8 @@ public record RequirementResult(
         } else if (!notProven.isEmpty() || !report.complete()) {
             status = NOT_PROVEN;
         } else {
-            status = notRun.isEmpty() ? KEPT : KEPT_WHERE_RUN;
+            // Only the catalogue says what a full run consists of.
+            status = notRun.isEmpty() && !report.context().requirements().isEmpty() ? KEPT : KEPT_WHERE_RUN;
         }
         return new RequirementResult(
                 row.id(),

@@ -6,6 +6,8 @@ import java.util.stream.Stream;
 
 /** The first screen of the page: the requirements, the gate's result and the open issues. */
 record RequirementSection(Report report, Html page) {
+    private static final int LISTED = 6;
+
     void write() {
         var table = new RequirementTable(report);
         page.raw("<section class=\"requirements\" aria-label=\"Requirements\"><div class=\"wide\"><table><thead>");
@@ -16,14 +18,28 @@ record RequirementSection(Report report, Html page) {
             page.raw("</tr>\n");
         }
         page.raw("</tbody></table></div>\n").element("p", "class=\"soft\"", String.join(" ", table.notes()));
-        report.context()
-                .gate()
-                .ifPresent(gate -> list(
-                        "Gate",
-                        Stream.concat(Stream.of(gate.text()), gate.details().stream())
-                                .toList()));
+        report.context().gate().ifPresent(this::gate);
         list("Open known issues", table.knownIssues());
+        // A long list would push the unexpected results far down. The list of scenarios has every reason.
+        var accepted = table.accepted();
+        var more = accepted.size() - LISTED;
+        list(
+                "Accepted BROKEN results",
+                more <= 0
+                        ? accepted
+                        : Stream.concat(accepted.stream().limit(LISTED), Stream.of(more + " more below"))
+                                .toList());
         page.raw("</section>\n");
+    }
+
+    private void gate(ReportContext.GateSummary gate) {
+        page.element("h2", "", "Gate: " + gate.text());
+        items(gate.details());
+        if (!gate.times().isEmpty()) {
+            page.raw("<details class=\"soft\"><summary>Compared times</summary>");
+            items(gate.times());
+            page.raw("</details>\n");
+        }
     }
 
     private void cell(RequirementTable.TableCell cell) {
@@ -41,9 +57,14 @@ record RequirementSection(Report report, Html page) {
 
     private void list(String title, List<String> lines) {
         if (!lines.isEmpty()) {
-            page.element("h2", "", title).raw("<ul>");
-            lines.forEach(line -> page.element("li", "", line));
-            page.raw("</ul>\n");
+            page.element("h2", "", title);
+            items(lines);
         }
+    }
+
+    private void items(List<String> lines) {
+        page.raw("<ul>");
+        lines.forEach(line -> page.element("li", "", line));
+        page.raw("</ul>\n");
     }
 }

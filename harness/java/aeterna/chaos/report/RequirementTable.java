@@ -39,7 +39,8 @@ final class RequirementTable {
         }
 
         Stream<String> lines() {
-            return Stream.of(text, detail, shortName()).filter(line -> !line.isEmpty());
+            return Stream.concat(Stream.of(text, detail), Stream.of(experiment.split("Scenario(?=\\.)", 2)))
+                    .filter(line -> !line.isEmpty());
         }
     }
 
@@ -63,8 +64,6 @@ final class RequirementTable {
         footnotes.forEach(note -> notes.add(mark(note) + " " + note + "."));
         if (!report.complete()) {
             notes.add("The run is incomplete, so nothing counts as kept.");
-        } else if (byPromise()) {
-            notes.add("The results cover only the experiments of this run.");
         }
         notes.add(report.context().baseline().note());
         return notes;

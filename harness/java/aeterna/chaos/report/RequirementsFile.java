@@ -38,6 +38,9 @@ public record RequirementsFile(List<StackRequirement> requirements, List<String>
 
     private static StackRequirement requirement(String id, Yaml entry) {
         entry.only(Set.of("title", "experiments", "promises", "times"));
+        if (entry.get("title").text().isBlank()) {
+            throw entry.get("title").problem("'title' is empty", "Write the name that reports show.");
+        }
         return new StackRequirement(
                 id,
                 entry.get("title").text(),

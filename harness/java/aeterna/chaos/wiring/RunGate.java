@@ -5,6 +5,7 @@ import aeterna.chaos.gate.GateScope;
 import aeterna.chaos.model.GateResult;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Setting;
+import aeterna.chaos.report.ConsoleSummary;
 import aeterna.chaos.report.GateFile;
 import aeterna.chaos.report.Report;
 import aeterna.chaos.report.ShardFile;
@@ -54,8 +55,10 @@ public record RunGate(GatePolicy policy, Consumer<String> out) {
             result = result.and(shard.worse(), shard.unproven());
         }
         print(result, run);
-        GateFile.write(run, result);
-        run.write();
+        var gated = run.with(run.context().gated(result));
+        out.accept("\n" + ConsoleSummary.of(gated).stripTrailing());
+        GateFile.write(gated, result);
+        gated.write();
         return result;
     }
 

@@ -9,6 +9,7 @@ import aeterna.chaos.model.Setting;
 import aeterna.chaos.report.BaselineTimes;
 import aeterna.chaos.report.CatalogueNames;
 import aeterna.chaos.report.ConsoleSummary;
+import aeterna.chaos.report.GateFile;
 import aeterna.chaos.report.Report;
 import aeterna.chaos.report.ReportContext;
 import aeterna.chaos.report.RequirementsFile;
@@ -45,7 +46,8 @@ public final class RunReporter {
      * @param policy the gate that is about to judge the run; without one, an earlier gate's result or the default baseline is used
      */
     public Report describe(Report report, CatalogueNames catalogue, Optional<GatePolicy> policy) {
-        var baseline = baseline(report, policy);
+        var gated = policy.isPresent() ? Optional.<GateFile>empty() : GateFile.current(report);
+        var baseline = gated.map(GateFile::baseline).orElseGet(() -> baseline(report, policy));
         var setting = report.histories().stream()
                 .map(history -> history.began().setting())
                 .filter(one -> one.conditions().stackFile().isEmpty()
@@ -58,7 +60,7 @@ public final class RunReporter {
                         .flatMap(one -> catalogue.knownIssues().stream().map(name -> issue(name, one)))
                         .toList(),
                 baseline,
-                Optional.empty()));
+                gated.map(GateFile::result).map(ReportContext.GateSummary::of)));
     }
 
     /** Prints and writes the report of a run that has just ended. */
@@ -67,7 +69,7 @@ public final class RunReporter {
         if (request.trials().dryRun()) {
             report.write();
         } else {
-            publish(report, console);
+            publish(report, console, request.trials().gate().isPresent());
             request.report()
                     .pushMetrics()
                     .flatMap(push -> push.send(folder.metrics()))
@@ -76,10 +78,16 @@ public final class RunReporter {
         return new RunResult(folder, report.histories(), Optional.of(report));
     }
 
-    /** Prints the results before it writes the files, because the disk may be full. */
-    public static void publish(Report report, Console console) {
+    /**
+     * Prints the results before it writes the files, because the disk may be full.
+     *
+     * @param gateFollows whether {@link RunGate} prints the requirements instead, once the headline is known
+     */
+    public static void publish(Report report, Console console, boolean gateFollows) {
         console.out().println(VerdictTable.of(report.histories()));
-        console.out().println(ConsoleSummary.of(report));
+        if (!gateFollows) {
+            console.out().println(ConsoleSummary.of(report));
+        }
         report.write();
         console.out().println("report: " + report.folder().page().toUri());
     }
@@ -97,9 +105,10 @@ public final class RunReporter {
         try {
             var baseline = policy.isPresent()
                     ? policy.flatMap(GatePolicy::baseline)
-                    : Baseline.read(Home.ofResults(home).resolve("reports/baseline.json"));
+                    : Baseline.read(GateRequest.defaultBaseline(home));
             return baseline.map(found -> times(found, report))
-                    .orElseGet(() -> BaselineTimes.none("there is no baseline"));
+                    .orElseGet(() -> BaselineTimes.none(
+                            policy.isPresent() ? "the gate ran without a baseline" : "there is no baseline"));
         } catch (Problem unusable) {
             return BaselineTimes.none(unusable.getMessage().replaceFirst("^cannot compare .*?\\): ", ""));
         }
@@ -129,7 +138,7 @@ public final class RunReporter {
         });
         return new BaselineTimes(
                 "Baseline: " + baseline.names() + (baseline.runs().contains(run) ? ", including this run" : "")
-                        + ". Changes compare medians of the same experiment, and may be noise.",
+                        + ". Changes compare means of the same experiment, and may be noise.",
                 experiments);
     }
 }

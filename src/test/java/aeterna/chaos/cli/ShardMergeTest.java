@@ -155,6 +155,31 @@ class ShardMergeTest {
     }
 
     @Test
+    void everySummaryShowsTheGateAndKeepsItsBaseline() throws IOException {
+        assertThat(merge(baseline())).isZero();
+        assertThat(said()).endsWith("Gate passed; 2 HELD\n");
+        store(2, trials -> trials.recovered(20_000, 20_000, 20_000, 20_000, 20_000));
+
+        assertThat(merge(baseline())).as(this::said).isEqualTo(1);
+        var printed = said();
+        var markdown = Files.readString(merged().markdown());
+        Files.delete(folder.resolve("baseline.json"));
+        assertThat(chaos("report", reports())).isZero();
+
+        assertThat(merged().markdown()).hasContent(markdown);
+        assertThat(markdown).contains("Regression: B.b");
+        assertThat(List.of(
+                        printed,
+                        said(),
+                        markdown,
+                        Files.readString(merged().page()),
+                        Files.readString(merged().summary())))
+                .allSatisfy(text -> assertThat(text)
+                        .contains("Gate failed; 2 HELD", "+17 s (3 s to 20 s)")
+                        .doesNotContain("As expected"));
+    }
+
+    @Test
     void theShardsBecomeOneRunWithTheirEvidence() throws IOException {
         var setting = HistoryFile.read(shard(2).history()).get(0).began().setting();
         Files.writeString(Files.createDirectories(shard(2).evidence(setting)).resolve("pods.txt"), "web");

@@ -1,0 +1,281 @@
+package aeterna.chaos.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import aeterna.chaos.fakes.Histories;
+import aeterna.chaos.fakes.JudgedTrials;
+import aeterna.chaos.gate.Baseline;
+import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.Expectation;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.Setting;
+import aeterna.chaos.model.Verdict;
+import aeterna.chaos.wiring.RunReporter;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class RequirementsTest {
+    private static final CatalogueNames CATALOGUE = new CatalogueNames(
+            List.of("Db.a", "Db.b", "Db.race", "DbOther.c"), List.of("Db.a", "Db.b", "DbOther.c"), List.of("Db.race"));
+
+    @TempDir
+    private Path home;
+
+    @BeforeEach
+    void project() throws IOException {
+        file("scenarios/requirements.yaml", """
+                requirements:
+                  failover: {title: Failover, experiments: [Db], times: [recoveryTime]}
+                  data: {title: Data, promises: [noDataLoss]}
+                """);
+        file("scenarios/expected.yaml", "Db.race: {any: {any: 'BROKEN (recoveryTime or never): an upstream race'}}");
+    }
+
+    private void file(String name, String text) throws IOException {
+        Files.createDirectories(home.resolve(name).getParent());
+        Files.writeString(home.resolve(name), text);
+    }
+
+    private static JudgedTrials trials(String name) {
+        return new JudgedTrials("night", name);
+    }
+
+    private static List<History> all(JudgedTrials... trials) {
+        return Stream.of(trials).flatMap(one -> one.histories().stream()).toList();
+    }
+
+    private static List<History> expecting(Expectation expected, JudgedTrials... trials) {
+        return all(trials).stream()
+                .map(history -> {
+                    var was = history.began().setting();
+                    return SampleRun.as(
+                            new Setting(
+                                    was.run(),
+                                    was.scenario(),
+                                    was.trial(),
+                                    was.seed(),
+                                    was.provider(),
+                                    was.topology(),
+                                    was.profile(),
+                                    was.flavours(),
+                                    expected,
+                                    List.of()),
+                            history);
+                })
+                .toList();
+    }
+
+    private static Expectation under90s(String reason) {
+        return new Expectation(
+                Expectation.Word.EITHER,
+                reason,
+                List.of("recoveryTime"),
+                Map.of("recoveryTime", Duration.ofSeconds(90)),
+                List.of());
+    }
+
+    private Report report(List<History> histories) {
+        return described(new Report(new RunFolder(home), histories, List.of()));
+    }
+
+    private Report described(Report report) {
+        return new RunReporter(home).describe(report, CATALOGUE, Optional.empty());
+    }
+
+    private RequirementResult failover(JudgedTrials... trials) {
+        return RequirementResult.of(report(all(trials))).get(0);
+    }
+
+    private static List<String> statuses(Report report) {
+        return RequirementResult.of(report).stream()
+                .map(RequirementResult::status)
+                .toList();
+    }
+
+    private static List<String> outputs(Report report) throws IOException {
+        return List.of(
+                ConsoleSummary.of(report),
+                MarkdownSummary.of(report),
+                Page.of(report),
+                Summary.of(report).json());
+    }
+
+    private void baseline(JudgedTrials trials) throws IOException {
+        file("reports/baseline.json", Baseline.of(trials.histories()).json());
+    }
+
+    @Test
+    void isKeptOnlyIfEveryExperimentRanAndEveryTrialHeld() {
+        var a = trials("Db.a").recovered(3_000);
+
+        assertThat(failover(a, trials("Db.b").recovered(4_000)).status()).isEqualTo("kept");
+        assertThat(failover(a).status()).isEqualTo("kept-where-run");
+        assertThat(failover(a).notRun()).containsExactly("Db.b");
+        assertThat(failover(trials("DbOther.c").recovered(1)).status()).isEqualTo("not-run");
+        assertThat(failover(a, trials("Db.b").recovered(1, 31_000, 1)).status()).isEqualTo("not-kept");
+        var excused =
+                failover(a, trials("Db.b").recovered(1).trial(a.recovery(31_000).excusedBy("busy: ")));
+        assertThat(excused.status()).isEqualTo("not-proven");
+        assertThat(excused.worst().text()).isEqualTo("31 s (limit 30 s, VOID)");
+    }
+
+    @Test
+    void anExpectedNotApplicableProvesNothing() {
+        var histories = new ArrayList<>(
+                all(trials("Db.a").recovered(1), trials("DbOther.c").recovered(1)));
+        histories.add(new History(List.of(
+                Histories.began("Db.b", new Expectation(Expectation.Word.NOT_APPLICABLE, "no disk")),
+                new Entry.Judged(1, Verdict.VOID, "no disk", Reason.NOT_APPLICABLE))));
+
+        assertThat(statuses(report(histories))).containsOnly("not-proven");
+        assertThat(Headline.style(report(histories))).isEqualTo("mixed");
+    }
+
+    @Test
+    void anIncompleteRunKeepsNothing() {
+        var histories = all(
+                trials("Db.a").recovered(1),
+                trials("Db.b").recovered(1),
+                trials("DbOther.c").recovered(1));
+        var run = new RunFolder(home);
+        var missing = Optional.of(new MergeFile(2, List.of("shard 2/2 did not finish")));
+
+        assertThat(statuses(report(histories))).containsOnly("kept");
+        assertThat(statuses(described(new Report(run, histories, List.of(), missing))))
+                .containsOnly("not-proven");
+        assertThat(statuses(described(new Report(run, histories, List.of(new Problem("damaged", ""))))))
+                .containsOnly("not-proven");
+    }
+
+    @Test
+    void anAcceptedFailureIsNotKept() {
+        var accepted = report(expecting(under90s("slow"), trials("Db.a").recovered(40_000)));
+        var beyond = report(expecting(under90s("slow"), trials("Db.a").recovered(40_000, 95_000)));
+
+        assertThat(statuses(accepted)).containsExactly("not-kept", "kept-where-run");
+        assertThat(RequirementResult.of(accepted).get(0).accepted()).isEqualTo(Map.of("Db.a", "slow"));
+        assertThat(RequirementResult.of(beyond).get(0).accepted()).isEmpty();
+        assertThat(failover(trials("Db.a").recovered(40_000)).accepted()).isEmpty();
+    }
+
+    @Test
+    void everyOutputNamesKnownIssuesAndAcceptedFailuresOutsideTheRequirements() throws IOException {
+        var report = report(expecting(
+                under90s("slow"),
+                trials("Db.a").recovered(1),
+                trials("DbOther.c").recovered(40_000)));
+
+        assertThat(outputs(report))
+                .allSatisfy(text -> assertThat(text)
+                        .contains("1 BROKEN (accepted), 1 HELD; 1 known issue open", "an upstream race", "Failover")
+                        .doesNotContain("As expected"));
+        assertThat(RequirementResult.of(report))
+                .map(RequirementResult::knownIssues)
+                .containsExactly(List.of("Db.race"), List.of());
+    }
+
+    @Test
+    void theWorstTimeIsTheLargestShareOfItsLimit() {
+        var a = trials("Db.a").recovered(20_000);
+        var never = trials("Db.b").recovered(80_000).trial(a.recovery(40_000).withReason(Reason.NEVER_RECOVERED));
+
+        assertThat(failover(a, trials("Db.b").limit(5).recovered(1_000, 4_000, 2_000))
+                        .worst())
+                .isEqualTo(new WorstTime("Db.b", "recoveryTime", "HELD", 4_000L, 5_000, List.of()));
+        assertThat(failover(a, never).worst().measuredMs()).isNull();
+    }
+
+    @Test
+    void comparesOnlyTheSameExperimentWithTheBaseline() throws IOException {
+        baseline(new JudgedTrials("before", "Db.a").recovered(9_000, 11_000));
+        var slow = trials("Db.b").recovered(29_000);
+
+        assertThat(failover(trials("Db.a").recovered(12_000), slow).change())
+                .isEqualTo(new BaselineChange(1, "Db.a", "recoveryTime", 10_000L, 12_000L, "+2 s (10 s to 12 s)"));
+        assertThat(failover(slow).change()).isNull();
+        assertThat(failover(trials("Db.a").trial(slow.recovery(1), JudgedTrials.dataLoss(Verdict.BROKEN)))
+                        .change())
+                .isEqualTo(
+                        new BaselineChange(1, "Db.a", "noDataLoss", null, null, "missed in 1 of 1 trials, was 0 of 2"));
+    }
+
+    @Test
+    void saysWhyItComparesNothing() throws IOException {
+        assertNotCompared("no baseline");
+        baseline(new JudgedTrials("before", "Db.a").under("offline", "stock").recovered(1));
+        assertNotCompared("node timers 'stock'");
+        baseline(trials("Db.a").recovered(1));
+        assertNotCompared("this run is the baseline");
+        file("reports/baseline.json", "{");
+        assertNotCompared("baseline.json");
+    }
+
+    private void assertNotCompared(String reason) {
+        var report = report(all(trials("Db.a").recovered(1)));
+        assertThat(report.context().baseline().note())
+                .startsWith("Not compared")
+                .contains(reason);
+        assertThat(RequirementResult.of(report)).allMatch(result -> result.change() == null);
+    }
+
+    @Test
+    void aCustomStackHasOneRowPerPromise() throws IOException {
+        var histories = all(trials("shop.kill").recovered(31_000));
+
+        assertThat(RequirementResult.of(report(histories)))
+                .map(RequirementResult::id)
+                .containsExactly("recoveryTime", "noDataLoss");
+        assertThat(statuses(report(histories))).containsExactly("not-kept", "kept-where-run");
+        assertThat(report(histories).context().knownIssues()).isEmpty();
+        baseline(new JudgedTrials("before", "shop.freeze").recovered(1));
+        assertThat(RequirementResult.of(report(histories)).get(1).notRun()).containsExactly("shop.freeze");
+    }
+
+    @Test
+    void aMistakeInTheFileIsNotIgnored() throws IOException {
+        file("scenarios/requirements.yaml", "requirements: {x: {title: X, experiments: [Db.a, Db.typo]}}");
+        assertThat(failover(trials("Db.a").recovered(1)).notRun()).containsExactly("Db.typo");
+        for (var wrong : List.of("X, experiment: [Db]", "X, experiments: []", "X, promises: ", "''")) {
+            file("scenarios/requirements.yaml", "requirements: {x: {title: " + wrong + "}}");
+            assertThatThrownBy(() -> new RunReporter(home)).hasMessageContaining("requirements.yaml:1");
+        }
+    }
+
+    @Test
+    void markdownKeepsTextAsText() {
+        var text = "a\\|b <img> `c`\r\n# @team #1 [x](http://y) &lt;";
+        var escaped = "a\\\\\\|b &lt;img&gt; \\`c\\` \\# @&#8203;team \\#&#8203;1 \\[x\\](http:&#8203;//y) &amp;lt;";
+
+        assertThat(MarkdownSummary.of(
+                        report(expecting(under90s(text), trials(text).recovered(40_000)))))
+                .contains("<br>" + escaped + " |", "- " + escaped + " (recoveryTime): " + escaped + "\n");
+    }
+
+    @Test
+    void markdownFitsACommentAndStartsWithTheUnexpected() {
+        var many = IntStream.range(0, 200)
+                .mapToObj(i -> trials("shop.e" + i).recovered(i == 199 ? 95_000 : 40_000))
+                .toArray(JudgedTrials[]::new);
+
+        var text = MarkdownSummary.of(report(expecting(under90s("@".repeat(900)), many)));
+
+        assertThat(text.getBytes(StandardCharsets.UTF_8)).hasSizeLessThan(60_000);
+        assertThat(text)
+                .containsSubsequence("shop.e199 is BROKEN", "| Promise", "shop.e0", "198 more", "offline flavour");
+    }
+}
