@@ -36,7 +36,7 @@ final class BenchGateCommand implements Callable<Integer> {
     @Option(
             names = "--runs",
             paramLabel = "N",
-            defaultValue = "2000",
+            defaultValue = "1000",
             description = "The number of simulated gates in each row (default: ${DEFAULT-VALUE}).")
     private int runs;
 

@@ -114,7 +114,7 @@ final class ExperimentComparison {
         }
         var was = before.get();
         // Raising a limit must not widen the margin until a new baseline is recorded.
-        var lower = was.limitMillis() < promise.limitMillis() ? Math.min(limit, was.limitMillis()) : limit;
+        var lower = was.limitMillis() < promise.limitMillis() ? Math.min((double) limit, was.limitMillis()) : limit;
         var slowdown = new Slowdown(was.measuredMs(), now, lower, tolerance);
         var state = slowdown.state();
         var slower = state == ComparisonState.WORSE;

@@ -13,12 +13,15 @@ final class Slowdown {
     private static final int LEAST_TOTAL = 9;
 
     private static final int LEAST_TRIALS = 3;
-    private static final double FINAL_LEVEL = 0.01;
+    private static final double FINAL_LEVEL = 0.025;
 
     /** Stricter, because the test is repeated after every trial. */
     private static final double EARLY_LEVEL = 0.002;
 
     private static final double BOUND_LEVEL = 0.05;
+
+    /** The share of the margin by which the runs of an unchanged system may differ. The test must exclude it. */
+    private static final double DRIFT = 1.0 / 3;
 
     /** A share of the margin. A few times that are equal by chance must not make the noise look smaller. */
     private static final double LEAST_DEVIATION = 0.1;
@@ -91,12 +94,12 @@ final class Slowdown {
     }
 
     private boolean significant(double level) {
-        return TDistribution.of(degreesOfFreedom()).survivalProbability(shift / error()) <= level;
+        return TDistribution.of(degreesOfFreedom()).survivalProbability((shift - DRIFT * margin) / error()) <= level;
     }
 
     /** One very slow trial adds so much variance that the t-test misses a slowdown of all the others. */
     private boolean mostlyBeyondBaseline() {
-        return 4 * now.stream().filter(time -> time > slowestBefore() + margin).count() >= 3L * now.size();
+        return 8 * now.stream().filter(time -> time > slowestBefore() + margin).count() >= 7L * now.size();
     }
 
     private long slowestBefore() {

@@ -70,6 +70,7 @@ class GateTest {
         "tripled but far below the limit, 0.3 0.3 0.3,    0.9,         0, 1",
         "within the margin,               14 14 14,       16.9,        0, 8",
         "beyond the margin,               14 14 14,       17.1,        1, 6",
+        "over the margin within noise,    12 14 16,       16 18.5,     0, 8",
         "one slow trial,                  13 14 15,       20 14 14,    0, 3",
         "8 s slower,                      13 14 15 14 14, 22 21 23,    1, 4",
         "a baseline of one trial,         14,             22 21 23,    1, 8",
