@@ -72,7 +72,7 @@ spec:
           # The operator sets no requests, so PgBouncer would get the least CPU on a busy node.
           resources:
             requests:
-              cpu: 100m
+              cpu: 400m    # one pooler handles every login while the other is down, and must not wait for CPU on a busy node
               memory: 32Mi
 ---
 apiVersion: policy/v1
