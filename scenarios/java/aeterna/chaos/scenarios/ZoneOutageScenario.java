@@ -92,7 +92,7 @@ class ZoneOutageScenario {
                         AckedWrites.through(stack.pooler(), ofMillis(100)),
                         Reads.through(stack.qdrant().anyPeer(), ofMillis(200)),
                         Reads.through(stack.cache().direct(), ofMillis(200)),
-                        Reads.through(stack.opal().toCapacity(), ofMillis(500)))
+                        Reads.through(stack.opal().toCapacity(), ofMillis(250)))
                 .inject(fault.untilServed())
                 .promise(
                         servedAgainWithin(ofSeconds(30)),
