@@ -39,9 +39,11 @@ class ExpectedEndingsTest {
 
     @ParameterizedTest
     @CsvSource({"100, 0", "135, 1", "9999, 1"})
-    void theCatalogueAcceptsADivergedStandbyOnlyIfWritesReturn(int outage, int exitCode, @TempDir Path folder) {
-        var expected = Expectations.read(Path.of("scenarios/expected.yaml"))
-                .of("NoFalseFailoverScenario.aLongerSilencePromotesOneAtMost[20]", "recommended");
+    void orNeverOnRedundancyKeepsTheCeilingsOfOtherTimes(int outage, int exitCode, @TempDir Path folder) {
+        var expected = Expectations.expectation(
+                Yaml.parse(
+                        "expected",
+                        "'HELD or BROKEN (totalDowntime under 2m, recoveryAfterHealing under 2m, redundancyTime or never): a race'"));
 
         var histories = new SimulatedRuns(folder)
                 .trial(
