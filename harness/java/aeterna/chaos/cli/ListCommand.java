@@ -2,6 +2,7 @@ package aeterna.chaos.cli;
 
 import aeterna.chaos.console.Console;
 import aeterna.chaos.expect.PromisePage;
+import aeterna.chaos.junit.Catalogue;
 import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Shard;

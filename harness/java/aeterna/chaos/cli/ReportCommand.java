@@ -3,7 +3,7 @@ package aeterna.chaos.cli;
 import aeterna.chaos.console.Console;
 import aeterna.chaos.expect.Tally;
 import aeterna.chaos.gate.GateScope;
-import aeterna.chaos.junit.ScenarioIndex;
+import aeterna.chaos.junit.Catalogue;
 import aeterna.chaos.model.GateResult;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.report.ElleExport;
@@ -115,8 +115,8 @@ final class ReportCommand implements Callable<Integer> {
         // The shards may have had a baseline or a margin that this command was not given.
         var ofShards = gate.request().isGiven() ? List.<GateResult>of() : found.gateResults();
         var policy = gate.request().policy(cliContext.home());
-        var described =
-                new RunReporter(cliContext.home()).describe(report, ScenarioIndex.builtIn(), Optional.of(policy));
+        var described = new RunReporter(cliContext.home())
+                .describe(report, Catalogue.onClassPath().names(), Optional.of(policy));
         var result = new RunGate(policy, console.out()::println)
                 .apply(described, new GateScope(found.selection(), found.narrowed(), false), ofShards);
         return RunCommand.worst(result.exitCode(), code);
@@ -124,7 +124,8 @@ final class ReportCommand implements Callable<Integer> {
 
     private void write(Report report, boolean gateFollows) {
         RunReporter.publish(
-                new RunReporter(cliContext.home()).describe(report, ScenarioIndex.builtIn(), Optional.empty()),
+                new RunReporter(cliContext.home())
+                        .describe(report, Catalogue.onClassPath().names(), Optional.empty()),
                 console,
                 gateFollows);
         if (elle != null) {

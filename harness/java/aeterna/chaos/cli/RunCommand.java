@@ -2,6 +2,7 @@ package aeterna.chaos.cli;
 
 import aeterna.chaos.fault.FaultKind;
 import aeterna.chaos.gate.GatePolicy;
+import aeterna.chaos.junit.Catalogue;
 import aeterna.chaos.junit.EveryFault;
 import aeterna.chaos.junit.ScenarioRun;
 import aeterna.chaos.model.Entry;

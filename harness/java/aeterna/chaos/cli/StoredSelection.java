@@ -1,6 +1,7 @@
 package aeterna.chaos.cli;
 
 import aeterna.chaos.gate.Baseline;
+import aeterna.chaos.junit.Catalogue;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.report.Report;
 import java.util.List;

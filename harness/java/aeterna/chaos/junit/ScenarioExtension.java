@@ -117,7 +117,7 @@ public final class ScenarioExtension implements ParameterResolver {
     private record OpenSession(Session session, Store run) implements AutoCloseable {
         @Override
         public void close() {
-            ScenarioRun.finish(run, session.finish(ScenarioIndex.builtIn()));
+            ScenarioRun.finish(run, session.finish(Catalogue.onClassPath().names()));
         }
     }
 }

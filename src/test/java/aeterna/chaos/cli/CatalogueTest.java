@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.expect.Expectations;
 import aeterna.chaos.expect.PromisePage;
+import aeterna.chaos.junit.Catalogue;
 import aeterna.chaos.junit.EveryFault;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Problem;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import aeterna.chaos.fault.FaultKind;
 import aeterna.chaos.image.ImageMode;
+import aeterna.chaos.junit.Catalogue;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Shard;
 import aeterna.chaos.plan.FaultSelection;

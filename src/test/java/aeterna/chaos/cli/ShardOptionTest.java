@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.console.Console;
 import aeterna.chaos.fakes.FakePrograms;
+import aeterna.chaos.junit.Catalogue;
 import aeterna.chaos.report.ShardSet;
 import aeterna.chaos.wiring.ShardProgress;
 import aeterna.chaos.wiring.ShardRequest;

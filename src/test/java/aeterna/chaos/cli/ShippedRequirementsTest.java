@@ -3,7 +3,7 @@ package aeterna.chaos.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.expect.Expectations;
-import aeterna.chaos.junit.ScenarioIndex;
+import aeterna.chaos.junit.Catalogue;
 import aeterna.chaos.report.CatalogueNames;
 import aeterna.chaos.report.RequirementsFile;
 import aeterna.chaos.yaml.Yaml;
@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ShippedRequirementsTest {
     private static final Path FILE = Path.of("scenarios/requirements.yaml");
 
-    private final CatalogueNames names = ScenarioIndex.builtIn();
+    private final CatalogueNames names = Catalogue.onClassPath().names();
 
     @Test
     void everyNameExists() throws IOException {

@@ -1,10 +1,8 @@
-package aeterna.chaos.cli;
+package aeterna.chaos.junit;
 
-import aeterna.chaos.junit.ChaosScenario;
-import aeterna.chaos.junit.EachOf;
-import aeterna.chaos.junit.FromPage;
 import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.report.CatalogueNames;
 import aeterna.chaos.time.DurationText;
 import aeterna.chaos.wiring.Stacks;
 import java.lang.reflect.Method;
@@ -27,18 +25,20 @@ import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 
 /** The scenarios of a stack, found by their annotation. */
-record Catalogue(List<Class<?>> classes) {
+public record Catalogue(List<Class<?>> classes) {
+
+    private static final String KNOWN_ISSUES = "known-issues";
 
     /** The groups that run only when they or their experiments are named. The Maven profile {@code chaos} excludes the same ones. */
-    static final List<String> ON_REQUEST = List.of("known-issues", "duplicates");
+    public static final List<String> ON_REQUEST = List.of(KNOWN_ISSUES, "duplicates");
 
     /** The scenarios of the built-in stack. */
-    static Catalogue onClassPath() {
+    public static Catalogue onClassPath() {
         return in(Stacks.BUILT_IN_SCENARIOS);
     }
 
     /** Every scenario class of a package, ordered by the first requirement that it tests. */
-    static Catalogue in(String scenarioPackage) {
+    public static Catalogue in(String scenarioPackage) {
         return new Catalogue(ReflectionSupport.findAllClassesInPackage(
                         scenarioPackage, type -> AnnotationSupport.isAnnotated(type, ChaosScenario.class), name -> true)
                 .stream()
@@ -56,14 +56,14 @@ record Catalogue(List<Class<?>> classes) {
     }
 
     /** What of the page a scenario tests, by number. */
-    static List<String> sources(Class<?> scenario) {
+    public static List<String> sources(Class<?> scenario) {
         return AnnotationSupport.findAnnotation(scenario, FromPage.class).stream()
                 .flatMap(page -> Arrays.stream(page.value()))
                 .toList();
     }
 
     /** The experiments of a scenario class, by name. */
-    static List<Method> experiments(Class<?> scenario) {
+    public static List<Method> experiments(Class<?> scenario) {
         return Arrays.stream(scenario.getDeclaredMethods())
                 .filter(method -> AnnotationSupport.isAnnotated(method, Test.class)
                         || AnnotationSupport.isAnnotated(method, EachOf.class))
@@ -76,8 +76,8 @@ record Catalogue(List<Class<?>> classes) {
      *
      * @param name which of its cases; empty when it has none
      */
-    record Case(Method method, String name) {
-        DiscoverySelector selector() {
+    public record Case(Method method, String name) {
+        public DiscoverySelector selector() {
             var whole = DiscoverySelectors.selectMethod(method.getDeclaringClass(), method);
             return name.isEmpty()
                     ? whole
@@ -85,7 +85,7 @@ record Catalogue(List<Class<?>> classes) {
         }
 
         /** How long it usually takes. */
-        String usually() {
+        public String usually() {
             return method.getDeclaringClass().getAnnotation(ChaosScenario.class).usually();
         }
 
@@ -108,19 +108,19 @@ record Catalogue(List<Class<?>> classes) {
     }
 
     /** How long each of those usually takes, by name. */
-    static Map<String, Duration> durations(List<Case> cases) {
+    public static Map<String, Duration> durations(List<Case> cases) {
         return cases.stream().collect(Collectors.toMap(Case::toString, one -> DurationText.parse(one.usually())));
     }
 
     /** The cases of an experiment, in order; empty when it is carried out once. */
-    static List<String> cases(Method method) {
+    public static List<String> cases(Method method) {
         return AnnotationSupport.findAnnotation(method, EachOf.class).stream()
                 .flatMap(each -> Arrays.stream(each.value()))
                 .toList();
     }
 
     /** The groups that an experiment is in, by its own tags and its class's. */
-    static List<String> groups(Method method) {
+    public static List<String> groups(Method method) {
         return Stream.of(method, method.getDeclaringClass())
                 .flatMap(element -> AnnotationSupport.findRepeatableAnnotations(element, Tag.class).stream())
                 .map(Tag::value)
@@ -134,11 +134,8 @@ record Catalogue(List<Class<?>> classes) {
      *
      * @param names {@code Class}, {@code Class.method}, {@code Class.method[case]}, each with or without {@code Scenario}, or a group
      */
-    List<Case> chosen(List<String> names) {
-        var all = classes.stream()
-                .flatMap(type -> experiments(type).stream())
-                .flatMap(Catalogue::split)
-                .toList();
+    public List<Case> chosen(List<String> names) {
+        var all = all();
         if (names.isEmpty()) {
             // A class with another suffix needs another testbed.
             return all.stream()
@@ -157,7 +154,7 @@ record Catalogue(List<Class<?>> classes) {
      *
      * @throws Problem when there is none
      */
-    List<Case> chosen(List<String> names, String group) {
+    public List<Case> chosen(List<String> names, String group) {
         var requested = names.isEmpty() && group != null && ON_REQUEST.contains(group);
         var chosen = chosen(requested ? List.of(group) : names).stream()
                 .filter(one -> group == null || groups(one.method()).contains(group))
@@ -168,6 +165,25 @@ record Catalogue(List<Class<?>> classes) {
                     "./chaos list shows the scenarios and their groups.");
         }
         return chosen;
+    }
+
+    /** The experiments' names, so that a report can list those that did not run. */
+    public CatalogueNames names() {
+        return new CatalogueNames(
+                sorted(all().stream()),
+                sorted(chosen(List.of()).stream()),
+                sorted(all().stream().filter(one -> groups(one.method()).contains(KNOWN_ISSUES))));
+    }
+
+    private static List<String> sorted(Stream<Case> cases) {
+        return cases.map(Case::toString).sorted().toList();
+    }
+
+    private List<Case> all() {
+        return classes.stream()
+                .flatMap(type -> experiments(type).stream())
+                .flatMap(Catalogue::split)
+                .toList();
     }
 
     private static Stream<Case> split(Method method) {
@@ -188,11 +204,11 @@ record Catalogue(List<Class<?>> classes) {
         return found;
     }
 
-    static String className(Method method) {
+    public static String className(Method method) {
         return method.getDeclaringClass().getSimpleName();
     }
 
-    static String shortName(Method method) {
+    public static String shortName(Method method) {
         return className(method).replaceFirst("Scenario$", "");
     }
 }
