@@ -195,7 +195,7 @@ final class Run {
                         .ifPresent(watches::add);
             }
         }
-        clients.start();
+        clients.start(runContext.previous());
         if (!experiment.budgeted()) {
             steps.extendBudget(clients.observation().plus(clients.quiet()).multipliedBy(2));
             if (experiment.fault() instanceof SteppedFault schedule) {
@@ -383,6 +383,7 @@ final class Run {
         judgement.findings().forEach(notes::record);
         notes.record(new Entry.Judged(time.nanos(), judgement.verdict(), judgement.because(), judgement.reason()));
 
+        runContext.previous().ended(notes.history());
         notes.close();
         steps.passInterruptOn();
         return new Result(

@@ -16,6 +16,7 @@ import java.util.concurrent.Callable;
  * @param help repairs a stack that never recovered, so that its writes can be read back; returns what it did
  * @param evidence collected after the clients have stopped
  * @param folder the directory for the evidence; created when needed
+ * @param previous shared by all experiments of a run
  */
 public record RunContext(
         Setting setting,
@@ -23,11 +24,23 @@ public record RunContext(
         List<Observer> unserved,
         Callable<List<String>> help,
         List<Evidence> evidence,
-        Path folder) {
+        Path folder,
+        PreviousExperiment previous) {
     public RunContext {
         unserved = List.copyOf(unserved);
         observers = List.copyOf(observers);
         evidence = List.copyOf(evidence);
+    }
+
+    /** One for an experiment that follows no other. */
+    public RunContext(
+            Setting setting,
+            List<Observer> observers,
+            List<Observer> unserved,
+            Callable<List<String>> help,
+            List<Evidence> evidence,
+            Path folder) {
+        this(setting, observers, unserved, help, evidence, folder, new PreviousExperiment());
     }
 
     /** One whose components are neither asked what they wait for nor helped. */

@@ -37,12 +37,12 @@ final class RunningClients {
     }
 
     /** Returns once every client was served and all are calm. */
-    void start() throws Exception {
+    void start(PreviousExperiment previous) throws Exception {
         var started = time.nanos();
         time.within(
                 experiment.timeout(),
                 () -> workload = Workload.together(experiment.workload(), surge).start(time, notes));
-        new WarmUp(experiment, time, notes, guard).await(started);
+        new WarmUp(experiment, time, notes, guard).await(started, previous);
         evaluate();
     }
 

@@ -3,6 +3,7 @@ package aeterna.chaos.run;
 import aeterna.chaos.check.ServedTime;
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.JudgeSettings;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Words;
@@ -28,11 +29,13 @@ record WarmUp(Experiment experiment, Timekeeper time, RunNotes notes, RunGuard g
     /** Frequent checks would load the machine during the baseline. */
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
-    void await(long started) throws Exception {
+    void await(long started, PreviousExperiment previous) throws Exception {
         demand(FIRST_RESPONSES, "the clients did not warm up", this::cold);
         demandJudgeable();
         var baseline = experiment.judging().baseline();
-        guard.until(baseline.minus(time.since(started)), () -> false);
+        if (!sharesBaseline(started, previous)) {
+            guard.until(baseline.minus(time.since(started)), () -> false);
+        }
         demandPreconditions();
         // The effect of an unsettled machine is in the measurement error, so the run continues.
         remaining(CALM, () -> unsettled(started))
@@ -46,6 +49,25 @@ record WarmUp(Experiment experiment, Timekeeper time, RunNotes notes, RunGuard g
                         .filter(served -> !served.hasBaseline())
                         .map(this::unserved)
                         .findFirst());
+    }
+
+    /** Measures half of the baseline, if the previous experiment has just shown the other half. */
+    private boolean sharesBaseline(long started, PreviousExperiment previous) throws Exception {
+        var baseline = experiment.judging().baseline();
+        var clients = notes.history().users();
+        // A baseline that the user has set is measured in full. An experiment's own observers need their first samples.
+        if (!baseline.equals(JudgeSettings.DEFAULT.baseline())
+                || !experiment.observers().isEmpty()
+                || !previous.served(clients, started - baseline.toNanos())) {
+            return false;
+        }
+        guard.until(baseline.dividedBy(2).minus(time.since(started)), () -> false);
+        if (clients.stream().anyMatch(client -> !lastError(client).isEmpty())) {
+            return false;
+        }
+        notes.record(new Entry.Observed(
+                time.nanos(), "runner", "baseline", "continues the previous experiment's observation"));
+        return true;
     }
 
     private void demandPreconditions() throws Exception {

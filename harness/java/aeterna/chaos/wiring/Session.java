@@ -27,6 +27,7 @@ import aeterna.chaos.plan.StackPlan;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.report.CatalogueNames;
 import aeterna.chaos.report.RunFolder;
+import aeterna.chaos.run.PreviousExperiment;
 import aeterna.chaos.run.RunContext;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.run.StopConditions;
@@ -72,6 +73,7 @@ public final class Session implements AeternaSession {
     private final Journal journal;
     private final HostSpeedCheck pace;
     private final SchedulingPriority priority;
+    private final PreviousExperiment previous = new PreviousExperiment();
     private ComponentStack stack;
     private ExperimentConditions conditions = ExperimentConditions.UNKNOWN;
     private HistoryFile histories;
@@ -355,7 +357,8 @@ public final class Session implements AeternaSession {
                 stack.waits(time),
                 testbed().disposable() ? stack::help : List::of,
                 watch.evidence(),
-                folder().evidence(setting));
+                folder().evidence(setting),
+                previous);
     }
 
     /** Ends the run and writes the report. The testbed keeps running. */

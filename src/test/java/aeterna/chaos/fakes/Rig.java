@@ -13,6 +13,7 @@ import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.run.Experiment;
+import aeterna.chaos.run.PreviousExperiment;
 import aeterna.chaos.run.Repetition;
 import aeterna.chaos.run.RunContext;
 import aeterna.chaos.run.Runner;
@@ -41,6 +42,8 @@ public final class Rig {
     public final List<Observer> observers = new ArrayList<>();
     /** Asked while clients are not served. */
     public final List<Observer> unserved = new ArrayList<>();
+
+    private final PreviousExperiment previous = new PreviousExperiment();
 
     public Callable<List<String>> help = List::of;
 
@@ -90,7 +93,13 @@ public final class Rig {
                 journal,
                 histories,
                 trial -> new RunContext(
-                        setting.with(trial, seed), observers, unserved, help, evidence, folder.resolve("evidence")),
+                        setting.with(trial, seed),
+                        observers,
+                        unserved,
+                        help,
+                        evidence,
+                        folder.resolve("evidence"),
+                        previous),
                 progress(),
                 repetition);
     }

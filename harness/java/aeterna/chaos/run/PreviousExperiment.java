@@ -1,0 +1,31 @@
+package aeterna.chaos.run;
+
+import aeterna.chaos.check.ServedTime;
+import aeterna.chaos.model.Client;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.Phase;
+import aeterna.chaos.model.Verdict;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The end of the last experiment on a testbed. If it served the same clients, it counts as the first half of the next baseline. */
+public final class PreviousExperiment {
+    private Set<Client> served = Set.of();
+    private long observedUntil;
+
+    synchronized void ended(History history) {
+        served = history.judged().verdict() == Verdict.HELD
+                ? ServedTime.of(history).stream()
+                        .filter(ServedTime::hasBaseline)
+                        .map(ServedTime::client)
+                        .collect(Collectors.toSet())
+                : Set.of();
+        observedUntil = history.began(Phase.READ_BACK).orElse(0);
+    }
+
+    /** Whether its observation lasted until that moment, and ended with a baseline of each of these clients. */
+    synchronized boolean served(List<Client> clients, long until) {
+        return observedUntil >= until && served.containsAll(clients);
+    }
+}
