@@ -662,6 +662,8 @@
             <!-- The scenarios: mvn verify -Pchaos [-Dit.test=Class[#method]]. -->
             <id>chaos</id>
             <properties>
+                <!-- The harness's unit tests say nothing about the stack, and would delay the first scenario by minutes. -->
+                <chaos.skipUnitTests>true</chaos.skipUnitTests>
                 <excludedGroups/>
                 <!-- Groups that run only when -Dgroups or -Dit.test selects them: the next two profiles clear this list. -->
                 <scenarios.onRequest>known-issues,duplicates</scenarios.onRequest>
