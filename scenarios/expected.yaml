@@ -83,18 +83,12 @@ NoFalseFailoverScenario.aLongerSilencePromotesOneAtMost[10]:
 NoFalseFailoverScenario.aLongerSilencePromotesOneAtMost[15]:
   as-documented:
     any: "BROKEN (totalDowntime or never, recoveryAfterHealing or never, redundancyTime or never, maxPromotions): the new primary waits for two standbys, and its blocked commits occupy the connection that the old primary needs to rejoin (3.2)"
-  any:
-    any: "HELD or BROKEN (totalDowntime under 40s): the failover takes over 20 s, and short pauses add to the total while the former primary rejoins"
 NoFalseFailoverScenario.aLongerSilencePromotesOneAtMost[20]:
   as-documented:
     any: "BROKEN (totalDowntime or never, recoveryAfterHealing or never, redundancyTime or never, maxPromotions): the new primary waits for two standbys, and its blocked commits occupy the connection that the old primary needs to rejoin (3.2)"
-  any:
-    any: "HELD or BROKEN (totalDowntime under 40s): the failover takes over 20 s, and short pauses add to the total while the former primary rejoins"
 NoFalseFailoverScenario.aLongerSilencePromotesOneAtMost[25]:
   as-documented:
     any: "BROKEN (totalDowntime or never, recoveryAfterHealing or never, redundancyTime or never, maxPromotions): the new primary waits for two standbys, and its blocked commits occupy the connection that the old primary needs to rejoin (3.2)"
-  any:
-    any: "HELD or BROKEN (totalDowntime under 40s): the failover takes over 20 s, and short pauses add to the total while the former primary rejoins"
 PostgresPrimaryNodeLossScenario.aStandbyTakesOverFromAFrozenNodeWhileTheOperatorIsBusy:
   any:
     any: "BROKEN (recoveryTime under 90s): the operator waits up to 30 s for a status response on an open connection (cloudnative-pg #10423; docs/findings.md)"
