@@ -47,6 +47,7 @@ class JavaScenariosPageTest {
                 .toList();
         assertThat(calls).hasSizeGreaterThan(3);
         Files.writeString(directory.resolve("Variations.java"), """
+            import static aeterna.chaos.check.Promises.*;
             import static java.time.Duration.*;
             import aeterna.chaos.fault.*;
             import aeterna.chaos.model.*;
