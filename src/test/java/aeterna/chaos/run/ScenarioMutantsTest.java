@@ -14,6 +14,7 @@ import aeterna.chaos.check.ImplicitChecks;
 import aeterna.chaos.expect.Expectations;
 import aeterna.chaos.fakes.Rig;
 import aeterna.chaos.fakes.StackWorld;
+import aeterna.chaos.junit.Catalogue;
 import aeterna.chaos.junit.EachOf;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
@@ -39,7 +40,6 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -223,8 +223,7 @@ class ScenarioMutantsTest {
     @MethodSource("experiments")
     void noExpectationOnRecommendedHidesARegression(Method method) throws Exception {
         var expectations = Expectations.read(Path.of("scenarios/expected.yaml"));
-        var knownIssue = Stream.of(method.getAnnotationsByType(Tag.class))
-                .anyMatch(tag -> tag.value().equals("known-issues"));
+        var knownIssue = Catalogue.groups(method).contains("known-issues");
         var times = declared(method).promises().stream()
                 .filter(promise -> promise.limit().isPresent())
                 .toList();
