@@ -42,7 +42,7 @@ class NetworkPolicyHoldsScenario {
                                 zone,
                                 stack.postgres().primary(),
                                 stack.postgres().standbys()))
-                        .untilServed())
+                        .untilServed(ofSeconds(45)))
                 .promise(
                         policyEnforced(),
                         servedAgainWithin(ofSeconds(30)),

@@ -101,7 +101,7 @@ class PostgresPrimaryNodeLossScenario {
                 .steadyWhen(stack.everythingReady(), stack.postgres().standbysStreaming(2))
                 .injectWhen(stack.postgres().operatorAtRest())
                 .under(writes(stack))
-                .inject(fault.untilServed())
+                .inject(fault.untilServed(ofSeconds(45)))
                 .promise(
                         servedAgainWithin(ofSeconds(30)),
                         redundantAgainWithin(ofMinutes(3)),

@@ -48,7 +48,7 @@ class PostgresStandbyLossScenario {
     void theOtherStandbyConfirmsWhenAStandbysNodeFreezes(AeternaStack stack, Targets targets, Runner runner) {
         var node = targets.nodeOf(stack.postgres().anyStandby());
         assertHeld(runner.run(theOtherStandbyConfirms("writes continue when a standby's node freezes", stack)
-                .inject(FreezeNode.of(node).untilServed())
+                .inject(FreezeNode.of(node).untilServed(ofSeconds(45)))
                 .promise(
                         servedAgainWithin(ofSeconds(30)),
                         redundantAgainWithin(ofMinutes(3)),

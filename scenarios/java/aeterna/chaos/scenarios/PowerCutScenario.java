@@ -35,7 +35,7 @@ class PowerCutScenario {
     void theOldPrimaryRejoinsAfterItsZoneLosesPower(AeternaStack stack, Targets targets, Runner runner) {
         assertHeld(runner.run(writing(
                         "a standby takes over in a power cut of the primary's zone, and the old primary rejoins", stack)
-                .inject(PowerCut.of(targets.zoneOf(stack.postgres().primary())).untilServed())
+                .inject(PowerCut.of(targets.zoneOf(stack.postgres().primary())).untilServed(ofSeconds(45)))
                 .promise(
                         servedAgainWithin(ofSeconds(30)),
                         redundantAgainWithin(ofMinutes(4)),

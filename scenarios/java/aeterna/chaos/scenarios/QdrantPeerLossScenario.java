@@ -66,7 +66,7 @@ class QdrantPeerLossScenario {
     void anotherPeerLeadsWhenTheLeadersNodeFreezes(AeternaStack stack, Targets targets, Runner runner) {
         var node = targets.nodeOf(stack.qdrant().leader());
         assertHeld(runner.run(twoPeersAreEnough("searches continue when the Qdrant leader's node freezes", stack)
-                .inject(FreezeNode.of(node).untilServed())
+                .inject(FreezeNode.of(node).untilServed(ofSeconds(45)))
                 .promise(
                         servedAgainWithin(ofSeconds(30)),
                         leaderElectedWithin("qdrant", ofSeconds(5)),

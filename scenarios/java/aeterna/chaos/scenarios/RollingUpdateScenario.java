@@ -52,7 +52,7 @@ class RollingUpdateScenario {
         var lost = PowerOffNode.of(targets.nodeOf(stack.api().anyPod()));
         assertHeld(runner.run(
                 aNewVersionIsRolledOut("clients recover when a node fails during a rolling update of the API", stack)
-                        .inject(Together.inSequence(ofSeconds(5), rollOut, lost).untilServed())
+                        .inject(Together.inSequence(ofSeconds(5), rollOut, lost).untilServed(ofSeconds(45)))
                         .promise(
                                 servedAgainWithin(ofSeconds(30)),
                                 redundantAgainWithin(ofMinutes(4)),

@@ -93,7 +93,7 @@ class ZoneOutageScenario {
                         Reads.through(stack.qdrant().anyPeer(), ofMillis(200)),
                         Reads.through(stack.cache().direct(), ofMillis(200)),
                         Reads.through(stack.opal().toCapacity(), ofMillis(250)))
-                .inject(fault.untilServed())
+                .inject(fault.untilServed(ofSeconds(45)))
                 .promise(
                         servedAgainWithin(ofSeconds(30)),
                         redundantAgainWithin(ofMinutes(4)),
