@@ -3,18 +3,15 @@ package aeterna.chaos.cluster.docker;
 import aeterna.chaos.model.Node;
 
 /**
- * What a node gets of the machine's processors when all want them. Elsewhere each node has a machine of its own: here, nodes that are
- * idle otherwise would slow a failover by what they all do at once about a lost node.
+ * A node's share of the machine's CPUs under contention. On separate machines, the work that other nodes do about a lost node would not
+ * delay a failover.
  */
 public final class CpuShares {
-    /** Docker's own, for a node like any other. */
-    static final int USUAL = 1024;
+    /** Four times Docker's default, so that a node goes before unrelated containers. */
+    private static final int WORKER = 4096;
 
-    /** Neither the API server nor the clients' way in shall wait for what a failover costs on other nodes. */
-    static final int CONTROL_PLANE = 4 * USUAL;
-
-    /** Who waits for a database's failover waits for a dozen programs, one after the other, each of which fills a processor. */
-    static final int DATABASE = 8 * USUAL;
+    /** For the nodes that a failover waits for. A larger ratio starves the API and the connection pooler while a zone is drained. */
+    private static final int PREFERRED = 2 * WORKER;
 
     /** The label of nodes for databases, in a topology and in the manifests that prefer them. */
     private static final String WORKLOAD = "workload";
@@ -23,9 +20,8 @@ public final class CpuShares {
 
     /** As {@code docker run --cpu-shares} takes it. */
     public static int of(Node node) {
-        if (node.role() == Node.NodeRole.CONTROL_PLANE) {
-            return CONTROL_PLANE;
-        }
-        return "database".equals(node.labels().get(WORKLOAD)) ? DATABASE : USUAL;
+        boolean preferred = node.role() == Node.NodeRole.CONTROL_PLANE
+                || "database".equals(node.labels().get(WORKLOAD));
+        return preferred ? PREFERRED : WORKER;
     }
 }
