@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.expect.Expectations;
 import aeterna.chaos.expect.PromisePage;
+import aeterna.chaos.gate.Baseline;
 import aeterna.chaos.junit.Catalogue;
 import aeterna.chaos.junit.EveryFault;
 import aeterna.chaos.model.Expectation;
@@ -116,7 +117,11 @@ class CatalogueTest {
                         "ZoneOutageScenario.thePrimarysZoneLosesPower",
                         "PowerCutScenario.everyCommitSurvivesWhenAllInstancesLosePower")
                 .allSatisfy(name -> assertThat(expectations.of(name, "recommended", "k3s-offline", "k3s"))
-                        .isEqualTo(Expectation.held()));
+                        .isEqualTo(Expectation.held()))
+                .isSubsetOf(Baseline.read(Path.of("reports/baseline.json"))
+                        .orElseThrow()
+                        .scenarios()
+                        .keySet());
     }
 
     @Test
