@@ -665,7 +665,8 @@
                 <!-- The harness's unit tests say nothing about the stack, and would delay the first scenario by minutes. -->
                 <chaos.skipUnitTests>true</chaos.skipUnitTests>
                 <excludedGroups/>
-                <!-- Groups that run only when -Dgroups or -Dit.test selects them: the next two profiles clear this list. -->
+                <!-- Groups that run only when -Dgroups or -Dit.test selects them. The next two profiles replace them with an unused
+                     name, because Failsafe rejects a list that is only a comma. -->
                 <scenarios.onRequest>known-issues,duplicates</scenarios.onRequest>
             </properties>
             <build>
@@ -702,7 +703,7 @@
                 </property>
             </activation>
             <properties>
-                <scenarios.onRequest/>
+                <scenarios.onRequest>no-group</scenarios.onRequest>
             </properties>
         </profile>
         <profile>
@@ -713,7 +714,7 @@
                 </property>
             </activation>
             <properties>
-                <scenarios.onRequest/>
+                <scenarios.onRequest>no-group</scenarios.onRequest>
             </properties>
         </profile>
         <profile>
