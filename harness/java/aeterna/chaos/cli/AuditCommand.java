@@ -21,6 +21,7 @@ import aeterna.chaos.model.Flaw;
 import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Topology;
+import aeterna.chaos.own.RemoteChart;
 import aeterna.chaos.wiring.AuditRules;
 import aeterna.chaos.wiring.FlavourChoice;
 import aeterna.chaos.wiring.Harness;
@@ -67,18 +68,16 @@ final class AuditCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "PATH",
-            description = "A manifest file, a directory, a Helm chart, a Kustomize overlay, a Markdown file with YAML"
-                    + " blocks, or - for standard input.")
+            description =
+                    "A manifest file, a directory, a local or oci:// Helm chart, a Kustomize overlay, a Markdown file with YAML"
+                            + " blocks, or - for standard input.")
     private List<String> files = List.of();
 
-    @Option(
-            names = {"-f", "--values"},
-            paramLabel = "FILE",
-            description = "A values file for the Helm chart. Repeatable.")
-    private List<Path> values = new ArrayList<>();
+    @Mixin
+    private AuditChartOptions charts;
 
-    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "A value for the Helm chart. Repeatable.")
-    private List<String> set = new ArrayList<>();
+    @Mixin
+    private RemoteChartOptions remoteCharts;
 
     @Option(
             names = "--context",
@@ -183,12 +182,13 @@ final class AuditCommand implements Callable<Integer> {
             format.write(listed ? abouts : List.of(named(abouts, explained)), text, console.out());
             return ExitCode.OK;
         }
-        var paths = InputFiles.of(directory, files);
+        var remote = remoteCharts.among(files);
+        var paths = InputFiles.of(directory, files, remote.keySet());
         // A mistyped path to a chart is the better message than an option without a chart.
         if (paths.problems().isEmpty() || !paths.charts().isEmpty()) {
             usage.check(paths.charts().size());
         }
-        var subject = subject(paths);
+        var subject = subject(paths, remote);
         return checklist || floors.areAsked() ? printTables(subject, text) : printFindings(subject, text);
     }
 
@@ -295,7 +295,7 @@ final class AuditCommand implements Callable<Integer> {
         }
     }
 
-    private Subject subject(InputFiles paths) {
+    private Subject subject(InputFiles paths, Map<String, RemoteChart> remote) {
         if (context != null) {
             return running(new LiveNamespace(cliContext.programs(), context, namespace));
         }
@@ -303,11 +303,8 @@ final class AuditCommand implements Callable<Integer> {
             return theStack();
         }
         var nodes = topology(topology.isEmpty() ? TestbedDefaults.TOPOLOGY : topology);
-        var renderer = new AuditRenderer(
-                cliContext.programs(),
-                namespace.isEmpty() ? "default" : namespace,
-                values.stream().map(directory::resolve).toList(),
-                set);
+        var renderer =
+                charts.renderer(cliContext.programs(), namespace.isEmpty() ? "default" : namespace, directory, remote);
         return new Subject(InputReader.read(paths, System.in, renderer), nodes, topology.isEmpty());
     }
 

@@ -1,27 +1,50 @@
 package aeterna.chaos.cli;
 
+import aeterna.chaos.audit.input.InputChart;
 import aeterna.chaos.audit.input.ManifestRenderer;
+import aeterna.chaos.own.ChartCapabilities;
+import aeterna.chaos.own.HelmTemplate;
 import aeterna.chaos.own.ManifestSource;
+import aeterna.chaos.own.RemoteChart;
+import aeterna.chaos.own.RenderCommand;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.yaml.Yaml;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /** Renders the audit's charts and overlays in the same way as those of a custom stack. */
-record AuditRenderer(Programs programs, String namespace, List<Path> values, List<String> set)
+record AuditRenderer(
+        Programs programs,
+        String namespace,
+        List<Path> values,
+        List<String> set,
+        ChartCapabilities capabilities,
+        Map<String, RemoteChart> remote)
         implements ManifestRenderer {
     private static final String RELEASE_NAME = "[a-z0-9]([a-z0-9-]{0,51}[a-z0-9])?";
 
     @Override
-    public String chart(Path chart) {
-        return ManifestSource.render(programs, chart, release(chart), namespace, values, set);
+    public String chart(InputChart chart, List<Yaml> earlier) {
+        var name = chart.path()
+                .map(AuditRenderer::name)
+                .orElseGet(() -> remote.get(chart.name()).name())
+                .toLowerCase(Locale.ROOT);
+        var helm = new HelmTemplate(
+                programs,
+                name.matches(RELEASE_NAME) ? name : "release",
+                namespace,
+                values,
+                set,
+                capabilities.after(earlier));
+        return chart.path().map(helm::render).orElseGet(() -> helm.render(remote.get(chart.name())));
     }
 
     @Override
     public String overlay(Path directory) {
-        return ManifestSource.render(programs, directory, "", namespace, List.of(), List.of());
+        return RenderCommand.kustomize(programs, directory);
     }
 
     @Override
@@ -30,11 +53,9 @@ record AuditRenderer(Programs programs, String namespace, List<Path> values, Lis
     }
 
     /** The chart's name: it differs between the charts of a repository, and does not depend on where that is checked out. */
-    private static String release(Path chart) {
-        var name = Files.isDirectory(chart)
+    private static String name(Path chart) {
+        return Files.isDirectory(chart)
                 ? Yaml.read(chart.resolve("Chart.yaml")).textAt("name").orElse("")
                 : chart.getFileName().toString().replaceFirst("(-v?\\d+\\.\\d+.*)?\\.tgz$", "");
-        var lowerCase = name.toLowerCase(Locale.ROOT);
-        return lowerCase.matches(RELEASE_NAME) ? lowerCase : "release";
     }
 }

@@ -57,6 +57,9 @@ record AuditUsage(ParseResult parsed) {
         if (charts == 0 && !has("--context")) {
             refuse("--namespace", "without --context or a Helm chart");
         }
+        if (charts == 0) {
+            first("--kube-version", "--api-versions").ifPresent(option -> refuse(option, "without a Helm chart"));
+        }
         first("--values", "--set").ifPresent(option -> {
             if (charts == 0) {
                 refuse(option, "without a Helm chart");

@@ -2,6 +2,7 @@ package aeterna.chaos.cli;
 
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.own.OwnManifests;
+import aeterna.chaos.own.RemoteChart;
 import aeterna.chaos.own.RemoteManifests;
 import aeterna.chaos.own.SourceListDraft;
 import aeterna.chaos.own.StackDraft;
@@ -11,8 +12,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -37,7 +41,7 @@ final class InitCommand implements Runnable {
             arity = "1..*",
             paramLabel = "FILE|DIRECTORY|URL|-",
             description =
-                    "Manifests, a Helm chart, or a directory with a kustomization.yaml. Several sources are deployed in"
+                    "Manifests, a local or oci:// Helm chart, or a directory with a kustomization.yaml. Several sources are deployed in"
                             + " the given order, so name an operator first. Use - to read the objects of a running"
                             + " stack from standard input.")
     private List<String> sources;
@@ -62,6 +66,9 @@ final class InitCommand implements Runnable {
             description = "A value for the last chart, as for Helm's --set. Repeatable.")
     private List<String> set = new ArrayList<>();
 
+    @Mixin
+    private RemoteChartOptions remoteCharts;
+
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FILE",
@@ -83,11 +90,12 @@ final class InitCommand implements Runnable {
             throw new Problem(
                     output + " already exists", "Choose another file with --output, or overwrite it with --force.");
         }
-        checkArguments();
+        var remote = remoteCharts.among(sources);
+        checkArguments(remote.keySet());
         var directory = Optional.ofNullable(target.getParent()).orElse(target);
         var text = sources.contains(STANDARD_STREAM)
                 ? fromInput().verifiedText(directory, schema(directory), cliContext.programs())
-                : fromFiles(directory);
+                : fromFiles(directory, remote);
         if (output.equals(STANDARD_STREAM)) {
             cliContext.console().out().print(text);
             return;
@@ -103,16 +111,21 @@ final class InitCommand implements Runnable {
                 .println("Wrote " + output + ". Review its comments, then run: ./chaos run --stack " + output);
     }
 
-    private void checkArguments() {
+    private void checkArguments(Set<String> remote) {
         if (sources.contains(STANDARD_STREAM) && sources.size() > 1) {
             throw new Problem("- cannot be combined with other sources", "Specify either - or files and directories.");
         }
         for (var source : sources) {
-            if (!source.equals(STANDARD_STREAM) && !RemoteManifests.isUrl(source) && !Files.exists(Path.of(source))) {
+            if (!source.equals(STANDARD_STREAM)
+                    && !remote.contains(source)
+                    && !RemoteManifests.isUrl(source)
+                    && !Files.exists(Path.of(source))) {
                 throw new Problem(source + " does not exist", "Specify manifests, a Helm chart or a kustomization.");
             }
         }
-        if (!(values.isEmpty() && set.isEmpty()) && sources.stream().noneMatch(SourceListDraft::isChart)) {
+        if (!(values.isEmpty() && set.isEmpty())
+                && remote.isEmpty()
+                && sources.stream().noneMatch(SourceListDraft::isLocalChart)) {
             throw new Problem(
                     "--values and --set apply only to a Helm chart",
                     "Remove them, or specify a directory with a Chart.yaml.");
@@ -140,7 +153,7 @@ final class InitCommand implements Runnable {
         }
     }
 
-    private String fromFiles(Path directory) {
+    private String fromFiles(Path directory, Map<String, RemoteChart> remote) {
         var last = sources.get(sources.size() - 1);
         var from = RemoteManifests.isUrl(last)
                 ? directory
@@ -148,8 +161,9 @@ final class InitCommand implements Runnable {
         var namesake = Files.isDirectory(from) || from.toString().endsWith(".tgz")
                 ? from
                 : Optional.ofNullable(from.getParent()).orElse(from);
+        var stack = named(remote.containsKey(last) ? remote.get(last).name() : SourceListDraft.baseName(namesake));
         try {
-            return new SourceListDraft(named(SourceListDraft.baseName(namesake)), sources, values, set, directory)
+            return new SourceListDraft(stack, sources, remote, values, set, directory)
                     .verifiedText(schema(directory), cliContext.programs());
         } catch (Problem unreadable) {
             // The 'deploy' key is not in a file yet, so its position means nothing to the user.
@@ -158,6 +172,7 @@ final class InitCommand implements Runnable {
                     message,
                     unreadable.remedy()
                             + (message.startsWith("helm failed")
+                                            && (remote.isEmpty() || message.matches("(?s).*(templates/|values).*"))
                                     ? " Pass required values with --values or --set."
                                     : ""),
                     unreadable);

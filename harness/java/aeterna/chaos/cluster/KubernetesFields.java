@@ -40,6 +40,16 @@ public final class KubernetesFields {
         }
     }
 
+    /** The release, such as {@code v1.34.4}. */
+    public String release() {
+        return schema("x-release").orElseThrow().text();
+    }
+
+    /** Every {@code group/version/Kind} that the release serves by default. */
+    public List<String> servedApis() {
+        return schema("x-apis").orElseThrow().list().stream().map(Yaml::text).toList();
+    }
+
     /** The kind of an object, or a definition, by its name; empty when there is none. */
     private Optional<Yaml> schema(String name) {
         return Optional.ofNullable(read.computeIfAbsent(

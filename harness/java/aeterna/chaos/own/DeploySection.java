@@ -1,5 +1,6 @@
 package aeterna.chaos.own;
 
+import aeterna.chaos.model.Problem;
 import aeterna.chaos.own.DeployStep.ApplyStep;
 import aeterna.chaos.own.DeployStep.CommandStep;
 import aeterna.chaos.own.ManifestSource.Kind;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -22,7 +24,20 @@ import java.util.stream.Stream;
  */
 record DeploySection(Path directory) {
     static final Set<String> KEYS = Set.of(
-            "manifests", "helm", "kustomize", "run", "values", "set", "release", "namespace", "waitFor", "timeout");
+            "manifests",
+            "helm",
+            "kustomize",
+            "run",
+            "repo",
+            "version",
+            "plainHttp",
+            "apiVersions",
+            "values",
+            "set",
+            "release",
+            "namespace",
+            "waitFor",
+            "timeout");
 
     private static final List<String> ACTIONS = List.of("manifests", "helm", "kustomize", "run");
     private static final int MAX_RELEASE = 53;
@@ -42,18 +57,20 @@ record DeploySection(Path directory) {
         if (value.isMapping()
                 && steps.size() == 1
                 && steps.get(0) instanceof ApplyStep only
-                && only.source().isPresent()
+                && only.source().filter(source -> source.remote().isEmpty()).isPresent()
                 && Stream.of("namespace", "release", "waitFor", "timeout").noneMatch(Section.of(value, KEYS)::has)) {
             return only.source().orElseThrow();
         }
-        return new ManifestSource(Kind.LIST, directory, List.of(), List.of(), value, steps);
+        return new ManifestSource(Kind.LIST, directory, Optional.empty(), value, steps);
     }
 
     private DeployStep detected(Yaml place) {
-        var source = Optional.of(place)
-                .filter(path -> !RemoteManifests.isUrl(path.text()))
-                .map(this::existing)
-                .map(path -> new ManifestSource(Kind.of(path), path, List.of(), place));
+        var source = RemoteChart.isReference(place.text())
+                ? source("helm", place, Section.empty(place))
+                : Optional.of(place)
+                        .filter(path -> !RemoteManifests.isUrl(path.text()))
+                        .map(this::existing)
+                        .map(path -> new ManifestSource(Kind.of(path), path, Optional.empty(), place, List.of()));
         return new ApplyStep(place, source, Optional.empty(), Optional.empty(), Map.of(), Optional.empty());
     }
 
@@ -68,7 +85,16 @@ record DeploySection(Path directory) {
         }
         var action = actions.get(0);
         if (!action.equals("helm")) {
-            reject(entry, "applies only to a Helm chart", "values", "set", "release");
+            reject(
+                    entry,
+                    "applies only to a Helm chart",
+                    "values",
+                    "set",
+                    "release",
+                    "repo",
+                    "version",
+                    "plainHttp",
+                    "apiVersions");
         }
         var timeout = entry.find("timeout").map(StackFile::duration);
         if (timeout.filter(time -> time.isZero() || time.isNegative()).isPresent()) {
@@ -87,7 +113,7 @@ record DeploySection(Path directory) {
             throw entry.get(action).problem("'" + action + "' is an empty list", "Specify a path.");
         }
         if (places.size() > 1) {
-            reject(entry, "applies only to a single path", "values", "set", "release", "waitFor");
+            reject(entry, "applies only to a single path", "values", "set", "release", "version", "waitFor");
         }
         return places.stream()
                 .<DeployStep>map(place -> new ApplyStep(
@@ -116,12 +142,38 @@ record DeploySection(Path directory) {
                 .filter(one -> one.toString().equals(action))
                 .findFirst()
                 .orElseThrow();
+        var remote = kind == Kind.HELM ? remoteChart(place, entry) : Optional.<RemoteChart>empty();
         return Optional.of(new ManifestSource(
                 kind,
-                existing(place),
+                remote.isPresent() ? directory : existing(place),
                 entry.list("values").stream().map(this::existing).toList(),
                 entry.list("set").stream().map(DeploySection::assignment).toList(),
-                place));
+                remote,
+                entry.list("apiVersions").stream()
+                        .map(api -> parsed(api, ChartCapabilities::validApi))
+                        .toList(),
+                place,
+                List.of()));
+    }
+
+    private static Optional<RemoteChart> remoteChart(Yaml place, Section entry) {
+        if (!entry.has("repo") && !place.text().contains("://")) {
+            reject(entry, "applies only to an oci:// chart or a chart with 'repo'", "version", "plainHttp");
+            return Optional.empty();
+        }
+        var repo = entry.find("repo").map(Yaml::text);
+        var version = entry.find("version").map(Yaml::text);
+        boolean plainHttp = entry.find("plainHttp").map(ClientSection::flag).orElse(false);
+        return Optional.of(parsed(place, chart -> new RemoteChart(chart, repo, version, plainHttp)));
+    }
+
+    private static <T> T parsed(Yaml value, Function<String, T> parser) {
+        var text = value.text();
+        try {
+            return parser.apply(text);
+        } catch (Problem invalid) {
+            throw value.problem(invalid.getMessage(), invalid.remedy());
+        }
     }
 
     private static Map<String, Yaml> conditions(Yaml waitFor) {
@@ -150,8 +202,8 @@ record DeploySection(Path directory) {
         }
         if (path.text().matches("[a-z]+://.*")) {
             throw path.problem(
-                    "only 'manifests' can be a URL, and it must use http or https",
-                    "Download it first, such as with `helm pull`, and specify the local path.");
+                    "this URL is not supported here",
+                    "'manifests' accepts http and https, and 'helm' also oci. Download anything else, and specify its path.");
         }
         try {
             var found = directory.resolve(path.text()).normalize();

@@ -17,7 +17,7 @@ public sealed interface DeployStep {
     /**
      * Manifests to apply.
      *
-     * @param source the local source; empty if the text of {@code place} is a URL
+     * @param source empty if the text of {@code place} is the URL of manifests
      * @param namespace the namespace of objects that name none; empty for the stack's
      * @param release the name of a chart's release; empty for the stack's name
      * @param waitFor the condition that must be true, by {@code Kind/name}

@@ -23,12 +23,20 @@ import org.apache.commons.codec.digest.DigestUtils;
 record RenderedSource(ApplyStep step, String namespace, List<Yaml> objects) implements RenderedStep {
     static final Set<String> WEBHOOKS = Set.of("MutatingWebhookConfiguration", "ValidatingWebhookConfiguration");
 
+    /** @param earlier the sources that are deployed before it, whose APIs a chart sees */
     static RenderedSource of(
-            ApplyStep step, String stack, String namespace, Programs programs, RemoteManifests remote) {
+            ApplyStep step,
+            String stack,
+            String namespace,
+            Programs programs,
+            RemoteManifests remote,
+            List<RenderedSource> earlier) {
+        var deployed =
+                earlier.stream().flatMap(source -> source.objects().stream()).toList();
         var objects = step
                 .source()
                 .map(source -> source.objects(
-                        programs, step.release().orElse(stack), step.namespace().orElse(namespace)))
+                        programs, step.release().orElse(stack), step.namespace().orElse(namespace), deployed))
                 .orElseGet(() -> downloaded(step.place(), remote))
                 .stream()
                 .filter(ManifestSource::isInstalled)

@@ -5,27 +5,40 @@ import aeterna.chaos.yaml.Yaml;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 
 /**
  * Generates a stack file from sources that are deployed in the given order.
  *
- * @param sources paths or URLs
+ * @param sources paths, URLs or names of charts
+ * @param remote the sources that are remote charts
  * @param values the values files of the last chart
  * @param set the {@code --set} arguments of the last chart
  * @param directory the directory that the file will be in
  */
-public record SourceListDraft(String name, List<String> sources, List<Path> values, List<String> set, Path directory) {
-    /** Whether a source is a Helm chart. */
-    public static boolean isChart(String source) {
+public record SourceListDraft(
+        String name,
+        List<String> sources,
+        Map<String, RemoteChart> remote,
+        List<Path> values,
+        List<String> set,
+        Path directory) {
+    /** Whether a source is a chart's directory or archive. */
+    public static boolean isLocalChart(String source) {
         return !RemoteManifests.isUrl(source) && ManifestSource.Kind.of(Path.of(source)) == ManifestSource.Kind.HELM;
+    }
+
+    private boolean isChart(String source) {
+        return remote.containsKey(source) || isLocalChart(source);
     }
 
     /** The text of the file. A single source is written as a list only if its Jobs or hooks need the order. */
     public String verifiedText(String schema, Programs programs) {
         var entries = entries();
-        if (entries.size() == 1 && !RemoteManifests.isUrl(sources.get(0))) {
+        if (entries.size() == 1 && remote.isEmpty() && !RemoteManifests.isUrl(sources.get(0))) {
             var manifests = OwnManifests.of(StackFile.source(entries.get(0), directory), name, programs);
             if (manifests.objects().stream()
                     .noneMatch(object -> RenderedSource.isTask(object) || HelmHooks.isHook(object))) {
@@ -34,10 +47,11 @@ public record SourceListDraft(String name, List<String> sources, List<Path> valu
             }
         }
         var list = "[" + String.join(", ", entries) + "]";
-        var rendered = StackFile.source(list, directory).steps().stream()
-                .map(step ->
-                        RenderedSource.of((DeployStep.ApplyStep) step, name, name, programs, RemoteManifests::download))
-                .toList();
+        var rendered = new ArrayList<RenderedSource>();
+        for (var step : StackFile.source(list, directory).steps()) {
+            rendered.add(RenderedSource.of(
+                    (DeployStep.ApplyStep) step, name, name, programs, RemoteManifests::download, rendered));
+        }
         return new StackDraft(name, Optional.of(list), application(rendered))
                         .verifiedText(directory, schema, programs)
                         .replace(
@@ -50,23 +64,38 @@ public record SourceListDraft(String name, List<String> sources, List<Path> valu
         var entries = new ArrayList<String>();
         for (var i = 0; i < sources.size(); i++) {
             var source = sources.get(i);
-            if (RemoteManifests.isUrl(source)) {
-                entries.add("{manifests: " + DraftClient.scalar(source) + "}");
-                continue;
+            var keys = new StringJoiner(", ", "{", "}").add(location(source));
+            if (isChart(source) && sources.stream().skip(i + 1L).anyMatch(this::isChart)) {
+                // Two charts with one release name may give their objects the same names.
+                var release = remote.containsKey(source)
+                        ? remote.get(source).name()
+                        : baseName(Path.of(source).toAbsolutePath().normalize());
+                keys.add("release: " + DraftClient.scalar(StackDraft.validName(release)));
+            } else if (isChart(source)) {
+                if (!values.isEmpty()) {
+                    keys.add("values: "
+                            + StackDraft.list(values.stream()
+                                    .map(file -> StackDraft.relative(file, directory))
+                                    .toList()));
+                }
+                if (!set.isEmpty()) {
+                    keys.add("set: " + StackDraft.list(set));
+                }
             }
-            var path = Path.of(source).toAbsolutePath().normalize();
-            var lastChart = isChart(source)
-                    && sources.subList(i + 1, sources.size()).stream().noneMatch(SourceListDraft::isChart);
-            var entry =
-                    StackDraft.deployKey(path, lastChart ? values : List.of(), lastChart ? set : List.of(), directory);
-            // Two charts with one release name may give their objects the same names.
-            entries.add(
-                    isChart(source) && !lastChart
-                            ? entry.substring(0, entry.length() - 1) + ", release: "
-                                    + DraftClient.scalar(StackDraft.validName(baseName(path))) + "}"
-                            : entry);
+            entries.add(keys.toString());
         }
         return entries;
+    }
+
+    private String location(String source) {
+        if (remote.containsKey(source)) {
+            return remote.get(source).keys();
+        }
+        if (RemoteManifests.isUrl(source)) {
+            return "manifests: " + DraftClient.scalar(source);
+        }
+        var path = Path.of(source);
+        return ManifestSource.Kind.of(path) + ": " + DraftClient.scalar(StackDraft.relative(path, directory));
     }
 
     /** The name of a directory, or of a packaged chart without its version. */

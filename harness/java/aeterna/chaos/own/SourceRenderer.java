@@ -23,7 +23,7 @@ record SourceRenderer(String stack, String namespace, Programs programs, RemoteM
         if (source.kind() == ManifestSource.Kind.LIST) {
             return render(source.steps());
         }
-        var manifests = new OwnManifests(source.objects(programs, stack, namespace));
+        var manifests = new OwnManifests(source.objects(programs, stack, namespace, List.of()));
         if (manifests.in(namespace).controllers().containsAll(manifests.controllers())) {
             return manifests;
         }
@@ -38,7 +38,7 @@ record SourceRenderer(String stack, String namespace, Programs programs, RemoteM
         for (var entry : entries) {
             objections.attempt(() -> steps.add(
                     entry instanceof ApplyStep apply
-                            ? RenderedSource.of(apply, stack, namespace, programs, remote)
+                            ? RenderedSource.of(apply, stack, namespace, programs, remote, RenderedSource.among(steps))
                             : new SetupCommand((CommandStep) entry, programs)));
         }
         var sources = RenderedSource.among(steps);

@@ -32,20 +32,12 @@ public record StackDraft(String name, Optional<String> deploy, OwnManifests mani
         return name.isEmpty() ? "stack" : name;
     }
 
-    /** The value of the {@code deploy} key for a source, with paths relative to the stack file's directory. */
-    public static String deployKey(Path source, List<Path> values, List<String> set, Path directory) {
-        var files = values.stream().map(file -> relative(file, directory)).toList();
-        return "{" + ManifestSource.Kind.of(source) + ": " + DraftClient.scalar(relative(source, directory))
-                + (files.isEmpty() ? "" : ", values: " + list(files))
-                + (set.isEmpty() ? "" : ", set: " + list(set)) + "}";
-    }
-
-    private static String relative(Path path, Path directory) {
+    static String relative(Path path, Path directory) {
         var relative = directory.relativize(path.toAbsolutePath().normalize()).toString();
         return relative.isEmpty() ? "." : relative;
     }
 
-    private static String list(List<String> texts) {
+    static String list(List<String> texts) {
         return texts.stream().map(DraftClient::scalar).collect(Collectors.joining(", ", "[", "]"));
     }
 

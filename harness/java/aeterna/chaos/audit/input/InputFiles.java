@@ -38,7 +38,7 @@ public final class InputFiles {
     /** Each with whether the command line names it. */
     private final Map<Path, Boolean> files = new LinkedHashMap<>();
 
-    private final Set<Path> charts = new TreeSet<>();
+    private final List<InputChart> charts = new ArrayList<>();
     private final Map<Path, Kustomization> overlays = new TreeMap<>();
     private final Set<Path> visited = new HashSet<>();
     private final List<String> skipped = new ArrayList<>();
@@ -54,20 +54,27 @@ public final class InputFiles {
      *
      * @param directory where relative paths start
      * @param given paths, or {@link InputReader#STANDARD_INPUT}
+     * @param remoteCharts those of the arguments that name a chart to download
      */
-    public static InputFiles of(Path directory, List<String> given) {
+    public static InputFiles of(Path directory, List<String> given, Set<String> remoteCharts) {
         var found = new InputFiles(directory, given.contains(InputReader.STANDARD_INPUT));
         given.stream()
                 .filter(name -> !name.equals(InputReader.STANDARD_INPUT))
                 .distinct()
-                .forEach(found::add);
+                .forEach(name -> {
+                    if (remoteCharts.contains(name)) {
+                        found.charts.add(new InputChart(name, Optional.empty()));
+                    } else {
+                        found.add(name);
+                    }
+                });
         found.leaveToKustomize();
         return found;
     }
 
-    /** The chart directories and archives. */
-    public List<Path> charts() {
-        return List.copyOf(charts);
+    /** The charts in the order of the arguments, and by path within a directory. */
+    public List<InputChart> charts() {
+        return charts.stream().distinct().toList();
     }
 
     boolean hasStandardInput() {
@@ -116,7 +123,7 @@ public final class InputFiles {
         } else if (path.endsWith(CHART)) {
             addChart(path.getParent());
         } else if (name.endsWith(".tgz")) {
-            charts.add(path);
+            charts.add(new InputChart(name(path), Optional.of(path)));
         } else if (Kustomization.FILES.contains(path.getFileName().toString())) {
             overlays.put(path.getParent(), Kustomization.read(path));
         } else {
@@ -146,7 +153,7 @@ public final class InputFiles {
             if (Yaml.read(chart.resolve(CHART)).textAt("type").equals(Optional.of("library"))) {
                 skipped.add(name(chart) + ": a library chart has no manifests of its own");
             } else {
-                charts.add(chart);
+                charts.add(new InputChart(name(chart), Optional.of(chart)));
             }
         } catch (Problem malformed) {
             problems.add(malformed);
@@ -160,6 +167,7 @@ public final class InputFiles {
         } catch (IOException unreadable) {
             search.visitFileFailed(top, unreadable);
         }
+        search.foundCharts.forEach(this::addChart);
         search.found.forEach(file -> files.putIfAbsent(file, false));
         if (search.found.isEmpty() && !search.foundOther) {
             problems.add(new Problem(
@@ -171,6 +179,7 @@ public final class InputFiles {
     private final class ManifestSearch extends SimpleFileVisitor<Path> {
         private final Path top;
         private final Set<Path> found = new TreeSet<>();
+        private final Set<Path> foundCharts = new TreeSet<>();
         private boolean foundOther;
 
         ManifestSearch(Path top) {
@@ -194,7 +203,7 @@ public final class InputFiles {
             var isChart = Files.exists(inner.resolve(CHART));
             foundOther |= isChart || kustomization.isPresent();
             if (isChart) {
-                addChart(inner);
+                foundCharts.add(inner);
                 return FileVisitResult.SKIP_SUBTREE;
             }
             kustomization.ifPresent(file -> overlays.put(inner, Kustomization.read(file)));

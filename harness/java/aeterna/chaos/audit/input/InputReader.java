@@ -67,7 +67,7 @@ public final class InputReader {
      * @param given paths, or {@link #STANDARD_INPUT}
      */
     public static AuditInput read(Path directory, List<String> given, InputStream standardInput) {
-        return read(InputFiles.of(directory, given), standardInput, Optional.empty());
+        return read(InputFiles.of(directory, given, Set.of()), standardInput, Optional.empty());
     }
 
     /** Reads files, directories and standard input, and renders charts and overlays. */
@@ -85,16 +85,18 @@ public final class InputReader {
         files.files()
                 .forEach((file, named) ->
                         reader.attempt(() -> reader.add(InputText.read(files.name(file), file), named)));
-        files.charts()
-                .forEach(chart -> reader.attempt(() -> reader.addChart(files, chart, require(renderer, files, chart))));
         files.overlays()
                 .forEach((sharesBase, overlays) -> overlays.forEach(overlay -> {
                     var target = sharesBase ? new InputReader() : reader;
-                    target.attempt(() -> target.addOverlay(files, overlay, require(renderer, files, overlay.file())));
+                    target.attempt(
+                            () -> target.addOverlay(files, overlay, require(renderer, files.name(overlay.file()))));
                     if (sharesBase) {
                         reader.environments.add(target.input());
                     }
                 }));
+        // Charts come last, so that they see the CRDs of the other input.
+        files.charts()
+                .forEach(chart -> reader.attempt(() -> reader.addChart(files, chart, require(renderer, chart.name()))));
         return reader.input();
     }
 
@@ -105,9 +107,9 @@ public final class InputReader {
         return reader.input();
     }
 
-    private static ManifestRenderer require(Optional<ManifestRenderer> renderer, InputFiles files, Path source) {
-        return renderer.orElseThrow(() -> new Problem(
-                files.name(source) + " must be rendered first", "Pass it to ./chaos audit, which renders it."));
+    private static ManifestRenderer require(Optional<ManifestRenderer> renderer, String source) {
+        return renderer.orElseThrow(
+                () -> new Problem(source + " must be rendered first", "Pass it to ./chaos audit, which renders it."));
     }
 
     private AuditInput input() {
@@ -123,9 +125,12 @@ public final class InputReader {
         }
     }
 
-    private void addChart(InputFiles files, Path chart, ManifestRenderer renderer) {
-        var whole = Files.isDirectory(chart) ? chart.resolve(InputFiles.CHART) : chart;
-        var output = new InputText(files.name(chart), renderer.chart(chart));
+    private void addChart(InputFiles files, InputChart chart, ManifestRenderer renderer) {
+        var directory = chart.path().filter(Files::isDirectory);
+        var whole = directory
+                .map(path -> files.name(path.resolve(InputFiles.CHART)))
+                .orElse(chart.name());
+        var output = new InputText(chart.name(), renderer.chart(chart, objects));
         var before = definitions;
         var source = whole;
         for (var document : new TextPart(output.lines(), 0).split().toList()) {
@@ -134,10 +139,10 @@ public final class InputReader {
                     .limit(2)
                     .filter(line -> line.startsWith(HELM_SOURCE))
                     .findFirst()
-                    .map(line -> chart.resolve(line.substring(line.indexOf('/') + 1)))
-                    .map(template -> Files.isRegularFile(template) ? template : whole)
+                    .flatMap(line -> directory.map(path -> path.resolve(line.substring(line.indexOf('/') + 1))))
+                    .map(template -> Files.isRegularFile(template) ? files.name(template) : whole)
                     .orElse(source);
-            addRendered(files.name(source), document, renderer::isInstalled);
+            addRendered(source, document, renderer::isInstalled);
         }
         countRendered(output, before);
     }

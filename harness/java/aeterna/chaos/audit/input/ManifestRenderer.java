@@ -2,11 +2,12 @@ package aeterna.chaos.audit.input;
 
 import aeterna.chaos.yaml.Yaml;
 import java.nio.file.Path;
+import java.util.List;
 
 /** Renders Helm charts and Kustomize overlays. A failure is a {@link aeterna.chaos.model.Problem}. */
 public interface ManifestRenderer {
-    /** The output of {@code helm template} for a chart directory or archive. */
-    String chart(Path chart);
+    /** The output of {@code helm template} for a chart that is installed after the given objects. */
+    String chart(InputChart chart, List<Yaml> earlier);
 
     /** The output of {@code kustomize build} for a directory. */
     String overlay(Path directory);

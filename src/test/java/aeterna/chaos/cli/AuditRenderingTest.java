@@ -110,6 +110,40 @@ class AuditRenderingTest {
     }
 
     @Test
+    void aRemoteChartSeesTheApisOfTheOtherInput() {
+        chart(BLOCKED);
+        user.write(
+                "api.yaml",
+                "{apiVersion: apiregistration.k8s.io/v1, kind: APIService, metadata: {name: a}, spec: {group: a.io, version: v1}}");
+
+        assertThat(user.audit("oci://r.invalid/web:1.0.0 api.yaml --kube-version 1.31 --api-versions b.io/v2"))
+                .isEqualTo(1);
+
+        assertThat(user.programs.commands())
+                .singleElement()
+                .asString()
+                .startsWith("helm template web oci://r.invalid/web:1.0.0 ")
+                .contains("--kube-version 1.31", "=a.io/v1", "=b.io/v2", "=policy/v1/PodDisruptionBudget");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "chart --chart-version 1",
+                "chart --plain-http",
+                "--repo team",
+                "a.yaml --kube-version 1.31",
+                "a.yaml --api-versions a.io/v1"
+            })
+    void aChartOptionWithoutItsChartIsRefused(String arguments) {
+        chart(SOUND);
+        user.write("a.yaml", SOUND);
+
+        assertThat(user.audit(arguments)).isEqualTo(2);
+        assertThat(user.err()).contains("has no effect");
+    }
+
+    @Test
     void sarifPointsAtTheTemplateAndDoesNotEditIt() {
         chart(BLOCKED);
 

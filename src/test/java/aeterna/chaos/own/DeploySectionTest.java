@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,7 +77,19 @@ class DeploySectionTest {
         [{manifests: web.yaml, release: x}]                     | 'release' applies only to a Helm chart
         [{run: x, namespace: y}]                                | 'namespace' does not apply to a command
         [{run: [a, b]}]                                         | must be a shell command
-        [{helm: "oci://example.invalid/chart"}]                 | only 'manifests' can be a URL
+        [{kustomize: "oci://example.invalid/chart"}]            | URL is not supported here
+        [{helm: "oci://example.invalid"}]                       | invalid chart reference
+        [{helm: "https://example.invalid/charts"}]              | invalid chart reference
+        [{helm: "oci://example.invalid/a:1.0.0", version: 2}]   | already selects a version
+        [{helm: "https://example.invalid/a.tgz", version: 2}]   | already selects a version
+        [{helm: a, repo: "https://me:pw@example.invalid"}]      | contains credentials
+        [{helm: ./a, repo: team}]                               | not the name of a chart
+        [{helm: --debug, repo: team}]                           | not the name of a chart
+        [{helm: a, repo: example.invalid/charts}]               | invalid chart repository
+        [{helm: a, repo: team, plainHttp: true}]                | oci:// registries only
+        [{helm: a, repo: team, apiVersions: [Certificate]}]     | invalid API version
+        [{helm: ., version: 1.0.0}]                             | applies only to an oci:// chart
+        [{manifests: web.yaml, repo: team}]                     | applies only to a Helm chart
         [{manifests: web.yaml, namespace: Big}]                 | invalid name 'Big'
         [{manifests: web.yaml, waitFor: Ready}]                 | must map Kind/name
         [{manifests: web.yaml, waitFor: {Cluster/db: Ready}}]   | not in this source
@@ -137,8 +150,8 @@ class DeploySectionTest {
                 "{apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: db}}");
         var sources = List.of(directory.resolve("operator.yaml").toString(), cluster.toString());
 
-        var text =
-                new SourceListDraft("shop", sources, List.of(), List.of(), directory).verifiedText("schema", programs);
+        var text = new SourceListDraft("shop", sources, Map.of(), List.of(), List.of(), directory)
+                .verifiedText("schema", programs);
 
         assertThat(text)
                 .contains("deploy:\n  - {manifests: operator.yaml}\n  - {manifests: db.yaml}\n")
@@ -156,7 +169,7 @@ class DeploySectionTest {
             """);
         var chart = List.of(directory.resolve("chart").toString());
 
-        assertThat(new SourceListDraft("shop", chart, List.of(), List.of("a=b"), directory)
+        assertThat(new SourceListDraft("shop", chart, Map.of(), List.of(), List.of("a=b"), directory)
                         .verifiedText("schema", programs))
                 .contains("deploy:\n  - {helm: chart, set: [\"a=b\"]}\n");
     }
