@@ -42,6 +42,12 @@ public record AuditReport(
      */
     public record Origin(String resource, String namespace) {}
 
+    /** A copy without the allowed and the baselined findings. */
+    public AuditReport withoutSuppressed() {
+        return new AuditReport(
+                rules, topology, texts, objects, found, List.of(), List.of(), skipped, problems, rendered, origins);
+    }
+
     /**
      * Runs the rules.
      *

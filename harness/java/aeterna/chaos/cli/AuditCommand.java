@@ -111,6 +111,11 @@ final class AuditCommand implements Callable<Integer> {
     private AuditFormat format;
 
     @Option(
+            names = "--include-suppressed",
+            description = "Include allowed and baselined findings in SARIF. GitHub shows them as open alerts.")
+    private boolean includeSuppressed;
+
+    @Option(
             names = "--fail-on",
             paramLabel = "SEVERITY",
             defaultValue = "ERROR",
@@ -205,6 +210,9 @@ final class AuditCommand implements Callable<Integer> {
                 accepted.update(report);
             }
             report = accepted.apply(report);
+        }
+        if (format == AuditFormat.SARIF && !includeSuppressed) {
+            report = report.withoutSuppressed();
         }
         if (report.objects() > 0 || !report.skipped().isEmpty() || format != AuditFormat.TEXT) {
             format.write(report, text, cliContext.console().out());

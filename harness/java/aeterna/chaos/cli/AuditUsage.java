@@ -1,5 +1,6 @@
 package aeterna.chaos.cli;
 
+import aeterna.chaos.audit.output.AuditFormat;
 import aeterna.chaos.model.Problem;
 import java.util.List;
 import java.util.Optional;
@@ -37,8 +38,11 @@ record AuditUsage(ParseResult parsed) {
             refuse("--profile", hasPaths ? "with paths" : "with --context");
         }
         first("--checklist", "--floors", "--suggest")
-                .ifPresent(view -> Stream.of("--fail-on", "--baseline", "--update-baseline")
+                .ifPresent(view -> Stream.of("--fail-on", "--baseline", "--update-baseline", "--include-suppressed")
                         .forEach(option -> refuse(option, "with " + view)));
+        if (parsed.matchedOptionValue("--format", AuditFormat.TEXT) != AuditFormat.SARIF) {
+            refuse("--include-suppressed", "without --format sarif");
+        }
         var floors = first("--floors", "--suggest");
         if (floors.isEmpty()) {
             refuse("--timers", "without --floors or --suggest");

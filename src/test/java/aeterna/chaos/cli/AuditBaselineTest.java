@@ -82,10 +82,28 @@ class AuditBaselineTest {
     }
 
     @Test
-    void sarifMarksAcceptedFindingsAsSuppressed() {
+    void sarifOmitsAnAllowedFinding() {
+        user.write("a.yaml", BLOCKED).audit("a.yaml --format sarif");
+        assertThat(user.json().at("/runs/0/results").toString()).contains("budget-blocks");
+
+        user.write(
+                "a.yaml",
+                BLOCKED.replace(
+                        "spec: {minAvailable", "# chaos:allow budget-blocks drained manually\nspec: {minAvailable"));
+        assertThat(user.audit("a.yaml --format sarif")).isZero();
+        assertThat(user.json().at("/runs/0/results").toString()).doesNotContain("budget-blocks");
+    }
+
+    @Test
+    void sarifHasBaselinedFindingsOnlyOnRequest() {
         accept(BLOCKED);
 
         assertThat(user.audit("k --baseline b.json --format sarif")).isZero();
+        assertThat(user.json().at("/runs/0/results").toString()).isEqualTo("[]");
+        assertThat(user.audit("k --include-suppressed")).isEqualTo(2);
+
+        assertThat(user.audit("k --baseline b.json --format sarif --include-suppressed"))
+                .isZero();
         assertThat(user.json().at("/runs/0/results"))
                 .isNotEmpty()
                 .allMatch(result -> result.at("/suppressions/0/kind").asString().equals("external"));
