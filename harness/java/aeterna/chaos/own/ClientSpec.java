@@ -1,5 +1,6 @@
 package aeterna.chaos.own;
 
+import aeterna.chaos.client.ClientAdvice;
 import aeterna.chaos.client.EndpointSpec.Protocol;
 import aeterna.chaos.client.ExpectedAnswer;
 import aeterna.chaos.client.TcpEndpoint.TcpExchange;
@@ -120,6 +121,10 @@ public record ClientSpec(
                 exchange,
                 credentials,
                 connection.renamed(names));
+    }
+
+    ClientAdvice advice() {
+        return new ClientAdvice(protocol, connection.tls().isPresent());
     }
 
     /** Whether the client can write values and read them back. */

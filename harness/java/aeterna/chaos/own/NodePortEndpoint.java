@@ -169,7 +169,7 @@ final class NodePortEndpoint implements OwnEndpoint {
 
     @Override
     public Reply ping() {
-        return opened().ping();
+        return client.advice().addedTo(opened().ping());
     }
 
     @Override

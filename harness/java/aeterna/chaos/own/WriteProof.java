@@ -34,7 +34,9 @@ final class WriteProof implements SteadyCheck {
     @Override
     public Look look() {
         var keys = nextKeys();
-        var error = endpoint.prove(keys.key(0), keys.key(1)).error();
+        var error = client.advice()
+                .addedTo(endpoint.prove(keys.key(0), keys.key(1)))
+                .error();
         // A read-back that echoes the query looks the same for a value that is late as for one that was never written.
         var invisible = error.equals(OwnEndpoint.NOT_FOUND) || error.equals(OwnEndpoint.FINDS_ANYTHING);
         if (!invisible) {

@@ -1,5 +1,6 @@
 package aeterna.chaos.probe;
 
+import aeterna.chaos.client.ClientAdvice;
 import aeterna.chaos.client.OwnEndpoint;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.Words;
@@ -51,7 +52,7 @@ final class ProbeWorker implements AutoCloseable {
                 answer(run(about.get(0)).entries(Long.parseLong(about.get(1)), Boolean.parseBoolean(about.get(2))));
             case "read-back" -> answer(run(about.get(0)).readBack(Long.parseLong(about.get(1))));
             case "end" -> answer(end(Long.parseLong(about.get(0))));
-            case "ping" -> answer(endpoint(about.get(0)).ping());
+            case "ping" -> answer(ping(about.get(0)));
             case "prove" -> answer(endpoint(about.get(0)).prove(about.get(1), about.get(2)));
             case "confirm" -> answer(endpoint(about.get(0)).confirm(about.get(1), about.get(2)));
             case "reach" -> reach(about.get(0).split(",", -1));
@@ -66,6 +67,16 @@ final class ProbeWorker implements AutoCloseable {
 
     private ProbeAnswer answer(RunAnswer told) {
         return new ProbeAnswer(process, time.nanos(), told.reply(), told.entries(), told.over(), List.of());
+    }
+
+    private Reply ping(String client) {
+        var reply = endpoint(client).ping();
+        var spec = plan.clients().stream()
+                .map(PlannedClient::endpoint)
+                .filter(one -> one.name().equals(client))
+                .findFirst()
+                .orElseThrow();
+        return new ClientAdvice(spec.protocol(), spec.transport().tls().isPresent()).addedTo(reply);
     }
 
     private ProbeAnswer reach(String... addresses) {
