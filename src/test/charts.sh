@@ -79,7 +79,8 @@ servers+=($!)
 registry=$(address registry.log)
 repository=http://$(address repository.log)
 
-says 2 --plain-http audit "oci://$registry/shop"
+# Helm 3 falls back to plain HTTP on loopback.
+[[ $(helm version --short) == v3.* ]] || says 2 --plain-http audit "oci://$registry/shop"
 says 2 "helm registry login" audit "oci://$registry/shop" --plain-http
 echo secret | helm registry login "$registry" --plain-http --username team --password-stdin >/dev/null 2>&1
 for archive in repository/*.tgz; do
