@@ -13,6 +13,13 @@ elif [ ${#histories[@]} -gt 0 ]; then
   arguments+=(--resume=latest)
 fi
 
+# The AppArmor profile of the runner's own MySQL also attaches to mysqld in a pod, and keeps it from reading its configuration.
+# A self-hosted runner outlives the job, so it is not changed. The command fails if the profile is not loaded.
+profile=/etc/apparmor.d/usr.sbin.mysqld
+if [[ ${RUNNER_ENVIRONMENT:-} == github-hosted && $MERGE != true && -f $profile ]]; then
+  sudo -n apparmor_parser -R "$profile" || true
+fi
+
 # The runner signals only this process when the job is cancelled. The harness needs the signal to remove its fault and save its history.
 trap 'kill "$!"; wait; exit 130' INT TERM
 "$chaos" "${arguments[@]}" "--reports=$result" &

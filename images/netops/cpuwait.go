@@ -15,6 +15,8 @@ import (
 const (
 	// Shorter waits, as a share of the interval, occur on an idle machine too.
 	negligibleWait = 0.02
+	// With a smaller share of idle time, processes wait for a CPU.
+	spareCPU = 0.05
 	// Finding a node's control group reads every process, so a node that is off is looked for only in every so many samples.
 	samplesPerSearch = 10
 )
@@ -26,6 +28,8 @@ type waitReport struct {
 	EndedNanos int64 `json:"ended_nanos"`
 	// StolenNanos is the steal time, averaged over all CPUs.
 	StolenNanos int64 `json:"stolen_nanos"`
+	// Saturated is whether the machine had no idle CPU time.
+	Saturated bool `json:"saturated"`
 	// Pods is keyed by uid.
 	Pods map[string]int64 `json:"pods"`
 	// Daemons are the tasks of a node outside its pods, keyed by the node's container.
@@ -104,7 +108,7 @@ type waitSampler struct {
 	// The cumulative counters of this sample and of the one before, by file.
 	counters, before map[string]int64
 	at, elapsed      int64
-	steal, ticks     int64
+	ticks            cpuTicks
 }
 
 func newWaitSampler(proc string) *waitSampler {
@@ -116,7 +120,11 @@ func (s *waitSampler) sample(now int64) waitReport {
 	report := waitReport{BeganNanos: s.at, EndedNanos: now, Pods: map[string]int64{}, Daemons: map[string]int64{}}
 	s.at, s.elapsed = now, now-s.at
 	s.before, s.counters = s.counters, make(map[string]int64, len(s.counters))
-	report.StolenNanos = s.significant(s.stolen())
+	ticks := readCPUTicks(s.proc)
+	shares := ticks.since(s.ticks)
+	s.ticks = ticks
+	report.StolenNanos = s.significant(int64(float64(s.elapsed) * shares.Stolen))
+	report.Saturated = shares.Idle < spareCPU
 	for container, folder := range s.nodes {
 		if wait := s.significant(s.waitOutsidePods(folder, 0, report.Pods)); wait > 0 {
 			report.Daemons[container] = wait
@@ -203,27 +211,6 @@ func (s *waitSampler) growth(file string, total int64) int64 {
 		return total
 	}
 	return total - s.before[file]
-}
-
-func (s *waitSampler) stolen() int64 {
-	const stealColumn = 8 // the guest columns after it are already included in the others
-	text, _ := readSmall(path.Join(s.proc, "stat"))
-	first, _, _ := strings.Cut(text, "\n")
-	columns := strings.Fields(first)
-	if len(columns) <= stealColumn {
-		return 0
-	}
-	var steal, ticks int64
-	for _, column := range columns[1 : stealColumn+1] {
-		steal, _ = strconv.ParseInt(column, 10, 64)
-		ticks += steal
-	}
-	stolen, passed := steal-s.steal, ticks-s.ticks
-	s.steal, s.ticks = steal, ticks
-	if passed <= 0 {
-		return 0
-	}
-	return int64(float64(s.elapsed) * float64(stolen) / float64(passed))
 }
 
 func numberAfter(text, key string) (int64, bool) {

@@ -51,6 +51,7 @@ func commands() []command {
 		{name: "reach", synopsis: "--wanted JSON [--timeout 500ms]", run: runReach},
 		{name: "burn", synopsis: "--tag T --container ID [--cores N] [--mebibytes N]", run: runBurn},
 		{name: "end", synopsis: "--tag T", run: runEnd},
+		{name: "machine", synopsis: "[--path P] [--watch 2s]", run: runMachine},
 		{name: "limits", synopsis: "", run: runLimits},
 		{name: "bridgefilter", synopsis: "", run: runBridgeFilter},
 		{name: "load", synopsis: "look|limit --container ID [--container ID …] [--millicores N]", run: runLoad},

@@ -62,6 +62,13 @@ jar=$(command -v jar) || jar=$JAVA_HOME/bin/jar
 "$jar" --list --file "$package/lib/aeterna-chaos-$number.jar" >"$scratch/classes"
 grep -q '^aeterna/chaos/cli/Main.class' "$scratch/classes" || fail "the library jar has no main class"
 ! grep '^aeterna/chaos/bench/.*\.class' "$scratch/classes" || fail "the library jar contains benchmark classes"
+for architecture in amd64 arm64; do
+  grep -q "/netops/bin/.*-linux-$architecture\$" "$scratch/classes" || fail "the library jar has no netops for $architecture"
+done
+# The programs are used only if the unpacked sources have the hash of those that were compiled.
+sources() { (cd "$1" && find . -path ./bin -prune -o -type f -exec cksum {} \; -perm -u+x -print | sort); }
+diff <(sources "$home/images/netops") <(sources "$(find "$scratch/user" -type d -path '*/images/netops')") ||
+  fail "the package has other sources of netops, or other file modes"
 for list in "$package/lib/classpath" "$home/target/launch/classpath"; do
   [ -s "$list" ] || fail "$list is missing or empty"
   ! grep -oE 'assertj|archunit|mockwebserver' "$list" || fail "$list contains test libraries"

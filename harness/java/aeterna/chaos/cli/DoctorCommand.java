@@ -1,10 +1,12 @@
 package aeterna.chaos.cli;
 
 import aeterna.chaos.doctor.Diagnosis;
+import aeterna.chaos.doctor.EngineProbe;
 import aeterna.chaos.doctor.Host;
 import aeterna.chaos.doctor.HostSpeedCheck;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.image.Images;
+import aeterna.chaos.image.Recipes;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.wiring.FlavourOutlook;
 import java.util.List;
@@ -78,7 +80,11 @@ final class DoctorCommand implements Callable<Integer> {
                     "Omit one of the two options.");
         }
         var objection = new HostSpeedCheck(
-                        Host.ofProcess(cliContext.programs(), cliContext.environment()), cliContext.clock())
+                        Host.ofProcess(cliContext.programs(), cliContext.environment()),
+                        new EngineProbe(
+                                cliContext.programs(),
+                                Recipes.read(cliContext.home().resolve("images"))),
+                        cliContext.clock())
                 .objection();
         cliContext.console().out().println(objection.orElse("this machine is fast and idle enough for verdicts"));
         return objection.isPresent() ? ExitCode.MISSED : ExitCode.OK;

@@ -14,7 +14,8 @@ public record ClientAdvice(EndpointSpec.Protocol protocol, boolean tls) {
 
     /** Many TLS servers only close the connection, or send an alert that the client cannot parse. */
     private static final String CLOSED =
-            "(?i)connection reset|unexpected end of stream|unknown reply|unexpected status line|EOFException|FRAME_SIZE_ERROR|broken pipe|closed the connection";
+            "(?i)connection reset|unexpected end of stream|unknown reply|unexpected status line"
+                    + "|EOFException|FRAME_SIZE_ERROR|broken pipe|closed the connection";
 
     private static final String NO_TLS = "(?i)does not support SSL|unrecognized SSL message";
     private static final String CERTIFICATE_REQUIRED =

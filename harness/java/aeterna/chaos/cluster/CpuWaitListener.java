@@ -9,8 +9,9 @@ public interface CpuWaitListener {
      * An interval has ended.
      *
      * @param stolen the machine's steal time in it, averaged over all CPUs; zero if it is negligible
+     * @param saturated whether the machine had no idle CPU time in it
      */
-    void measured(RunEvent.CpuWaited waited, Duration stolen);
+    void measured(RunEvent.CpuWaited waited, Duration stolen, boolean saturated);
 
     /** The measurement ended unexpectedly. */
     void lost(String why);

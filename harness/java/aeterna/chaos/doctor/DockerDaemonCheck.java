@@ -71,7 +71,7 @@ final class DockerDaemonCheck {
                         SUBJECT,
                         seen,
                         "Testbeds run on " + engine.host()
-                                + " and publish their ports on all of its interfaces. Memory, disk and ports on that host are not checked.")
+                                + " and publish their ports on all of its interfaces. Ports on that host are not checked.")
                 : Diagnosis.ok(SUBJECT, seen);
     }
 

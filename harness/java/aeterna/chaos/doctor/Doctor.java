@@ -7,16 +7,14 @@ import aeterna.chaos.image.GoToolchain;
 import aeterna.chaos.image.KindProgram;
 import aeterna.chaos.image.Recipe;
 import aeterna.chaos.image.Recipes;
+import aeterna.chaos.image.ShippedPrograms;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.process.Invocation;
 import aeterna.chaos.process.Output;
-import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -35,10 +33,6 @@ public final class Doctor {
     /** What the labels of everything the harness makes begin with. */
     private static final String OUR_LABELS = "aeterna.chaos/";
 
-    private static final double GIB = 1024.0 * 1024 * 1024;
-    private static final double COMFORTABLE_DISK = 12;
-    private static final double LEAST_DISK = 4;
-    private static final double COMFORTABLE_MEMORY = 7;
     private static final Duration PATIENCE = Duration.ofSeconds(15);
     private static final String ENGINE_SOCKET = "/var/run/docker.sock";
     private static final List<String> ENGINE_PACKAGES = List.of("docker.io", "containerd", "runc", "iptables");
@@ -95,11 +89,14 @@ public final class Doctor {
     public List<Diagnosis> examine() {
         var diagnoses = new ArrayList<Diagnosis>();
         diagnoses.add(Diagnosis.ok("JDK", System.getProperty("java.version")));
-        diagnoses.add(maven());
-        diagnoses.add(go());
+        boolean packaged = ShippedPrograms.areIn(recipes);
+        if (!packaged) {
+            diagnoses.add(maven());
+        }
+        diagnoses.add(go(packaged));
         diagnoses.add(Diagnosis.ok(
                 "kind",
-                new KindProgram(host.programs(), toolchain)
+                new KindProgram(host.programs(), host.environment())
                         .outlook()
                         .orElse("not installed and cannot be built; only --provider kind needs it")));
         Optional<String> engine = engineVersion();
@@ -119,16 +116,13 @@ public final class Doctor {
             diagnoses.add(limit("fs.inotify.max_user_instances", INOTIFY_INSTANCES));
             diagnoses.add(limit("fs.inotify.max_user_watches", INOTIFY_WATCHES));
             diagnoses.add(bridgeFilter());
+            new AppArmorCheck(host).diagnosis().ifPresent(diagnoses::add);
         }
-        diagnoses.add(disk("cache disk", BuildCache.of(host.environment()).folder()));
-        if (engine.isPresent() && which.here()) {
-            Path root = Path.of(docker("info", "--format", "{{.DockerRootDir}}").out());
-            if (root.isAbsolute() && Files.isDirectory(root)) {
-                diagnoses.add(disk("Docker disk", root));
-            }
+        diagnoses.add(ResourceCheck.ofCache(BuildCache.of(host.environment()).folder()));
+        if (engine.isPresent()) {
+            diagnoses.addAll(ResourceCheck.ofEngine(new EngineProbe(host.programs(), recipes)));
         }
         if (which.here()) {
-            host.read("/proc/meminfo").ifPresent(text -> diagnoses.add(memory(text)));
             diagnoses.add(ports(engine.isPresent()));
         }
         return diagnoses;
@@ -162,18 +156,25 @@ public final class Doctor {
                 : Diagnosis.missing("Maven", seen + " is too old", "Install Maven 3.8.6 or newer.");
     }
 
-    private Diagnosis go() {
+    private Diagnosis go(boolean packaged) {
         return toolchain
                 .find()
                 .map(go -> Diagnosis.ok("Go", go.version() + (go.fetched() ? ", from the module cache" : "")))
-                .orElseGet(() -> Diagnosis.missing(
-                                "Go",
-                                toolchain
-                                        .installed()
-                                        .map(old -> old + " is too old")
-                                        .orElse("not installed"),
-                                "Install Go " + GoToolchain.OLDEST + " or newer; it is needed to build images.")
-                        .fixedBy(new Fix.Toolchain()));
+                .orElseGet(() -> {
+                    var seen = toolchain
+                            .installed()
+                            .map(old -> old + " is too old")
+                            .orElse("not installed");
+                    var install = "Install Go " + GoToolchain.OLDEST + " or newer";
+                    return (packaged
+                                    ? Diagnosis.warning(
+                                            "Go",
+                                            seen,
+                                            install
+                                                    + " for the built-in stack or --images offline. Custom stacks do not need it.")
+                                    : Diagnosis.missing("Go", seen, install + "; it is needed to build images."))
+                            .fixedBy(new Fix.Toolchain());
+                });
     }
 
     /**
@@ -286,43 +287,6 @@ public final class Doctor {
                                 value.get() + " may be too low for seven nodes",
                                 "Set it to " + enough + " (sysctl -w " + setting + "=" + enough + ").")
                         .fixedBy(new Fix.KernelSetting(setting, enough));
-    }
-
-    private Diagnosis disk(String subject, Path folder) {
-        Path there = folder.toAbsolutePath();
-        while (!Files.exists(there)) {
-            there = there.getParent();
-        }
-        try {
-            double free = Files.getFileStore(there).getUsableSpace() / GIB;
-            String seen = String.format(Locale.ROOT, "%.0f GiB free (%s)", free, folder);
-            String remedy = String.format(
-                    Locale.ROOT, "The first image build needs %.0f GiB. Free some disk space.", COMFORTABLE_DISK);
-            return free >= COMFORTABLE_DISK
-                    ? Diagnosis.ok(subject, seen)
-                    : free >= LEAST_DISK
-                            ? Diagnosis.warning(subject, seen, remedy)
-                            : Diagnosis.missing(subject, seen, remedy);
-        } catch (IOException unknown) {
-            return Diagnosis.warning(subject, "cannot read the free space (" + there + ")", "Check the disk.");
-        }
-    }
-
-    private static Diagnosis memory(String text) {
-        double available = text.lines()
-                        .filter(line -> line.startsWith("MemAvailable:"))
-                        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
-                        .sum()
-                * 1024
-                / GIB;
-        String seen = String.format(Locale.ROOT, "%.1f GiB available", available);
-        return available >= COMFORTABLE_MEMORY
-                ? Diagnosis.ok("memory", seen)
-                : Diagnosis.warning(
-                        "memory",
-                        seen,
-                        String.format(
-                                Locale.ROOT, "A testbed with the stack needs up to %.0f GiB.", COMFORTABLE_MEMORY));
     }
 
     private Diagnosis ports(boolean engine) {

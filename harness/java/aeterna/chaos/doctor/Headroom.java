@@ -1,16 +1,13 @@
 package aeterna.chaos.doctor;
 
+import aeterna.chaos.doctor.EngineProbe.EngineResources;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.process.Invocation;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 
-/** Whether a testbed fits on this machine, looked at before anything of it is started. */
+/** Whether a testbed fits on Docker's machine, looked at before anything of it is started. */
 public final class Headroom {
-    private static final double GIB = 1024.0 * 1024 * 1024;
+    static final int LEAST_CPUS = 2;
 
     /** Memory of an idle node and its share of the control plane: {@code ./chaos bench up} measured 0.89 GiB for seven, rounded up. */
     private static final double MEMORY_OF_NODE = 0.15;
@@ -45,9 +42,8 @@ public final class Headroom {
 
     private static final double DISK_OF_PULLS = 3;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(15);
-
-    private final Host host;
+    private final EngineProbe engine;
+    private final Optional<Runnable> obtainNetops;
 
     /**
      * How much of a testbed runs upstream's images, which are larger than ours.
@@ -61,28 +57,24 @@ public final class Headroom {
         public static final UpstreamShare NONE = new UpstreamShare(false, 0, 0);
     }
 
-    public Headroom(Host host) {
-        this.host = host;
-    }
-
-    /** As {@link #require(int, boolean, UpstreamShare)}, with our images. */
-    public void require(int nodes, boolean stack) {
-        require(nodes, stack, UpstreamShare.NONE);
+    /** @param obtainNetops builds the image that measures; empty for a dry run, which checks only the engine's totals */
+    public Headroom(EngineProbe engine, Optional<Runnable> obtainNetops) {
+        this.engine = engine;
+        this.obtainNetops = obtainNetops;
     }
 
     /**
-     * Refuses when there is too little memory or disk; what cannot be seen, because the engine runs elsewhere, is not judged.
+     * Refuses an engine with too little memory, disk or CPU. One whose totals are too small is refused before anything is built.
      *
      * @param nodes how many there shall be
      * @param stack whether the stack shall be deployed on them
      */
     public void require(int nodes, boolean stack, UpstreamShare upstream) {
-        if (!new DockerDaemonCheck(host).here()) {
-            return;
-        }
-        var what = nodes + " nodes" + (stack ? " with the stack" : "");
-        memory(memoryOf(nodes, stack, upstream), what, upstream);
-        disk(diskOf(nodes, stack, upstream), what, upstream);
+        engine.totals().ifPresent(totals -> check(totals, nodes, stack, upstream));
+        obtainNetops.ifPresent(obtain -> {
+            obtain.run();
+            engine.resources().ifPresent(resources -> check(resources, nodes, stack, upstream));
+        });
     }
 
     /** What a testbed of so many nodes takes with our images, with the stack or without. */
@@ -116,54 +108,37 @@ public final class Headroom {
         return ours + share * (upstreams - ours);
     }
 
-    private void memory(double needed, String what, UpstreamShare upstream) {
-        host.read("/proc/meminfo").stream()
-                .flatMap(String::lines)
-                .filter(line -> line.startsWith("MemAvailable:"))
-                .mapToDouble(line -> Double.parseDouble(line.replaceAll("\\D", "")) * 1024 / GIB)
-                .filter(available -> available < needed)
-                .findFirst()
-                .ifPresent(available -> {
-                    throw tooLittle("memory", available, "available (/proc/meminfo)", needed, what, upstream);
-                });
-    }
-
-    private void disk(double needed, String what, UpstreamShare upstream) {
-        var answer = host.programs()
-                .capture(Invocation.of("docker", "info", "--format", "{{.DockerRootDir}}")
-                        .atMost(PATIENCE));
-        var root = Path.of(answer.ok() ? answer.out().strip() : "");
-        if (!root.isAbsolute() || !Files.isDirectory(root)) {
-            return;
+    private static void check(EngineResources resources, int nodes, boolean stack, UpstreamShare upstream) {
+        var what = nodes + " nodes" + (stack ? " with the stack" : "");
+        double memory = memoryOf(nodes, stack, upstream);
+        if (resources.memory() < memory) {
+            throw tooLittle("memory for " + what, resources.memoryText(), memory, upstream);
         }
-        try {
-            double free = Files.getFileStore(root).getUsableSpace() / GIB;
-            if (free < needed) {
-                throw tooLittle("disk", free, "free in Docker's " + root, needed, what, upstream);
-            }
-        } catch (IOException unreadable) {
+        double disk = diskOf(nodes, stack, upstream);
+        double free = resources.disk().orElse(disk);
+        if (free < disk) {
+            throw tooLittle("disk for " + what, String.format(Locale.ROOT, "%.1f GiB free", free), disk, upstream);
+        }
+        if (stack && resources.cpus() < LEAST_CPUS) {
             throw new Problem(
-                    "the free space of " + root + " cannot be read: " + unreadable.getMessage(),
-                    "Check that the disk is mounted and healthy.",
-                    unreadable);
+                    "not enough CPUs for " + what + ": Docker has " + resources.cpus() + ", and " + LEAST_CPUS
+                            + " are needed",
+                    "Use a larger machine. " + EngineProbe.ENLARGE);
         }
     }
 
-    private static Problem tooLittle(
-            String of, double there, String where, double needed, String what, UpstreamShare upstream) {
+    private static Problem tooLittle(String what, String there, double needed, UpstreamShare upstream) {
         boolean ours = upstream.equals(UpstreamShare.NONE);
         return new Problem(
                 String.format(
                         Locale.ROOT,
-                        "not enough %s for %s: %.1f GiB are %s, %.1f GiB are needed (%s)",
-                        of,
+                        "not enough %s: Docker has %s, and %.1f GiB are needed (%s)",
                         what,
                         there,
-                        where,
                         needed,
                         ours ? "as measured by ./chaos bench" : "as estimated for upstream images"),
                 "Free some, or use a smaller topology (--topology two-zones)"
-                        + (ours ? "" : " or the smaller substitute images (--images offline)")
-                        + ". Nothing was started.");
+                        + (ours ? "" : " or the smaller substitute images (--images offline)") + ". "
+                        + EngineProbe.ENLARGE + " Nothing was started.");
     }
 }

@@ -1,5 +1,7 @@
 package aeterna.chaos.doctor;
 
+import aeterna.chaos.doctor.EngineProbe.CpuUsage;
+import aeterna.chaos.model.Problem;
 import aeterna.chaos.time.CpuTimes;
 import aeterna.chaos.time.Timekeeper;
 import java.io.IOException;
@@ -31,16 +33,18 @@ public final class HostSpeedCheck {
     private static final double MOST_STOLEN = 0.05;
 
     private final Host host;
+    private final EngineProbe engine;
     private final Timekeeper time;
     private final LongSupplier work;
 
-    /** Of the machine that this process runs on. */
-    public HostSpeedCheck(Host host, Timekeeper time) {
-        this(host, time, HostSpeedCheck::count);
+    /** Measures the speed of this process's machine, and the CPU usage of Docker's. */
+    public HostSpeedCheck(Host host, EngineProbe engine, Timekeeper time) {
+        this(host, engine, time, HostSpeedCheck::count);
     }
 
-    HostSpeedCheck(Host host, Timekeeper time, LongSupplier work) {
+    HostSpeedCheck(Host host, EngineProbe engine, Timekeeper time, LongSupplier work) {
         this.host = host;
+        this.engine = engine;
         this.time = time;
         this.work = work;
     }
@@ -66,24 +70,38 @@ public final class HostSpeedCheck {
     }
 
     private void busy(List<String> reasons) throws InterruptedException {
+        var ofEngine = engineUsage();
+        var whose = ofEngine.isPresent() ? "Docker's" : "its";
+        (ofEngine.isPresent() ? ofEngine : hostUsage()).ifPresent(usage -> {
+            if (usage.idle() < LEAST_IDLE) {
+                reasons.add(percent(usage.idle()) + " of " + whose + " CPU time is idle" + measured());
+            }
+            if (usage.stolen() > MOST_STOLEN) {
+                reasons.add(whose + " CPU steal time is " + percent(usage.stolen()) + measured());
+            }
+        });
+    }
+
+    private Optional<CpuUsage> engineUsage() {
+        try {
+            return engine.cpuUsage(WATCHED);
+        } catch (Problem unusable) {
+            // The step that needs the engine reports this, with its fix.
+            return Optional.empty();
+        }
+    }
+
+    /** Until netops is built, only the machine that runs the clients can be measured. */
+    private Optional<CpuUsage> hostUsage() throws InterruptedException {
         var statistics = host.file("/proc/stat");
         try {
             var before = CpuTimes.read(statistics, time.nanos());
             time.pause(WATCHED);
-            var now = CpuTimes.read(statistics, time.nanos());
-            if (now.all() <= before.all()) {
-                return;
-            }
-            var idle = now.share(before, CpuTimes::idle);
-            if (idle < LEAST_IDLE) {
-                reasons.add(percent(idle) + " of its CPU time is idle" + measured());
-            }
-            var stolen = now.share(before, CpuTimes::stolen);
-            if (stolen > MOST_STOLEN) {
-                reasons.add("its CPU steal time is " + percent(stolen) + measured());
-            }
+            return Optional.of(CpuTimes.read(statistics, time.nanos()))
+                    .filter(now -> now.all() > before.all())
+                    .map(now -> new CpuUsage(now.share(before, CpuTimes::idle), now.share(before, CpuTimes::stolen)));
         } catch (IOException none) {
-            // A system without these counts: how fast it works says enough.
+            return Optional.empty();
         }
     }
 

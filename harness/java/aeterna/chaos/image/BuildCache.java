@@ -74,6 +74,16 @@ public record BuildCache(Path folder) {
         }
     }
 
+    /** Puts a part's files into a folder on the same disk, without copying them. */
+    static void linkAll(Path part, Path folder) throws IOException {
+        Files.createDirectories(folder);
+        try (var files = Files.newDirectoryStream(part)) {
+            for (var file : files) {
+                Files.createLink(folder.resolve(file.getFileName()), file);
+            }
+        }
+    }
+
     /** The file that the full output of a step goes to. */
     Path log(String name) {
         try {

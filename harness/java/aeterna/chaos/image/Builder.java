@@ -59,21 +59,30 @@ final class Builder {
             CondaForge condaForge,
             DiskSpace.HostDisks disks,
             boolean root) {
-        this.programs = programs;
-        this.cache = cache;
-        compiler = new GoCompiler(programs, cache, toolchain, condaForge);
+        this(new GoCompiler(programs, cache, toolchain, condaForge, Platform.ofHost()), disks, root);
+    }
+
+    private Builder(GoCompiler compiler, DiskSpace.HostDisks disks, boolean root) {
+        programs = compiler.programs();
+        cache = compiler.cache();
+        this.compiler = compiler;
         this.disks = disks;
         this.root = root;
     }
 
     /**
-     * Makes images.
+     * Makes images for the engine's architecture.
      *
      * @param recipes each after what it starts from, if that is to be made too
      * @param base gives the tag of what a recipe starts from
      */
     void build(List<Recipe> recipes, Recipes base, EngineCommand engineCommand, Progress progress) {
-        checkBefore(recipes, engineCommand, progress);
+        var builder = new Builder(compiler.targeting(Platform.ofEngine(programs)), disks, root);
+        builder.checkBefore(recipes, engineCommand, progress);
+        builder.runLanes(recipes, base, progress);
+    }
+
+    private void runLanes(List<Recipe> recipes, Recipes base, Progress progress) {
         var lanes = Executors.newFixedThreadPool(2);
         try {
             var done = new ExecutorCompletionService<Void>(lanes);
@@ -146,8 +155,7 @@ final class Builder {
             }
         }
         boolean compiling = recipes.stream()
-                .anyMatch(recipe ->
-                        recipe.go().stream().anyMatch(binary -> !Files.exists(compiler.compiled(recipe, binary))));
+                .anyMatch(recipe -> recipe.go().stream().anyMatch(binary -> compiler.lacks(recipe, binary)));
         if (compiling) {
             compiler.toolchain().fetchIfTooOld(progress);
             compiler.caches().forEach(folder -> space.need(folder, 3.5, "Go's caches"));
@@ -238,10 +246,10 @@ final class Builder {
         cache.keep(draft, part);
     }
 
-    private static String wheelsPart(Recipe recipe) {
+    private String wheelsPart(Recipe recipe) {
         var digest = new Digest();
         recipe.wheels().forEach(digest::add);
-        return recipe.name() + ".wheels-" + digest.hex();
+        return recipe.name() + ".wheels-" + digest.hex() + compiler.platform().cacheSuffix();
     }
 
     private void wheels(Recipe recipe, Progress progress) {
@@ -268,7 +276,7 @@ final class Builder {
                     "--dest=" + draft));
             // For the image's Python, not this machine's.
             command.addAll(List.of("--implementation=cp", "--python-version=3.11"));
-            String arch = System.getProperty("os.arch").equals("aarch64") ? "aarch64" : "x86_64";
+            String arch = compiler.platform().architecture().equals("arm64") ? "aarch64" : "x86_64";
             for (String glibc : List.of("manylinux_2_34", "manylinux_2_28", "manylinux_2_17", "manylinux2014")) {
                 command.add("--platform=" + glibc + "_" + arch);
             }
@@ -315,7 +323,7 @@ final class Builder {
                     recipe.tag(),
                     // BuildKit sets it by itself, the classic builder does not.
                     "--build-arg",
-                    "TARGETARCH=" + GoToolchain.architecture()));
+                    "TARGETARCH=" + compiler.platform().architecture()));
             recipe.from()
                     .ifPresent(from -> command.addAll(
                             List.of("--build-arg", "BASE=" + base.get(from).tag())));
@@ -364,7 +372,7 @@ final class Builder {
                 }
             });
             for (GoBinary binary : recipe.go()) {
-                linkAll(compiler.compiled(recipe, binary), context.resolve("bin"));
+                BuildCache.linkAll(compiler.compiled(recipe, binary), context.resolve("bin"));
             }
             for (var file : recipe.files()) {
                 var to = Files.createDirectories(context.resolve("files")).resolve(file.output());
@@ -374,7 +382,7 @@ final class Builder {
                 recipe.harness().get().copyTo(context.resolve("lib"));
             }
             if (!recipe.wheels().isEmpty()) {
-                linkAll(cache.part(wheelsPart(recipe)), context.resolve("wheels"));
+                BuildCache.linkAll(cache.part(wheelsPart(recipe)), context.resolve("wheels"));
             }
         } catch (IOException failed) {
             throw new Problem(
@@ -383,14 +391,5 @@ final class Builder {
                     failed);
         }
         return context;
-    }
-
-    private static void linkAll(Path part, Path folder) throws IOException {
-        Files.createDirectories(folder);
-        try (var files = Files.newDirectoryStream(part)) {
-            for (var file : files) {
-                Files.createLink(folder.resolve(file.getFileName()), file);
-            }
-        }
     }
 }

@@ -3,23 +3,58 @@ package aeterna.chaos.image;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.process.Programs;
+import aeterna.chaos.time.Retries;
+import aeterna.chaos.time.Timekeeper;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Compiles the Go programs of images; what is finished is in the {@link BuildCache} and never compiled twice. */
-record GoCompiler(Programs programs, BuildCache cache, GoToolchain toolchain, CondaForge condaForge) {
+record GoCompiler(
+        Programs programs, BuildCache cache, GoToolchain toolchain, CondaForge condaForge, Platform platform) {
     private static final Duration FETCHING = Duration.ofSeconds(20);
+
+    static GoCompiler forHost(Programs programs, Map<String, String> environment) {
+        return new GoCompiler(
+                programs,
+                BuildCache.of(environment),
+                new GoToolchain(programs, environment),
+                new CondaForge(environment, new Retries(Timekeeper.system())),
+                Platform.ofHost());
+    }
+
+    GoCompiler targeting(Platform other) {
+        return new GoCompiler(programs, cache, toolchain, condaForge, other);
+    }
+
+    /** Whether a program is neither cached nor part of the package. */
+    boolean lacks(Recipe recipe, GoBinary binary) {
+        return !Files.exists(compiled(recipe, binary)) && !Files.exists(ShippedPrograms.file(recipe, binary, platform));
+    }
+
+    /** The only program of a recipe, outside any image. It is compiled if necessary. */
+    Path program(Recipe recipe, Progress progress) {
+        var binary = recipe.go().get(0);
+        var program = compiled(recipe, binary).resolve(binary.output());
+        return Files.exists(program)
+                ? program
+                : cache.exclusively(progress, () -> {
+                    toolchain.fetchIfTooOld(progress);
+                    compile(recipe, binary, progress);
+                    return program;
+                });
+    }
 
     /** The folders that Go keeps its own caches in. */
     List<Path> caches() {
-        var folders = programs.capture(toolchain.require().with(List.of("env", "GOCACHE", "GOMODCACHE")));
+        var folders = programs.capture(toolchain.require().with(platform, List.of("env", "GOCACHE", "GOMODCACHE")));
         return folders.out()
                 .lines()
                 .filter(line -> line.startsWith("/"))
@@ -32,8 +67,12 @@ record GoCompiler(Programs programs, BuildCache cache, GoToolchain toolchain, Co
         return cache.part(part(recipe, binary));
     }
 
+    private String part(Recipe recipe, GoBinary binary) {
+        return sourceId(recipe, binary) + platform.cacheSuffix();
+    }
+
     /** Named by a hash of exactly what the program is made from: a changed script compiles nothing anew. */
-    private static String part(Recipe recipe, GoBinary binary) {
+    static String sourceId(Recipe recipe, GoBinary binary) {
         Path module = binary.folder(recipe.folder());
         boolean whole = module.equals(recipe.folder().normalize());
         var others = new HashSet<String>(Set.of("bin", "wheels"));
@@ -49,10 +88,10 @@ record GoCompiler(Programs programs, BuildCache cache, GoToolchain toolchain, Co
     Path moduleFolder(Recipe recipe, String module) {
         var go = toolchain.require();
         Path pinning = recipe.go().get(0).folder(recipe.folder());
-        var fetched =
-                programs.capture(go.with(List.of("mod", "download", module)).in(pinning));
-        var folder = programs.capture(
-                go.with(List.of("list", "-m", "-f", "{{.Dir}}", module)).in(pinning));
+        var fetched = programs.capture(
+                go.with(platform, List.of("mod", "download", module)).in(pinning));
+        var folder = programs.capture(go.with(platform, List.of("list", "-m", "-f", "{{.Dir}}", module))
+                .in(pinning));
         if (!folder.ok() || folder.out().isBlank()) {
             throw new Problem(
                     "the Go module " + module + " cannot be downloaded: "
@@ -65,7 +104,7 @@ record GoCompiler(Programs programs, BuildCache cache, GoToolchain toolchain, Co
     /** Whether conda-forge had it. */
     private boolean fetched(Recipe recipe, GoBinary binary, String part, Progress progress) {
         var packages = binary.conda().stream()
-                .filter(one -> one.runsOn(GoToolchain.architecture()))
+                .filter(one -> one.runsOn(platform.architecture()))
                 .toList();
         if (packages.isEmpty()) {
             return false;
@@ -90,6 +129,12 @@ record GoCompiler(Programs programs, BuildCache cache, GoToolchain toolchain, Co
             return;
         }
         Path draft = cache.draft(part);
+        var shipped = ShippedPrograms.file(recipe, binary, platform);
+        if (Files.exists(shipped)) {
+            ShippedPrograms.copy(shipped, draft.resolve(binary.output()));
+            cache.keep(draft, part);
+            return;
+        }
         GoToolchain.Go go = toolchain.require();
         Path module = binary.folder(recipe.folder());
         var flags = new ArrayList<String>(List.of("-trimpath", "-buildvcs=false"));
@@ -114,7 +159,7 @@ record GoCompiler(Programs programs, BuildCache cache, GoToolchain toolchain, Co
             // The packages that the compiler's cache does not hold: exactly those that go build -v will name.
             list.addAll(List.of("-f", "{{if .Stale}}stale {{.StaleReason}}{{end}}", binary.pkg()));
             var stale = new AtomicLong();
-            step.run(go.with(list).in(module), (line, shown) -> {
+            step.run(go.with(platform, list).in(module), (line, shown) -> {
                 if (line.startsWith("go: downloading ")) {
                     shown.at(0, 0, line.substring("go: ".length()));
                 } else if (line.startsWith("stale ") && !line.contains("available in build cache")) {
@@ -127,7 +172,8 @@ record GoCompiler(Programs programs, BuildCache cache, GoToolchain toolchain, Co
             var compiled = new AtomicLong();
             step.step().at(0, stale.get(), stale.get() == 0 ? "linking" : "starting the compiler");
             // Each compiler lives for seconds, and would spend much of them collecting garbage.
-            var building = go.with(build).in(module).with("GOGC", "400").with("GOMEMLIMIT", "1536MiB");
+            var building =
+                    go.with(platform, build).in(module).with("GOGC", "400").with("GOMEMLIMIT", "1536MiB");
             step.run(building, (line, shown) -> {
                 if (line.startsWith("go: ")) {
                     shown.at(compiled.get(), stale.get(), line.substring("go: ".length()));

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -48,12 +47,14 @@ public final class GoToolchain {
      * @param fetched whether it came as a Go module
      */
     public record Go(String command, String version, boolean fetched) {
-        /** This Go with arguments, compiling for containers: nothing of the C library. */
-        Invocation with(List<String> arguments) {
+        /** This Go with arguments, compiling for a platform without its C library. */
+        Invocation with(Platform target, List<String> arguments) {
             var command = new ArrayList<String>(List.of(this.command));
             command.addAll(arguments);
-            Invocation invocation =
-                    Invocation.of(command).with("CGO_ENABLED", "0").with("GOOS", "linux");
+            Invocation invocation = Invocation.of(command)
+                    .with("CGO_ENABLED", "0")
+                    .with("GOOS", target.os())
+                    .with("GOARCH", target.architecture());
             // A fetched toolchain must not fetch another one.
             return fetched ? invocation.with("GOTOOLCHAIN", "local") : invocation;
         }
@@ -100,7 +101,7 @@ public final class GoToolchain {
 
     /** Fetches a current toolchain as a Go module, with the old Go that is on the PATH. */
     public void fetch(Progress progress) {
-        String module = "golang.org/toolchain@v0.0.1-" + FETCHED + "." + platform();
+        String module = "golang.org/toolchain@v0.0.1-" + FETCHED + "." + Platform.ofHost();
         var step = progress.begin("fetching the Go toolchain " + FETCHED + " as a Go module", FETCHING);
         Output answer = programs.capture(Invocation.of("go", "mod", "download", module)
                 .with("GOTOOLCHAIN", "local")
@@ -137,17 +138,7 @@ public final class GoToolchain {
         String gopath = environment.getOrDefault(
                 "GOPATH", environment.getOrDefault("HOME", System.getProperty("user.home")) + "/go");
         String modules = environment.getOrDefault("GOMODCACHE", gopath.split(":", -1)[0] + "/pkg/mod");
-        return Path.of(modules, "golang.org", "toolchain@v0.0.1-" + FETCHED + "." + platform(), "bin", "go");
-    }
-
-    private static String platform() {
-        String os = System.getProperty("os.name").toLowerCase(Locale.ROOT).contains("mac") ? "darwin" : "linux";
-        return os + "-" + architecture();
-    }
-
-    /** What programs are compiled for, in Go's words. */
-    static String architecture() {
-        return System.getProperty("os.arch").equals("aarch64") ? "arm64" : "amd64";
+        return Path.of(modules, "golang.org", "toolchain@v0.0.1-" + FETCHED + "." + Platform.ofHost(), "bin", "go");
     }
 
     private Optional<String> version(String command) {

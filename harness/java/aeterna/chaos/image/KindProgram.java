@@ -7,12 +7,13 @@ import aeterna.chaos.process.Programs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The program kind: the machine's own where it is new enough, else one that is built from its Go module. */
 public final class KindProgram {
-    /** The recipe whose image carries the one that is built. */
+    /** The recipe that builds it. */
     public static final String RECIPE = "kind";
 
     /** The first that knows the node image; kind promises no more than its best for images that are newer than itself. */
@@ -23,12 +24,16 @@ public final class KindProgram {
     private static final Pattern VERSION = Pattern.compile("kind (v(\\d+)\\.(\\d+)\\S*)");
 
     private final Programs programs;
-    private final GoToolchain toolchain;
+    private final GoCompiler compiler;
 
-    /** @param toolchain builds one where there is none */
-    public KindProgram(Programs programs, GoToolchain toolchain) {
-        this.programs = programs;
-        this.toolchain = toolchain;
+    /** @param environment this process's variables */
+    public KindProgram(Programs programs, Map<String, String> environment) {
+        this(GoCompiler.forHost(programs, environment));
+    }
+
+    KindProgram(GoCompiler compiler) {
+        this.programs = compiler.programs();
+        this.compiler = compiler;
     }
 
     /**
@@ -63,13 +68,14 @@ public final class KindProgram {
         var without = installed
                 .map(one -> "kind on the PATH is " + one.version() + ", older than " + OLDEST)
                 .orElse("not on the PATH");
-        return Optional.of(without + ": --provider kind builds it").filter(built -> toolchain.obtainable());
+        return Optional.of(without + ": --provider kind builds it")
+                .filter(built -> compiler.toolchain().obtainable());
     }
 
     /**
      * The program to run.
      *
-     * @param images builds it if need be
+     * @param images has its recipe, and perhaps its image
      * @throws Problem when there is none and none can be built
      */
     public Path require(Images images, Progress progress) {
@@ -77,8 +83,13 @@ public final class KindProgram {
         if (installed.filter(Installed::usable).isPresent()) {
             return installed.get().program();
         }
-        var wanted = List.of(RECIPE);
-        if (images.have(wanted).isEmpty() && !toolchain.obtainable()) {
+        var image = images.have(List.of(RECIPE)).get(RECIPE);
+        // An image has the program for the engine's machine, but kind runs on this one.
+        if (image != null && Platform.ofEngine(programs).equals(compiler.platform())) {
+            return images.file(image, "/kind");
+        }
+        var recipe = images.recipes().get(RECIPE);
+        if (compiler.lacks(recipe, recipe.go().get(0)) && !compiler.toolchain().obtainable()) {
             throw new Problem(
                     installed
                                     .map(one -> "kind on the PATH is " + one.version() + ", but " + OLDEST
@@ -88,6 +99,6 @@ public final class KindProgram {
                     "Install a current kind, or Go " + GoToolchain.OLDEST
                             + " or newer. On Debian, ./chaos doctor installs Go when run as root. --provider k3s needs neither.");
         }
-        return images.file(images.ensure(wanted, progress).get(RECIPE), "/kind");
+        return compiler.program(recipe, progress);
     }
 }

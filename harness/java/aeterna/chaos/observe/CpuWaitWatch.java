@@ -10,13 +10,19 @@ import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.time.Clock;
 import java.time.Duration;
 
-/** Records steal time and how long pods and node daemons waited for a CPU. Without these entries no late recovery is excused. */
+/**
+ * Records steal time and how long pods and node daemons waited for a CPU. Without these entries no late recovery is excused. It also
+ * records intervals without idle time, which delay the fault and excuse nothing.
+ */
 public record CpuWaitWatch(Testbed testbed, Clock clock) implements Observer {
     @Override
     public Watch watch(Recorder recorder) {
         var listener = new CpuWaitListener() {
             @Override
-            public void measured(RunEvent.CpuWaited waited, Duration stolen) {
+            public void measured(RunEvent.CpuWaited waited, Duration stolen, boolean saturated) {
+                if (saturated) {
+                    recorder.record(new Entry.Saturated(waited.began(), waited.at()));
+                }
                 if (!waited.pods().isEmpty() || !waited.daemons().isEmpty()) {
                     recorder.record(waited);
                 }

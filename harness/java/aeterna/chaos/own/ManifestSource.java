@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 /**
  * The source of a stack's manifests: the {@code deploy} section of a stack file.
  *
- * @param path a file or directory of manifests, a Helm chart, or a directory with a {@code kustomization.yaml}; for a list or a remote chart, the
- *     directory of the stack file
+ * @param path a file or directory of manifests, a Helm chart, or a directory with a {@code kustomization.yaml}; for a list or a
+ *     remote chart, the directory of the stack file
  * @param values the values files of a chart
  * @param set the {@code KEY=VALUE} arguments of Helm's {@code --set}
  * @param remote the chart, if Helm downloads it

@@ -2,8 +2,8 @@ package aeterna.chaos.wiring;
 
 import aeterna.chaos.cluster.Provider;
 import aeterna.chaos.cluster.TestbedRequest;
+import aeterna.chaos.doctor.EngineProbe;
 import aeterna.chaos.doctor.Headroom;
-import aeterna.chaos.doctor.Host;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.journal.Journal;
 import aeterna.chaos.journal.Watcher;
@@ -86,18 +86,23 @@ public final class Harness implements AeternaHarness {
     }
 
     /**
-     * Refuses, before anything is started, a testbed that does not fit on this machine, or a stack that does not fit on the testbed.
+     * Refuses, before anything is started, a testbed that does not fit in Docker, or a stack that does not fit on the testbed.
      *
      * @param stack empty for the cluster alone
+     * @param building shows the build of the image that measures; empty for a dry run
      */
-    void requireRoom(TestbedRequest wanted, Optional<StackRequest> stack) {
+    void requireRoom(TestbedRequest wanted, Optional<StackRequest> stack, Optional<Progress> building) {
         stack.flatMap(one -> plan(one).manifestFindings(one.profile().without(Set.of()), wanted.topology()))
                 .ifPresent(findings -> findings.requirePlaces(wanted.topology().name()));
-        new Headroom(Host.ofProcess(programs, environment))
+        new Headroom(engineProbe(), building.map(progress -> () -> ensureImages(List.of(EngineProbe.RECIPE), progress)))
                 .require(
                         wanted.topology().nodes().size(),
                         stack.isPresent(),
                         imageOutlook(wanted.provider(), stack).upstreamShare());
+    }
+
+    EngineProbe engineProbe() {
+        return new EngineProbe(programs, testbeds.images().recipes());
     }
 
     /** The host on which a testbed publishes its ports. */

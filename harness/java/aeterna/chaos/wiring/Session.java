@@ -106,7 +106,7 @@ public final class Session implements AeternaSession {
 
         watcher = harness.watcher(time);
         journal = harness.journal(time, watcher);
-        pace = new HostSpeedCheck(Host.ofProcess(programs, environment), time);
+        pace = new HostSpeedCheck(Host.ofProcess(programs, environment), harness.engineProbe(), time);
         repair = new TestbedRepair(setup, harness.leftovers(journal), time, console.out()::println);
         RememberedKeys.install();
         // Last: from here on release() ends it.

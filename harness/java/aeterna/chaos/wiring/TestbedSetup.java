@@ -86,7 +86,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
     public Testbed up(boolean withStack) {
         created = CreatedResources.look(provider, request.name(), wanted.keep());
         if (created.testbedIsOurs()) {
-            harness.requireRoom(request, withStack ? Optional.of(wanted) : Optional.empty());
+            harness.requireRoom(request, withStack ? Optional.of(wanted) : Optional.empty(), Optional.of(progress));
         }
         // Which images a partial stack needs depends on what the warm testbed runs already.
         if (withStack && !created.testbedIsOurs() && wanted.profile().leftOut().isEmpty()) {

@@ -41,7 +41,8 @@ final class NodeCpuWaits {
                         line.get("ended_nanos").asLong() + ahead,
                         pods,
                         daemons),
-                duration(line.get("stolen_nanos")));
+                duration(line.get("stolen_nanos")),
+                line.get("saturated").asBoolean());
     }
 
     private static Duration duration(JsonNode nanos) {

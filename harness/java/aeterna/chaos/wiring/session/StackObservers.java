@@ -4,7 +4,6 @@ import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.model.Evidence;
 import aeterna.chaos.model.Observer;
 import aeterna.chaos.observe.ClusterEvidence;
-import aeterna.chaos.observe.CpuIdleWatch;
 import aeterna.chaos.observe.CpuWaitWatch;
 import aeterna.chaos.observe.EventWatch;
 import aeterna.chaos.observe.LeaderWatch;
@@ -13,7 +12,6 @@ import aeterna.chaos.observe.RouteWatch;
 import aeterna.chaos.observe.TerminationLogs;
 import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.time.Timekeeper;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -39,7 +37,6 @@ public record StackObservers(List<Observer> observers, List<Evidence> evidence) 
                 lastWords));
         if (testbed.disposable()) {
             // Elsewhere this machine runs neither the stack nor its clients: its CPU load is irrelevant.
-            observers.add(new CpuIdleWatch(Path.of("/proc/stat"), time));
             observers.add(new CpuWaitWatch(testbed, time));
         }
         observers.addAll(stack.observers(time));

@@ -10,7 +10,6 @@ import aeterna.chaos.cluster.k3s.K3s;
 import aeterna.chaos.cluster.kind.Kind;
 import aeterna.chaos.cluster.kube.KubeCluster;
 import aeterna.chaos.image.BuildCache;
-import aeterna.chaos.image.GoToolchain;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.image.Images;
 import aeterna.chaos.image.KindProgram;
@@ -118,7 +117,7 @@ public final class LocalTestbeds {
     }
 
     private Path kind(Progress progress) {
-        return new KindProgram(programs, new GoToolchain(programs, environment)).require(images, progress);
+        return new KindProgram(programs, environment).require(images, progress);
     }
 
     private Blueprint blueprint(Distribution distribution, Progress progress) {

@@ -36,7 +36,9 @@ class DoctorTest {
 
     @BeforeEach
     void machine() throws IOException {
-        Files.createDirectories(root.resolve("recipes"));
+        write("recipes/netops/image.yaml", "{about: a, go: [{module: ., package: ., output: netops}]}");
+        write("recipes/netops/go.mod", "");
+        write("recipes/netops/Dockerfile", "");
         write("proc/self/status", "CapBnd:\t000001ffffffffff\n");
         write("proc/sys/fs/inotify/max_user_instances", "8192\n");
         write("proc/sys/fs/inotify/max_user_watches", "1048576\n");
@@ -47,6 +49,7 @@ class DoctorTest {
         programs.prints("docker version --format {{.Client", "28.2.2");
         programs.prints("docker version --format {{.Server", "20.10.24");
         programs.prints("docker info", root.toString());
+        programs.prints("docker info --format {{.NCPU}}", "4 " + (16L << 30));
         programs.prints("docker context inspect", "default\nunix:///var/run/docker.sock");
     }
 
@@ -69,6 +72,29 @@ class DoctorTest {
                                 "maven", "golang-go", "docker.io", "containerd", "runc", "iptables", "debootstrap")),
                         new Fix.Toolchain(),
                         new Fix.StartEngine());
+    }
+
+    @Test
+    void aSmallEngineIsSeenOnALargeHost() {
+        programs.prints("docker image inspect", "sha256:1")
+                .prints("docker run", "{cpus: 1, memory_available: 2e9, disk_free: 1e9}");
+        assertThat(List.of(state("CPUs"), state("memory"), state("Docker disk")))
+                .containsExactly(State.WARNING, State.WARNING, State.MISSING);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/usr/sbin/mysqld, enforce, 1",
+        "named, enforce, 1",
+        "/usr/sbin/mysqld, complain, 0",
+        "docker-default, enforce, 0"
+    })
+    void anEnforcedAppArmorProfileOfAServerIsAWarning(String name, String mode, int warnings) throws IOException {
+        write("sys/kernel/security/apparmor/policy/profiles/p.1/name", name);
+        write("sys/kernel/security/apparmor/policy/profiles/p.1/mode", mode);
+        assertThat(examine())
+                .filteredOn(one -> one.subject().equals("AppArmor"))
+                .hasSize(warnings);
     }
 
     @Test

@@ -5,74 +5,72 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.fakes.FakePrograms;
+import aeterna.chaos.image.Recipes;
 import aeterna.chaos.model.Problem;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HeadroomTest {
-    @TempDir
-    private Path root;
+    private static final Headroom.UpstreamShare OURS = Headroom.UpstreamShare.NONE;
+    private static final Recipes RECIPES = Recipes.read(Path.of("images"));
 
-    private final FakePrograms programs = new FakePrograms().installed("docker");
+    private final FakePrograms programs =
+            new FakePrograms().installed("docker").prints("docker info", "4 " + (16L << 30));
+    private final Headroom headroom = new Headroom(
+            new EngineProbe(programs, RECIPES), Optional.of(() -> programs.prints("docker image inspect", "sha256:1")));
 
-    @Test
-    void tooLittleMemoryIsRefusedWithWhatIsThereAndWhatIsNeeded() throws IOException {
-        available(2L << 20);
-        assertThatThrownBy(() -> headroom().require(7, true))
-                .isInstanceOf(Problem.class)
-                .hasMessage("not enough memory for 7 nodes with the stack: 2.0 GiB are available"
-                        + " (/proc/meminfo), 3.6 GiB are needed (as measured by ./chaos bench)");
-        assertThatCode(() -> headroom().require(7, false)).doesNotThrowAnyException();
-        assertThatThrownBy(() -> headroom().require(20, false)).hasMessageContaining("20 nodes: 2.0 GiB");
+    private void engine(int cpus, long memory, long disk) {
+        programs.prints(
+                "docker run",
+                "{cpus: %d, memory_available: %d, disk_free: %d}".formatted(cpus, memory << 30, disk << 30));
     }
 
     @Test
-    void upstreamsImagesNeedMore() throws IOException {
+    void aSmallVmIsRefusedBeforeAnythingIsBuilt() {
+        programs.prints("docker info", "2 " + (2L << 30));
+        assertThatThrownBy(() -> headroom.require(7, true, OURS))
+                .hasMessageContaining("2.0 GiB in total")
+                .isInstanceOfSatisfying(
+                        Problem.class, problem -> assertThat(problem.remedy()).contains("colima start"));
+        assertThat(programs.commands("docker run")).isEmpty();
+    }
+
+    @Test
+    void tooLittleMemoryIsRefusedWithWhatIsThereAndWhatIsNeeded() {
+        engine(2, 2, 50);
+        assertThatThrownBy(() -> headroom.require(7, true, OURS))
+                .hasMessageContainingAll("not enough memory", "2.0 GiB available", "3.6 GiB are needed");
+        assertThatCode(() -> headroom.require(7, false, OURS)).doesNotThrowAnyException();
+        assertThatThrownBy(() -> headroom.require(20, false, OURS)).hasMessageContaining("20 nodes");
+    }
+
+    @Test
+    void upstreamsImagesNeedMore() {
         var all = new Headroom.UpstreamShare(true, 1, 1);
         assertThat(Headroom.needed(7, true, all)).isEqualTo("7.0 GiB of memory, 12.1 GiB of disk");
         assertThat(Headroom.needed(7, true, new Headroom.UpstreamShare(true, 1, 0)))
                 .endsWith(" 9.1 GiB of disk");
-
-        available(6L << 20);
-        assertThatCode(() -> headroom().require(7, true)).doesNotThrowAnyException();
-        assertThatThrownBy(() -> headroom().require(7, true, all))
+        engine(2, 6, 50);
+        assertThatCode(() -> headroom.require(7, true, OURS)).doesNotThrowAnyException();
+        assertThatThrownBy(() -> headroom.require(7, true, all))
                 .hasMessageEndingWith("7.0 GiB are needed (as estimated for upstream images)")
                 .isInstanceOfSatisfying(
                         Problem.class, problem -> assertThat(problem.remedy()).contains("--images offline"));
     }
 
-    @Test
-    void tooLittleDiskIsRefused() throws IOException {
-        available(900L << 20);
-        programs.prints("docker info", root.toString());
-        // More nodes than any disk has room for.
-        assertThatThrownBy(() -> headroom().require(Integer.MAX_VALUE / 1_000_000, true))
-                .hasMessageContaining("not enough");
-        assertThatThrownBy(() -> {
-                    available(Long.MAX_VALUE >> 12);
-                    headroom().require(Integer.MAX_VALUE, true);
-                })
-                .hasMessageContaining("not enough disk")
-                .hasMessageContaining("free in Docker's " + root);
+    @ParameterizedTest
+    @CsvSource({"2, 3, not enough disk", "1, 50, not enough CPUs"})
+    void tooLittleDiskOrCpuIsRefused(int cpus, int disk, String message) {
+        engine(cpus, 12, disk);
+        assertThatThrownBy(() -> headroom.require(7, true, OURS)).hasMessageContaining(message);
     }
 
     @Test
-    void anEngineElsewhereIsNotJudgedByThisMachine() throws IOException {
-        available(900L << 20);
-        programs.prints("docker info", "/nowhere/of/this/machine");
-        assertThatCode(() -> headroom().require(7, true)).doesNotThrowAnyException();
-    }
-
-    private Headroom headroom() {
-        return new Headroom(new Host(root, programs, Map.of(), "user"));
-    }
-
-    private void available(long kibibytes) throws IOException {
-        Files.createDirectories(root.resolve("proc"));
-        Files.writeString(root.resolve("proc/meminfo"), "MemTotal: 1 kB\nMemAvailable:   " + kibibytes + " kB\n");
+    void anEngineThatCannotBeMeasuredIsNotAdmitted() {
+        programs.fails("docker run", "no space left on device");
+        assertThatThrownBy(() -> headroom.require(7, true, OURS)).hasMessageContaining("no space left");
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.fakes.FakePrograms;
 import aeterna.chaos.fakes.FakeTime;
+import aeterna.chaos.image.Recipes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,15 +20,20 @@ class HostSpeedCheckTest {
     private Path root;
 
     private final FakeTime time = new FakeTime();
+    private final FakePrograms programs = new FakePrograms();
 
     /** How long the work takes. */
     private Duration work = Duration.ofMillis(60);
 
     private Optional<String> objection() throws InterruptedException {
-        return new HostSpeedCheck(new Host(root, new FakePrograms(), Map.of(), "user"), time, () -> {
-                    time.stall(work);
-                    return 1;
-                })
+        return new HostSpeedCheck(
+                        new Host(root, programs, Map.of(), "user"),
+                        new EngineProbe(programs, Recipes.read(Path.of("images"))),
+                        time,
+                        () -> {
+                            time.stall(work);
+                            return 1;
+                        })
                 .objection();
     }
 
@@ -63,6 +69,15 @@ class HostSpeedCheckTest {
                 .contains("Stop other programs")
                 .doesNotContain("a CPU benchmark");
         assertThat(time.nanos()).isLessThan(Duration.ofSeconds(10).toNanos());
+    }
+
+    @Test
+    void aBusyEngineIsFoundOnACalmHost() throws Exception {
+        counts("100 0 0 1000 0 0 0 0", "250 0 50 1200 0 0 0 5");
+        programs.installed("docker")
+                .prints("docker image inspect", "sha256:1")
+                .prints("docker run", "{idle: 0.02, stolen: 0}");
+        assertThat(objection().orElseThrow()).contains("2 % of Docker's CPU time is idle");
     }
 
     @Test

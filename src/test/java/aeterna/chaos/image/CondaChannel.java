@@ -39,7 +39,7 @@ final class CondaChannel implements AutoCloseable {
     }
 
     private static String machine() {
-        return GoToolchain.architecture().equals("arm64") ? "linux-aarch64" : "linux-64";
+        return Platform.ofHost().architecture().equals("arm64") ? "linux-aarch64" : "linux-64";
     }
 
     /** What says that this one is to be asked. */

@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +71,29 @@ class GoCompilerTest {
         assertThat(progress.lines()).anyMatch(line -> line.contains("does not match its SHA-256"));
     }
 
+    @Test
+    void aPackageNeedsNoGoUntilItsSourcesChange() throws IOException {
+        var copy = temporary.resolve("images/netops");
+        FileUtils.copyDirectory(Path.of("images/netops").toFile(), copy.toFile());
+        var recipes = Recipes.read(copy.getParent());
+        var recipe = recipes.get("netops");
+        ShippedPrograms.write(recipe, GoCompiler.forHost(programs, Map.of("HOME", temporary + "/builder")), copy);
+        var user = GoCompiler.forHost(programs.removed("go"), Map.of("HOME", temporary + "/user"));
+
+        for (var platform : Platform.ENGINES) {
+            assertThat(user.targeting(platform).lacks(recipe, recipe.go().get(0)))
+                    .isFalse();
+            assertThat(user.targeting(platform).program(recipe, progress))
+                    .isExecutable()
+                    .hasContent(platform.toString());
+        }
+        assertThat(Recipes.read(copy.getParent()).get("netops").tag()).isEqualTo(recipe.tag());
+        assertThat(ShippedPrograms.areIn(recipes)).isTrue();
+
+        Files.writeString(copy.resolve("new.go"), "package main");
+        assertThat(ShippedPrograms.areIn(recipes)).isFalse();
+    }
+
     /** Makes the program of a recipe that names packages; the folder that it is in then. */
     private Path compile(CondaChannel channel, String packages) throws IOException {
         RecipeFolder.packed(temporary, packages);
@@ -78,14 +102,18 @@ class GoCompilerTest {
                 programs,
                 new BuildCache(temporary.resolve("cache")),
                 new GoToolchain(programs, Map.of("HOME", temporary.toString())),
-                new CondaForge(channel.environment(), new Retries(new FakeTime())));
+                new CondaForge(channel.environment(), new Retries(new FakeTime())),
+                Platform.ofHost());
         compiler.compile(recipe, recipe.go().get(0), progress);
         return compiler.compiled(recipe, recipe.go().get(0));
     }
 
-    private static Output made(Invocation build) {
+    /** Writes a program whose content is its platform. */
+    static Output made(Invocation build) {
         try {
-            Files.writeString(Path.of(build.command().get(build.command().indexOf("-o") + 1)), "made");
+            Files.writeString(
+                    Path.of(build.command().get(build.command().indexOf("-o") + 1)),
+                    build.environment().get("GOOS") + "-" + build.environment().get("GOARCH"));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

@@ -22,7 +22,7 @@ class KindProgramTest {
     @BeforeEach
     void machine() {
         programs.prints("go env GOVERSION", "go1.26.8");
-        kind = new KindProgram(programs, new GoToolchain(programs, Map.of("GOPATH", state.toString())));
+        kind = new KindProgram(programs, Map.of("HOME", state.toString()));
     }
 
     private Path require() {
@@ -47,6 +47,18 @@ class KindProgramTest {
         programs.prints("docker image ls", tag);
         programs.prints("docker create", "container-1");
         assertThat(require()).isNotEqualTo(Path.of("/usr/bin/kind")).hasFileName("kind");
+    }
+
+    @Test
+    void aMacDoesNotGetTheLinuxProgramOfTheImage() {
+        programs.removed("kind").when("go build", GoCompilerTest::made);
+        programs.prints(
+                "docker image ls",
+                Recipes.read(Path.of("images")).get(KindProgram.RECIPE).tag());
+        kind = new KindProgram(GoCompiler.forHost(programs, Map.of("HOME", state.toString()))
+                .targeting(new Platform("darwin", "arm64")));
+
+        assertThat(require()).hasContent("darwin-arm64");
     }
 
     @Test

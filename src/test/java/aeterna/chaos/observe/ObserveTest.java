@@ -3,15 +3,18 @@ package aeterna.chaos.observe;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import aeterna.chaos.cluster.CpuWaitListener;
 import aeterna.chaos.cluster.EndpointsStatus;
 import aeterna.chaos.cluster.LeaseStatus;
+import aeterna.chaos.cluster.Subscription;
+import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fakes.FakeCluster;
 import aeterna.chaos.fakes.FakeMachines;
 import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.RunEvent;
-import java.nio.file.Files;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -87,20 +90,17 @@ class ObserveTest {
     }
 
     @Test
-    void anIntervalWithoutIdleTimeIsRecorded(@TempDir Path folder) throws Exception {
-        var statistics = Files.writeString(folder.resolve("stat"), "cpu  100 0 100 800 0 0 0 10 7 0\ncpu0 1 2 3\n");
+    void anIntervalWithoutIdleTimeIsRecorded() {
+        var testbed = (Testbed) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Testbed.class}, (proxy, method, arguments) -> {
+                    var listener = (CpuWaitListener) arguments[1];
+                    listener.measured(new RunEvent.CpuWaited(0, 1, Map.of(), Map.of()), Duration.ZERO, false);
+                    listener.measured(new RunEvent.CpuWaited(1, 2, Map.of(), Map.of()), Duration.ZERO, true);
+                    return (Subscription) () -> {};
+                });
         var entries = new ArrayList<Entry>();
-        try (var watch = new CpuIdleWatch(statistics, time).watch(entries::add)) {
-            Files.writeString(statistics, "cpu  140 0 120 810 0 0 0 40 99 0\n");
-            time.pass(Duration.ofMillis(500));
-            Files.writeString(statistics, "cpu  190 0 169 810 0 0 0 41 99 0\n");
-            time.pass(Duration.ofMillis(500));
-            Files.writeString(statistics, "cpu  240 0 209 815 5 0 0 41 99 0\n");
-            time.pass(Duration.ofMillis(500));
-        }
-        assertThat(entries).containsExactly(new Entry.Saturated(500_000_000, 1_000_000_000));
-        assertThat(new CpuIdleWatch(folder.resolve("none"), time).watch(entries::add))
-                .isNotNull();
+        new CpuWaitWatch(testbed, time).watch(entries::add).close();
+        assertThat(entries).containsExactly(new Entry.Saturated(1, 2));
     }
 
     @Test

@@ -16,13 +16,14 @@ class NodeCpuWaitsTest {
     void aReportGetsNodeNamesAndTheClockOfTheRun() {
         var heard = new ArrayList<Object>();
         var line = JsonMapper.shared().readTree("""
-            {"began_nanos": 5000, "ended_nanos": 6000, "stolen_nanos": 30, "pods": {"uid-1": 400}, "daemons": {"abc": 200}}
+            {"began_nanos": 5000, "ended_nanos": 6000, "stolen_nanos": 30, "saturated": true,
+             "pods": {"uid-1": 400}, "daemons": {"abc": 200}}
             """);
 
         NodeCpuWaits.tell(line, Map.of("node-1", "abc", "node-2", "def"), -4000, new CpuWaitListener() {
             @Override
-            public void measured(RunEvent.CpuWaited waited, Duration stolen) {
-                heard.addAll(List.of(waited, stolen));
+            public void measured(RunEvent.CpuWaited waited, Duration stolen, boolean saturated) {
+                heard.addAll(List.of(waited, stolen, saturated));
             }
 
             @Override
@@ -38,6 +39,7 @@ class NodeCpuWaitsTest {
                                 2000,
                                 Map.of("uid-1", Duration.ofNanos(400)),
                                 Map.of("node-1", Duration.ofNanos(200))),
-                        Duration.ofNanos(30));
+                        Duration.ofNanos(30),
+                        true);
     }
 }

@@ -1,0 +1,108 @@
+package aeterna.chaos.doctor;
+
+import aeterna.chaos.image.Recipes;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.process.Invocation;
+import aeterna.chaos.process.Output;
+import aeterna.chaos.process.Programs;
+import aeterna.chaos.yaml.Yaml;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalDouble;
+
+/**
+ * Reads the resources of the machine that runs containers, which may be a VM or another host. It pulls and builds nothing.
+ *
+ * @param recipes has the recipe of netops
+ */
+public record EngineProbe(Programs programs, Recipes recipes) {
+    /** The recipe of the image that measures. */
+    public static final String RECIPE = "netops";
+
+    static final String ENLARGE =
+            "If Docker runs in a VM, enlarge it: Settings > Resources in Docker Desktop, `colima start --cpu 4 --memory 12"
+                    + " --disk 60`, or .wslconfig for WSL.";
+
+    private static final double GIB = 1024.0 * 1024 * 1024;
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    /**
+     * What an engine offers. Sizes are in GiB.
+     *
+     * @param memory the available memory if {@link #measured}, otherwise the total
+     * @param disk the free space for volumes
+     */
+    public record EngineResources(int cpus, double memory, OptionalDouble disk) {
+        /** Whether netops measured them. Docker itself reports only totals. */
+        public boolean measured() {
+            return disk.isPresent();
+        }
+
+        String memoryText() {
+            return String.format(Locale.ROOT, "%.1f GiB %s", memory, measured() ? "available" : "in total");
+        }
+    }
+
+    /** Shares of all CPU time. */
+    record CpuUsage(double idle, double stolen) {}
+
+    /** Empty if the engine has no netops image and reports no totals. */
+    public Optional<EngineResources> resources() {
+        return measure(Duration.ZERO)
+                .map(report -> new EngineResources(
+                        (int) number(report, "cpus"),
+                        number(report, "memory_available") / GIB,
+                        OptionalDouble.of(number(report, "disk_free") / GIB)))
+                .or(this::totals);
+    }
+
+    /** Empty if the engine has no netops image. */
+    Optional<CpuUsage> cpuUsage(Duration watched) {
+        return measure(watched).map(report -> new CpuUsage(number(report, "idle"), number(report, "stolen")));
+    }
+
+    /** What Docker reports without a container. */
+    Optional<EngineResources> totals() {
+        // A daemon that does not respond gives zeros.
+        return Optional.of(docker("info", "--format", "{{.NCPU}} {{.MemTotal}}")
+                        .out()
+                        .strip())
+                .filter(text -> text.matches("[1-9]\\d* [1-9]\\d*"))
+                .map(text -> text.split(" ", -1))
+                .map(totals -> new EngineResources(
+                        Integer.parseInt(totals[0]), Long.parseLong(totals[1]) / GIB, OptionalDouble.empty()));
+    }
+
+    private Optional<Yaml> measure(Duration watched) {
+        var image = recipes.get(RECIPE).tag();
+        if (docker("image", "inspect", "--format", "{{.Id}}", image).out().isBlank()) {
+            return Optional.empty();
+        }
+        // Nodes keep their data in volumes, which may be on another disk than the images.
+        var report = docker(
+                "run",
+                "--rm",
+                "--network=none",
+                "--volume=/data",
+                image,
+                "machine",
+                "--path=/data",
+                "--watch=" + watched.toMillis() + "ms");
+        if (!report.ok()) {
+            throw new Problem(
+                    "Docker cannot run a container: " + report.err(),
+                    "Check that Docker's disk is not full, and that `docker run --rm " + image + " machine` works.");
+        }
+        return Optional.of(Yaml.parse("the output of netops", report.out()));
+    }
+
+    private static double number(Yaml report, String key) {
+        return Double.parseDouble(report.get(key).text());
+    }
+
+    private Output docker(String... arguments) {
+        return programs.capture(Invocation.of("docker").and(List.of(arguments)).atMost(TIMEOUT));
+    }
+}
