@@ -174,10 +174,10 @@ final class ClientSection {
     }
 
     static boolean flag(Yaml value) {
-        if (!value.text().matches("true|false")) {
+        if (!value.text().matches("(?i)true|false")) {
             throw value.problem("invalid value '" + value.text() + "'", "Use true or false.");
         }
-        return value.text().equals("true");
+        return Boolean.parseBoolean(value.text());
     }
 
     private static Duration deadline(Yaml value) {

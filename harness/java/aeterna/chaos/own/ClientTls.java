@@ -33,7 +33,7 @@ public record ClientTls(
         if (value.filter(Yaml::isMapping).isPresent()) {
             return Optional.of(read(Section.of(value.get(), KEYS), address.host(), namespace));
         }
-        if (value.isPresent() && !value.get().textAt().orElse("").matches("true|false")) {
+        if (value.isPresent() && !value.get().textAt().orElse("").matches("(?i)true|false")) {
             throw value.get().problem("invalid value for 'tls'", "Use true, or a mapping such as {ca: SECRET}.");
         }
         var enabled = value.map(ClientSection::flag).orElse(address.tls());

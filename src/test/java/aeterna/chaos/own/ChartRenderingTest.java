@@ -88,7 +88,7 @@ class ChartRenderingTest {
     @CsvSource(delimiter = '|', textBlock = """
         oci://r.invalid:5000/web:1.0.0                            | oci://r.invalid:5000/web:1.0.0
         {helm: "oci://r.invalid:5000/web", version: 1.10}         | oci://r.invalid:5000/web --version 1.10
-        {helm: web, repo: "oci://r.invalid/", plainHttp: true}    | oci://r.invalid/web --plain-http
+        {helm: web, repo: "oci://r.invalid/", plainHttp: True}    | oci://r.invalid/web --plain-http
         {helm: web, repo: "https://r.invalid", version: ^2}       | web --repo https://r.invalid --version ^2
         {helm: web, repo: team}                                   | team/web
         https://r.invalid/web-1.0.0.tgz                           | https://r.invalid/web-1.0.0.tgz
