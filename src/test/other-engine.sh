@@ -49,7 +49,6 @@ runtime = "plain"
 [engine.runtimes]
 plain = ["/usr/local/bin/runc-without-sys-resource"]
 SETTINGS
-printf '[[registry]]\nlocation = "127.0.0.1"\ninsecure = true\n' >"$work/registries.conf"
 cat >"$work/Dockerfile" <<DOCKERFILE
 FROM $(image base)
 RUN apt-get update -qq \\
@@ -58,7 +57,6 @@ RUN apt-get update -qq \\
 COPY runc /usr/sbin/
 COPY runc-without-sys-resource as-version-2 /usr/local/bin/
 COPY containers.conf /etc/containers/
-COPY registries.conf /etc/containers/registries.conf.d/aeterna-chaos.conf
 DOCKERFILE
 docker build -q -t "$here" "$work" >/dev/null
 docker run -d --privileged --cgroupns=private --name "$here" -v /var/lib/docker -v /var/lib/containers "$here" "${engine[@]}" >/dev/null

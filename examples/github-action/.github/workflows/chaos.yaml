@@ -15,7 +15,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
 
-      # The testbed loads the image from Docker. Each commit needs its own tag, because a machine loads each tag only once.
+      # The testbed loads the image from Docker. With the commit as its tag, a rerun of this job can resume the run.
       - name: Build the image
         run: |
           docker build --tag "hello:$GITHUB_SHA" .

@@ -18,6 +18,11 @@ public interface Cluster extends AutoCloseable {
     /** The pods of all namespaces as the API server sees them now. */
     List<PodStatus> pods();
 
+    /** The images of the pods with these labels, in all namespaces; none in an existing cluster. */
+    default List<PodImages> podImages(Map<String, String> labels) {
+        return List.of();
+    }
+
     /** One pod; empty when there is none of that name. */
     default Optional<PodStatus> pod(String namespace, String name) {
         return pods(namespace, Map.of()).stream()

@@ -181,7 +181,7 @@ public interface Testbed extends AutoCloseable {
                 "Use a provider that supports it, such as k3s.");
     }
 
-    /** Sees to it that its nodes can pull those images, which are in the local engine or upstream. */
+    /** Lets its nodes pull those images, which are in the local engine. */
     default void provide(Collection<Image> images, Progress progress) {
         // Where nodes pull everything upstream there is nothing to do.
     }

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,9 +14,6 @@ import java.util.regex.Pattern;
 final class EngineSettings {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
     private static final Pattern USERLAND_PROXY = Pattern.compile("\"?userland-proxy\"?\\s*[:=]\\s*(true|false)");
-
-    private static final Pattern PLAIN_REGISTRY =
-            Pattern.compile("(?m)^\\s*location\\s*=\\s*\"127\\.0\\.0\\.1\"\\s*\\R\\s*insecure\\s*=\\s*true");
 
     private final Host host;
     private final boolean engine;
@@ -39,9 +35,7 @@ final class EngineSettings {
         }
         // The file and the arguments of a dockerd say nothing of it.
         boolean podman = engine && docker("version").contains("Podman Engine");
-        return podman
-                ? List.of(privileges(true), registryInside(), ownGroups())
-                : List.of(privileges(false), userlandProxy());
+        return podman ? List.of(privileges(true), ownGroups()) : List.of(privileges(false), userlandProxy());
     }
 
     private Diagnosis privileges(boolean podman) {
@@ -73,26 +67,6 @@ final class EngineSettings {
                         "this host lacks CAP_SYS_RESOURCE",
                         "Configure Docker with the runtime images/offline/node/" + EngineSetup.RUNTIME + ".")
                 .fixedBy(new Fix.StartEngine());
-    }
-
-    /** Nodes get their images from a registry on the engine's machine, to which Docker speaks plain HTTP without being told. */
-    private Diagnosis registryInside() {
-        String subject = "Podman registries";
-        var texts = new ArrayList<String>();
-        host.read("/etc/containers/registries.conf").ifPresent(texts::add);
-        try (var more = Files.newDirectoryStream(host.file("/etc/containers/registries.conf.d"), "*.conf")) {
-            more.forEach(file -> host.read("/etc/containers/registries.conf.d/" + file.getFileName())
-                    .ifPresent(texts::add));
-        } catch (IOException none) {
-            // The one file may say it too.
-        }
-        return texts.stream().anyMatch(text -> PLAIN_REGISTRY.matcher(text).find())
-                ? Diagnosis.ok(subject, "127.0.0.1 is allowed without TLS")
-                : Diagnosis.missing(
-                        subject,
-                        "127.0.0.1 is not configured as an insecure registry, but the testbed's registry has no TLS",
-                        "Add these three lines to /etc/containers/registries.conf.d/aeterna-chaos.conf and restart the Podman"
-                                + " service: [[registry]], location = \"127.0.0.1\", insecure = true.");
     }
 
     /** Each node's kubelet needs control groups of its own, and Podman's service heeds no request for them. */

@@ -1,12 +1,15 @@
 package aeterna.chaos.image;
 
+import aeterna.chaos.model.ImageReference;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Progress;
 import aeterna.chaos.process.Invocation;
 import aeterna.chaos.process.Output;
 import aeterna.chaos.process.Programs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -65,9 +68,34 @@ final class EngineCommand {
         }
     }
 
-    /** Gives an image another name beside its own. */
-    void name(String reference, String other) {
-        ask("tag", reference, other);
+    /** Pulls once, and returns Docker's message if that fails. */
+    Optional<String> pull(String reference, HubMirror mirror, Progress progress) {
+        var step = progress.begin("pulling " + reference, Duration.ZERO);
+        var layers = new HashSet<String>();
+        var complete = new HashSet<String>();
+        var last = new String[] {""};
+        var source = mirror.source(reference);
+        int exitCode = programs.run(Invocation.of("docker", "pull", source), line -> {
+            last[0] = line;
+            String layer = line.substring(0, Math.max(0, line.indexOf(':')));
+            if (line.endsWith("Pulling fs layer") || line.endsWith("Already exists")) {
+                layers.add(layer);
+            }
+            if (line.endsWith("Pull complete") || line.endsWith("Already exists")) {
+                complete.add(layer);
+            }
+            step.at(complete.size(), layers.size(), line);
+        });
+        if (exitCode != 0) {
+            step.failed(last[0]);
+            return Optional.of(last[0]);
+        }
+        // A digest cannot be given to an image as a name.
+        if (!source.equals(reference) && !reference.contains("@")) {
+            ask("tag", source, reference);
+        }
+        step.close();
+        return Optional.empty();
     }
 
     private Output ask(String... arguments) {
@@ -95,15 +123,12 @@ final class EngineCommand {
 
     /** What the engine calls the image; the default registry and its default folder are left out. */
     static String familiar(String reference) {
-        String name = reference.startsWith("docker.io/") ? reference.substring("docker.io/".length()) : reference;
-        return name.startsWith("library/") ? name.substring("library/".length()) : name;
+        return ImageReference.normalized(reference);
     }
 
     /** The registry's host that an image is pulled from. */
     static String registryHost(String reference) {
-        int slash = reference.indexOf('/');
-        String first = slash < 0 ? "" : reference.substring(0, slash);
-        boolean host = first.contains(".") || first.contains(":") || first.equals("localhost");
-        return host && !first.equals("docker.io") ? first : HUB;
+        var registry = ImageReference.parse(reference).registry();
+        return registry.equals("docker.io") ? HUB : registry;
     }
 }

@@ -3,14 +3,12 @@ package aeterna.chaos.image;
 import aeterna.chaos.model.Image;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
-import aeterna.chaos.process.Invocation;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.time.OtherThreads;
 import aeterna.chaos.time.Retries;
 import aeterna.chaos.time.Timekeeper;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -81,6 +79,11 @@ public final class Images {
                 builder,
                 HubMirror.of(environment),
                 retries);
+    }
+
+    /** A new resolver, which looks up each reference once. */
+    public ImageResolver resolver() {
+        return new ImageResolver(programs, mirror, retries);
     }
 
     /** How each image is made. */
@@ -269,34 +272,16 @@ public final class Images {
 
     /** One attempt; the familiar name of what came. A failure is no reason to build ours: a substitute would be judged unnoticed. */
     private String pull(String reference, Progress progress) {
-        var step = progress.begin("pulling " + reference, Duration.ZERO);
-        var layers = new HashSet<String>();
-        var complete = new HashSet<String>();
-        var last = new String[] {""};
-        var source = mirror.source(reference);
-        int exitCode = programs.run(Invocation.of("docker", "pull", source), line -> {
-            last[0] = line;
-            String layer = line.substring(0, Math.max(0, line.indexOf(':')));
-            if (line.endsWith("Pulling fs layer") || line.endsWith("Already exists")) {
-                layers.add(layer);
-            }
-            if (line.endsWith("Pull complete") || line.endsWith("Already exists")) {
-                complete.add(layer);
-            }
-            step.at(complete.size(), layers.size(), line);
-        });
-        if (exitCode != 0) {
-            step.failed(last[0]);
+        var failure = engineCommand.pull(reference, mirror, progress);
+        if (failure.isPresent()) {
             throw new Problem(
-                    source + " cannot be pulled, although its registry is reachable: " + last[0],
+                    mirror.source(reference) + " cannot be pulled, although its registry is reachable: "
+                            + failure.get(),
                     "Try again later. If the pull was rate-limited, use `docker login`, or set "
                             + "TESTCONTAINERS_HUB_IMAGE_NAME_PREFIX to a Docker Hub mirror. To build the images locally instead, "
                             + "use --images offline.");
         }
-        if (!source.equals(reference)) {
-            engineCommand.name(source, reference);
-        }
-        step.close();
+
         return EngineCommand.familiar(reference);
     }
 }

@@ -1,7 +1,10 @@
 package aeterna.chaos.model;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * What a verdict depends on besides the profile, the topology and the flavours.
@@ -17,6 +20,7 @@ import java.util.List;
  * @param deployed the ids of the components of Aeterna's stack that were deployed; empty if unknown, and for a custom stack
  * @param leftOut the ids of those that were not, because no selected scenario uses them
  * @param experimentsFile the value of {@code --experiments}; empty if there was none
+ * @param images the ids of the stack's images by reference; empty if unknown, as in an existing cluster
  */
 public record ExperimentConditions(
         String nodeTimers,
@@ -29,7 +33,8 @@ public record ExperimentConditions(
         Boolean stopConditions,
         List<String> deployed,
         List<String> leftOut,
-        String experimentsFile) {
+        String experimentsFile,
+        Map<String, String> images) {
     /** Those of a history of format 1 or 2. */
     public static final ExperimentConditions UNKNOWN =
             new ExperimentConditions("", Duration.ZERO, Duration.ZERO, List.of(), "", "");
@@ -41,6 +46,7 @@ public record ExperimentConditions(
         deployed = deployed == null ? List.of() : List.copyOf(deployed);
         leftOut = leftOut == null ? List.of() : List.copyOf(leftOut);
         experimentsFile = experimentsFile == null ? "" : experimentsFile;
+        images = images == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(images));
     }
 
     /** Those that do not name components. */
@@ -64,7 +70,8 @@ public record ExperimentConditions(
                 stopConditions,
                 List.of(),
                 List.of(),
-                "");
+                "",
+                Map.of());
     }
 
     /** Those without a probe image and stop conditions. */
@@ -91,7 +98,8 @@ public record ExperimentConditions(
                 stopConditions,
                 present,
                 absent,
-                experimentsFile);
+                experimentsFile,
+                images);
     }
 
     /** The same for a run of the experiments in that file. */
@@ -107,6 +115,24 @@ public record ExperimentConditions(
                 stopConditions,
                 deployed,
                 leftOut,
-                file);
+                file,
+                images);
+    }
+
+    /** The same with the ids of the stack's images. */
+    public ExperimentConditions withImages(Map<String, String> ids) {
+        return new ExperimentConditions(
+                nodeTimers,
+                laterDetection,
+                laterEviction,
+                substitutes,
+                stackFile,
+                context,
+                probeImage,
+                stopConditions,
+                deployed,
+                leftOut,
+                experimentsFile,
+                ids);
     }
 }

@@ -8,8 +8,14 @@ import java.util.Locale;
  * @param name what we call it, such as {@code node} or {@code coredns}
  * @param flavour where it comes from
  * @param reference what the engine calls it, tag included
+ * @param id Docker's id of the build; empty until the reference is resolved
  */
-public record Image(String name, Flavour flavour, String reference) {
+public record Image(String name, Flavour flavour, String reference, String id) {
+    /** One that is not resolved yet. */
+    public Image(String name, Flavour flavour, String reference) {
+        this(name, flavour, reference, "");
+    }
+
     /** Where an image comes from. */
     public enum Flavour {
         /** The upstream image. */

@@ -2,6 +2,7 @@ package aeterna.chaos.own;
 
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.image.Images;
+import aeterna.chaos.image.Recipe;
 import aeterna.chaos.model.Image;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
@@ -10,12 +11,13 @@ import aeterna.chaos.stack.RealFlavours.UpstreamComponent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -54,38 +56,62 @@ public record LocalBuilds(Images images, ImageMode mode, Path stackDirectory) im
         }
     }
 
-    /** Pulls or builds the images that have a recipe; the nodes pull the others. The keys are the given references. */
-    public Map<String, Image> ensure(OwnManifests manifests, Collection<String> others, Progress progress) {
-        var references = new LinkedHashSet<>(manifests.images());
-        references.addAll(others);
-        var byReference = new TreeMap<String, Image>();
+    /**
+     * Pulls or builds a stack's images, and returns them with their ids by the reference as written. Images that only a pull Secret
+     * gives access to are left out.
+     *
+     * @param containers the images that Docker itself runs
+     * @param beforeBuilding runs once no image can be refused any more
+     */
+    public Map<String, Image> ensure(
+            OwnManifests manifests, Collection<String> containers, Runnable beforeBuilding, Progress progress) {
+        var resolver = images.resolver();
+        var usage = new ManifestImages(manifests);
+        var withSecret = usage.withPullSecret();
+        var references = new TreeSet<>(manifests.images());
+        // Istio's webhook replaces this placeholder when a pod is created.
+        references.remove("auto");
+        references.addAll(containers);
+        var recipes = new TreeMap<String, String>();
+        var local = new ArrayList<String>();
         for (var reference : references) {
-            byReference.put(
-                    reference,
-                    images.recipes()
-                            .replacing(reference)
-                            .map(recipe -> built(recipe.name(), progress))
-                            .or(() ->
-                                    manifests.steps().isEmpty() ? Optional.empty() : operatorImage(reference, progress))
-                            .orElseGet(() -> new Image(reference, Image.Flavour.REAL, reference)));
+            var recipe = images.recipes()
+                    .replacing(reference)
+                    .map(Recipe::name)
+                    .or(() -> manifests.steps().isEmpty() ? Optional.empty() : operatorRecipe(reference, progress));
+            if (recipe.isPresent()) {
+                recipes.put(reference, recipe.get());
+            } else if (resolver.obtain(
+                    reference, withSecret.contains(reference) && !containers.contains(reference), progress)) {
+                local.add(reference);
+            }
         }
-        return byReference;
+        if (!recipes.isEmpty()) {
+            // Docker may have upstream's image for another architecture.
+            images.have(recipes.values()).values().forEach(image -> resolver.id(image.reference()));
+        }
+        local.addAll(resolver.present(usage.mentioned().stream()
+                .filter(text -> !references.contains(text))
+                .toList()));
+        beforeBuilding.run();
+        var byReference = new TreeMap<String, Image>();
+        local.forEach(reference -> byReference.put(reference, new Image(reference, Image.Flavour.REAL, reference)));
+        recipes.forEach((reference, recipe) -> byReference.put(reference, built(recipe, progress)));
+        return resolver.resolve(byReference);
     }
 
-    private Optional<Image> operatorImage(String reference, Progress progress) {
-        return components()
+    private Optional<String> operatorRecipe(String reference, Progress progress) {
+        var recipe = components()
                 .flatMap(component -> component.built().entrySet().stream()
                         .filter(built -> reference.equals(component.images().get(built.getKey()))))
                 .map(Map.Entry::getValue)
                 .findFirst()
-                .filter(recipe -> mode == ImageMode.OFFLINE
+                .filter(any -> mode == ImageMode.OFFLINE
                         || (mode != ImageMode.REAL
                                 && images.obtain(List.of(reference), true, progress)
-                                        .isEmpty()))
-                .map(recipe -> {
-                    progress.tell("images: the locally built image " + recipe + " replaces " + reference);
-                    return built(recipe, progress);
-                });
+                                        .isEmpty()));
+        recipe.ifPresent(name -> progress.tell("images: the locally built image " + name + " replaces " + reference));
+        return recipe;
     }
 
     private Image built(String recipe, Progress progress) {

@@ -203,14 +203,12 @@ public record OwnManifests(List<Yaml> objects, List<RenderedStep> steps, Map<Str
                 .findFirst();
     }
 
-    /** The image references of all containers, as written. For a list, also those that custom resources name. */
+    /** The image references of all containers, as written, and those that custom resources name. */
     public Set<String> images() {
         var images = new TreeSet<String>();
         objects.forEach(object -> CONTAINERS.forEach(kind -> containers(object, kind)
                 .forEach(container -> container.textAt("image").ifPresent(images::add))));
-        if (!steps.isEmpty()) {
-            objects.forEach(object -> images.addAll(OperatorImages.in(object)));
-        }
+        objects.forEach(object -> images.addAll(OperatorImages.in(object)));
         return images;
     }
 
@@ -249,8 +247,7 @@ public record OwnManifests(List<Yaml> objects, List<RenderedStep> steps, Map<Str
 
     /** One of them as it is applied. */
     static String text(Yaml object, String namespace, Map<String, String> replaced) {
-        return OperatorImages.replaced(
-                inNamespace(withImages(object, replaced), namespace).document(), replaced);
+        return OperatorImages.replaced(inNamespace(withImages(object, replaced), namespace), replaced);
     }
 
     /** The object with that namespace, unless it names one or is cluster-scoped. */
@@ -261,6 +258,7 @@ public record OwnManifests(List<Yaml> objects, List<RenderedStep> steps, Map<Str
                         Yaml.parse("namespace", "metadata: {namespace: " + DraftClient.scalar(namespace) + "}"));
     }
 
+    /** The nodes have these images already, so a restarted container need not ask a registry. */
     private static Yaml withImages(Yaml object, Map<String, String> replaced) {
         var changed = object;
         for (var kind : CONTAINERS) {
@@ -269,7 +267,7 @@ public record OwnManifests(List<Yaml> objects, List<RenderedStep> steps, Map<Str
                             .textAt("image")
                             .filter(replaced::containsKey)
                             .isPresent())
-                    .map(container -> "{name: \"%s\", image: \"%s\"}"
+                    .map(container -> "{name: \"%s\", image: \"%s\", imagePullPolicy: IfNotPresent}"
                             .formatted(
                                     container.textAt("name").orElse(""),
                                     replaced.get(container.textAt("image").orElseThrow())))

@@ -34,16 +34,16 @@ import org.apiguardian.api.API;
 public final class OwnStack extends ComponentStack {
     private final StackFile file;
     private final OwnManifests manifests;
-    private final Map<String, String> replaced;
+    private final Map<String, String> imageIds;
 
     /**
      * Creates the stack without deploying it.
      *
      * @param manifests empty if the stack is already deployed
-     * @param replaced replacement images, by the reference in the manifests
+     * @param imageIds the ids of the images of clients, loads and checks, by the reference in the stack file
      */
     @API(status = INTERNAL)
-    public OwnStack(StackFile file, OwnManifests manifests, Map<String, String> replaced, StackSettings settings) {
+    public OwnStack(StackFile file, OwnManifests manifests, Map<String, String> imageIds, StackSettings settings) {
         super(
                 new StackDefinition(
                         file.namespace(),
@@ -58,7 +58,7 @@ public final class OwnStack extends ComponentStack {
                 settings);
         this.file = file;
         this.manifests = manifests;
-        this.replaced = Map.copyOf(replaced);
+        this.imageIds = Map.copyOf(imageIds);
     }
 
     /** The only profile of a custom stack. It is named after the stack, and has the stack file's node timers. */
@@ -95,7 +95,7 @@ public final class OwnStack extends ComponentStack {
               name: %s
               annotations: {aeterna.chaos/profile: "%s", aeterna.chaos/upstream: ""}
             """.formatted(file.namespace(), file.name())));
-        texts.addAll(manifests.texts(file.namespace(), replaced));
+        texts.addAll(manifests.texts(file.namespace(), manifests.substitutes()));
         return texts;
     }
 
@@ -129,7 +129,7 @@ public final class OwnStack extends ComponentStack {
                 .forEach(cluster::apply);
         // Those of a stack that was there before may be what this one's Services ask for.
         new NodePortClaims(cluster).take(file);
-        new DeploymentPreflight(cluster, file, manifests, replaced).demand();
+        new DeploymentPreflight(cluster, file, manifests, manifests.substitutes()).demand();
     }
 
     private OwnComponent component() {
@@ -166,7 +166,7 @@ public final class OwnStack extends ComponentStack {
                 file.userWork(),
                 settings().testbed(),
                 file.namespace(),
-                replaced,
+                imageIds,
                 settings().clock());
         var clients = containers.with(
                 component().clientSide().clients(), file.promises().nothingLost());

@@ -242,8 +242,9 @@ public record FlavourResolver(Map<String, String> flavours, Map<String, String> 
             Runnable beforeBuilding,
             Progress progress) {
         var images = context.images();
+        var resolver = images.resolver();
         var wanted = new LinkedHashSet<String>();
-        return all(
+        var chosen = all(
                 definition,
                 context.stackDirectory(),
                 context.mode(),
@@ -251,7 +252,20 @@ public record FlavourResolver(Map<String, String> flavours, Map<String, String> 
                 new Source() {
                     @Override
                     public Set<String> obtain(Collection<String> references) {
-                        return references.isEmpty() ? Set.of() : images.obtain(references, true, progress);
+                        // An image that the user has named is never replaced by a local build.
+                        var named = references.stream()
+                                .filter(images()::containsValue)
+                                .toList();
+                        named.forEach(reference -> resolver.obtain(reference, false, progress));
+                        var others = references.stream()
+                                .filter(reference -> !named.contains(reference))
+                                .toList();
+                        var there = new TreeSet<>(
+                                others.isEmpty() ? Set.<String>of() : images.obtain(others, true, progress));
+                        // Refuses another architecture before a testbed is created.
+                        there.forEach(resolver::id);
+                        there.addAll(named);
+                        return there;
                     }
 
                     @Override
@@ -278,6 +292,7 @@ public record FlavourResolver(Map<String, String> flavours, Map<String, String> 
                     there.keySet().retainAll(names);
                     return there;
                 });
+        return resolver.resolve(chosen);
     }
 
     private static Map<String, String> tags(Collection<String> recipes, Recipes ours) {

@@ -8,6 +8,7 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.stack.ComponentStack;
+import aeterna.chaos.stack.ImageUse;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.time.Timekeeper;
 import java.util.Collection;
@@ -54,6 +55,11 @@ public interface StackPlan {
      * @param beforeBuilding runs once the images are chosen and before any is built, so that a testbed can start meanwhile
      */
     Map<String, Image> ensureImages(Profile profile, Runnable beforeBuilding, Progress progress);
+
+    /** How the stack uses the images from {@link #ensureImages}. */
+    default ImageUse imageUse(Map<String, Image> images) {
+        return new ImageUse(images.values(), Set.of(), true);
+    }
 
     /** The stack on a testbed, with images from {@link #ensureImages}. This call does not deploy it. */
     ComponentStack on(Testbed testbed, Profile profile, Map<String, Image> images, Timekeeper time);

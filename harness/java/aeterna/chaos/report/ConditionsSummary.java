@@ -2,6 +2,7 @@ package aeterna.chaos.report;
 
 import aeterna.chaos.model.History;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 
 /**
@@ -16,6 +17,7 @@ public record ConditionsSummary(
         Long stockDetectionAddsMs,
         Long stockEvictionAddsMs,
         SortedMap<String, String> flavours,
+        Map<String, String> images,
         List<String> substitutes,
         List<String> deployed,
         List<String> leftOut,
@@ -31,6 +33,7 @@ public record ConditionsSummary(
                 known ? conditions.laterDetection().toMillis() : null,
                 known ? conditions.laterEviction().toMillis() : null,
                 setting.flavours(),
+                conditions.images(),
                 conditions.substitutes(),
                 conditions.deployed(),
                 conditions.leftOut(),

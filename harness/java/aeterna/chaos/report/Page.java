@@ -168,6 +168,12 @@ final class Page {
             page.raw("<strong>Upstream images</strong>: ").text(real).raw(". ");
         }
         page.raw("</p>\n</header>\n");
+        var images = VerdictConditions.images(histories);
+        if (!images.isEmpty()) {
+            page.raw("<details><summary>Image ids</summary><dl>");
+            images.forEach((reference, ids) -> page.entry(reference, String.join(", ", ids)));
+            page.raw("</dl></details>\n");
+        }
     }
 
     private void fact(String term, String description) {

@@ -1,5 +1,6 @@
 package aeterna.chaos.report;
 
+import aeterna.chaos.model.ImageIds;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Substitutes;
 import java.util.LinkedHashMap;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
  *
  * @param values by what they are called in a message
  */
-record ShardConditions(Map<String, String> values, Substitutes substitutes) {
+record ShardConditions(Map<String, String> values, Substitutes substitutes, ImageIds images) {
     /** Those of a shard's experiments, each once. */
     static List<ShardConditions> of(StoredShard shard) {
         return shard.settings().stream().map(ShardConditions::of).distinct().toList();
@@ -26,7 +27,7 @@ record ShardConditions(Map<String, String> values, Substitutes substitutes) {
         values.put("profile", setting.profile());
         values.put("node timers", setting.conditions().nodeTimers());
         setting.flavours().forEach((component, flavour) -> values.put("flavour of " + component, flavour));
-        return new ShardConditions(values, Substitutes.of(setting));
+        return new ShardConditions(values, Substitutes.of(setting), ImageIds.of(setting));
     }
 
     /** The first difference, in words. A component that one side did not deploy matches any flavour. */

@@ -103,6 +103,11 @@ public final class ShardSet {
                 mine.difference(others).ifPresent(what -> {
                     throw differ(one, other, what);
                 });
+                mine.images().difference(others.images()).ifPresent(what -> {
+                    throw new Problem(
+                            one + " and " + other + " differ in " + what,
+                            "Give all shards the same image. If each shard builds it, tag it with the full commit.");
+                });
             }
         }
     }

@@ -1,12 +1,16 @@
 package aeterna.chaos.report;
 
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.ImageIds;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Words;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** The conditions under which a verdict holds, in the same words for every output. */
@@ -89,11 +93,26 @@ final class VerdictConditions {
 
     /** The distinct conditions of a run: one that was continued may have several. */
     static List<String> of(List<History> histories) {
-        return histories.stream()
-                .map(history -> of(history.began().setting()))
+        var mixed = images(histories).entrySet().stream()
+                .filter(image -> image.getValue().size() > 1)
+                .map(image -> "several builds of " + image.getKey() + ": " + String.join(", ", image.getValue()));
+        return Stream.concat(
+                        histories.stream().map(history -> of(history.began().setting())), mixed)
                 .filter(conditions -> !conditions.isEmpty())
                 .distinct()
                 .toList();
+    }
+
+    /** The abbreviated ids of a run's images, by reference. */
+    static Map<String, Set<String>> images(List<History> histories) {
+        var images = new TreeMap<String, Set<String>>();
+        histories.forEach(history -> history.began()
+                .setting()
+                .conditions()
+                .images()
+                .forEach((reference, id) -> images.computeIfAbsent(reference, any -> new TreeSet<>())
+                        .add(ImageIds.abbreviated(id))));
+        return images;
     }
 
     private static void add(List<String> parts, String name, String value) {

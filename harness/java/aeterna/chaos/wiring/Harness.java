@@ -115,6 +115,14 @@ public final class Harness implements AeternaHarness {
         return testbeds.ensureImages(provider, progress);
     }
 
+    /** Those of the references that Docker has, with their ids. */
+    List<Image> imagesInDocker(Set<String> references) {
+        var resolver = testbeds.images().resolver();
+        return resolver.present(references).stream()
+                .map(reference -> new Image(reference, Image.Flavour.REAL, reference, resolver.id(reference)))
+                .toList();
+    }
+
     /** Builds or pulls those images, and returns them by name. */
     public Map<String, Image> ensureImages(List<String> names, Progress progress) {
         return testbeds.images().ensure(names, progress);

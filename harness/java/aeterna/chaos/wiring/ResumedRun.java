@@ -2,6 +2,7 @@ package aeterna.chaos.wiring;
 
 import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.ImageIds;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.report.RunFolder;
@@ -72,6 +73,18 @@ record ResumedRun(RunFolder folder, List<History> histories) {
                     "the run " + folder.name() + " used the " + what + " " + (there.isEmpty() ? "(unknown)" : there)
                             + ", so it cannot be resumed with " + here,
                     "Use " + option + "=" + there + ", or omit --resume to start a new run.");
+        }
+    }
+
+    /** @throws Problem if an earlier part tested another build */
+    void demandSameImages(ImageIds now) {
+        for (var history : histories) {
+            ImageIds.of(history.began().setting()).difference(now).ifPresent(what -> {
+                throw new Problem(
+                        "the run " + folder.name() + " cannot be resumed, because it and this command differ in "
+                                + what,
+                        "Omit --resume to start a new run. If CI builds the image for each attempt, tag it with the full commit.");
+            });
         }
     }
 

@@ -16,6 +16,7 @@ import aeterna.chaos.model.Activity;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.Hold;
+import aeterna.chaos.model.ImageIds;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Reason;
@@ -35,7 +36,6 @@ import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.wiring.session.GracefulEnd;
-import aeterna.chaos.wiring.session.RunConditions;
 import aeterna.chaos.wiring.session.RunProgress;
 import aeterna.chaos.wiring.session.SchedulingPriority;
 import aeterna.chaos.wiring.session.StackObservers;
@@ -147,14 +147,12 @@ public final class Session implements AeternaSession {
                 : setup.deploy(steady -> plan().findings(steady, progress, time)
                         .ifPresent(found -> found.requireAsKnown(profile.name())));
         // Read once: a setting is also needed when the testbed is lost.
-        var ofStack = plan().conditions(
-                        stack.flavours().keySet(), stack.settings().images().keySet(), stack.profile());
-        conditions = there.map(cluster -> cluster.conditions(ofStack))
-                .orElseGet(() -> RunConditions.onTestbed(testbed, ofStack))
+        conditions = setup.conditions(stack)
                 .withExperiments(request.stack()
                         .experiments()
                         .map(added -> added.file().section().file())
                         .orElse(""));
+        earlier.demandSameImages(new ImageIds(conditions.images()));
         request.trials().gate().ifPresent(gate -> new RunGate(gate, console.out()::println).announce(setting("")));
         shard.begin();
         histories = HistoryFile.open(earlier.folder().history(), setup.times()::take);

@@ -5,7 +5,9 @@ import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.TestbedRequest;
 import aeterna.chaos.journal.Watcher;
 import aeterna.chaos.model.Activity;
+import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.Image;
+import aeterna.chaos.model.ImageReference;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Words;
@@ -13,7 +15,9 @@ import aeterna.chaos.plan.StackPlan;
 import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.stack.Inventory;
 import aeterna.chaos.stack.Profile;
+import aeterna.chaos.stack.TestbedImages;
 import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.wiring.session.RunConditions;
 import aeterna.chaos.wiring.testbed.CreatedResources;
 import aeterna.chaos.wiring.testbed.ExistingClusterRun;
 import aeterna.chaos.wiring.testbed.MovedPorts;
@@ -23,6 +27,7 @@ import aeterna.chaos.wiring.testbed.TestbedStart;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 
@@ -40,6 +45,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
     private final Provider provider;
     private final StackPlan plan;
     private final PreparationTimes times;
+    private final Map<String, String> imageIds = new TreeMap<>();
     private StackRequest wanted;
     private CreatedResources created;
     private Map<String, Image> images;
@@ -161,8 +167,25 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
     /** Deploys the stack on another testbed, and returns it once it is steady. */
     public ComponentStack deployOn(Testbed other) {
         times.begin(Activity.IMAGES);
-        other.provide(images().values(), progress);
-        return redeploy(stackOn(other, wanted.profile()));
+        if (!other.disposable()) {
+            return redeploy(stackOn(other, wanted.profile()));
+        }
+        var onNodes = new TestbedImages(other, plan.namespace(), clock, progress);
+        onNodes.beforeDeployment(plan.imageUse(images()), harness::imagesInDocker);
+        var stack = redeploy(stackOn(other, wanted.profile()));
+        images().values().forEach(image -> imageIds.put(ImageReference.normalized(image.reference()), image.id()));
+        imageIds.putAll(onNodes.afterDeployment());
+        return stack;
+    }
+
+    /** The conditions of the verdicts about a deployed stack. */
+    ExperimentConditions conditions(ComponentStack stack) {
+        var ofStack = plan.conditions(
+                stack.flavours().keySet(), stack.settings().images().keySet(), stack.profile());
+        return wanted.existingCluster()
+                .map(cluster -> cluster.conditions(ofStack))
+                .orElseGet(() -> RunConditions.onTestbed(testbed, ofStack))
+                .withImages(imageIds);
     }
 
     @Override

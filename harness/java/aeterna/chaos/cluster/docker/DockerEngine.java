@@ -189,23 +189,16 @@ final class DockerEngine {
                 () -> String.valueOf(client().infoCmd().exec().getCGroupVersion()));
     }
 
-    /** Whether the engine has the image. */
-    boolean has(String image) {
-        return ask("find the image " + image, () -> {
-            try {
-                client().inspectImageCmd(image).exec();
-                return true;
-            } catch (NotFoundException missing) {
-                return false;
-            }
-        });
+    /** The id of an image that the engine has. */
+    String imageId(String image) {
+        return ask(
+                "find the image " + image,
+                () -> client().inspectImageCmd(image).exec().getId());
     }
 
-    /** Pulls an image that the engine has not. */
-    void pullIfMissing(String image) {
-        if (!has(image)) {
-            ask("pull " + image, () -> client().pullImageCmd(image).start().awaitCompletion());
-        }
+    /** The architecture of its machine, as images name it. */
+    String architecture() {
+        return ask("report its architecture", () -> client().versionCmd().exec().getArch());
     }
 
     /** Removes a container with its anonymous volumes; one that is gone already is fine. */

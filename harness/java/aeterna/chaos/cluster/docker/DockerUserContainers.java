@@ -37,7 +37,6 @@ record DockerUserContainers(DockerEngine dockerEngine, String testbed, String co
     @Override
     public UserProgram program(ContainerRequest request) {
         return listener -> {
-            dockerEngine.pullIfMissing(request.image());
             var container = new AttachedContainer(dockerEngine, create(request), listener);
             try {
                 copy(request.files(), container.id());

@@ -1,32 +1,39 @@
 package aeterna.chaos.cluster.docker;
 
 import aeterna.chaos.model.Image;
+import aeterna.chaos.model.ImageIds;
+import aeterna.chaos.model.ImageReference;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.time.Timekeeper;
-import com.github.dockerjava.api.exception.DockerClientException;
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Volume;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
-import org.testcontainers.utility.DockerImageName;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.apache.commons.io.FileUtils;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The registry inside: one container beside the nodes from which they pull what the local engine has, each layer once
  * per node that needs it. The nodes use it as a mirror of every registry and go upstream for what it lacks.
  *
- * <p>What was pushed is kept in a volume that outlives testbeds, so that an image is pushed once per machine.
+ * <p>Images are kept by id in a volume that outlives testbeds, so each is uploaded once per machine. Tags belong to one testbed:
+ * neither an earlier testbed nor a concurrent one decides which build a tag stands for.
  */
 final class RegistryMirror {
     /** Kept when testbeds go; removed with the images. */
@@ -37,21 +44,14 @@ final class RegistryMirror {
     /** A second is usual; on a machine that compiles meanwhile it may take many. */
     private static final Duration START = Duration.ofMinutes(3);
 
-    private static final Duration ANSWER = Duration.ofSeconds(3);
+    private static final String MOUNT = "/var/lib/registry";
 
-    /** Which kind it has depends on the engine that pushed it; one that is not accepted is said not to be there. */
-    private static final String MANIFESTS = String.join(
-            ", ",
-            "application/vnd.docker.distribution.manifest.v2+json",
-            "application/vnd.docker.distribution.manifest.list.v2+json",
-            "application/vnd.oci.image.manifest.v1+json",
-            "application/vnd.oci.image.index.v1+json");
+    /** The registry's own layout below its root directory. */
+    private static final String DATA = "docker/registry/v2/";
 
     private final DockerEngine dockerEngine;
     private final String container;
     private final Timekeeper time;
-    private final HttpClient http =
-            HttpClient.newBuilder().connectTimeout(ANSWER).build();
 
     RegistryMirror(DockerEngine dockerEngine, String testbed, Timekeeper time) {
         this.dockerEngine = dockerEngine;
@@ -65,26 +65,33 @@ final class RegistryMirror {
 
     /** Starts it at a fixed address and waits until it answers. */
     void start(Map<String, String> labels, Image image, String network, String address) {
-        dockerEngine.pullIfMissing(image.reference());
+        var root = "testbeds/" + UUID.randomUUID();
         DockerEngine.ask("start the registry", () -> {
             var created = dockerEngine
                     .client()
                     .createContainerCmd(image.reference())
                     .withName(container)
                     .withLabels(labels)
+                    .withEnv("REGISTRY_STORAGE_FILESYSTEM_ROOTDIRECTORY=" + MOUNT + "/" + root)
                     .withExposedPorts(ExposedPort.tcp(PORT))
                     .withIpv4Address(address)
                     .withHostConfig(HostConfig.newHostConfig()
                             .withNetworkMode(network)
-                            .withBinds(new Bind(VOLUME, new Volume("/var/lib/registry")))
+                            .withBinds(new Bind(VOLUME, new Volume(MOUNT)))
                             .withPortBindings(new PortBinding(
                                     Addresses.binding(dockerEngine.address(), ""), ExposedPort.tcp(PORT))))
+                    .exec();
+            dockerEngine
+                    .client()
+                    .copyArchiveToContainerCmd(created.getId())
+                    .withRemotePath(MOUNT)
+                    .withTarInputStream(new ByteArrayInputStream(layout(root)))
                     .exec();
             dockerEngine.client().startContainerCmd(created.getId()).exec();
             return created;
         });
-        time.eventually(START, () -> status("/v2/") == 200 || !isRunning());
-        if (status("/v2/") != 200) {
+        time.eventually(START, () -> !isRunning() || client().responds());
+        if (!isRunning() || !client().responds()) {
             throw new Problem(
                     "the testbed's registry "
                             + (isRunning() ? "did not respond within " + START.toMinutes() + " min" : "ended")
@@ -97,55 +104,74 @@ final class RegistryMirror {
         return Boolean.TRUE.equals(dockerEngine.inspect(container).getState().getRunning());
     }
 
-    /** Pushes those of the images that the local engine has and the registry has not; the nodes pull the others upstream. */
+    /** A tar archive of a new root directory, in which the blobs and the store are links to the shared ones. */
+    private static byte[] layout(String root) {
+        var tar = new ByteArrayOutputStream();
+        try (var archive = new TarArchiveOutputStream(tar)) {
+            archive.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+            for (var shared : List.of(DATA + "blobs", DATA + "repositories/" + RegistryClient.STORE)) {
+                archive.putArchiveEntry(new TarArchiveEntry(shared + "/"));
+                archive.closeArchiveEntry();
+                var link = new TarArchiveEntry(root + "/" + shared, TarArchiveEntry.LF_SYMLINK);
+                link.setLinkName(Path.of(link.getName())
+                        .getParent()
+                        .relativize(Path.of(shared))
+                        .toString());
+                archive.putArchiveEntry(link);
+                archive.closeArchiveEntry();
+            }
+        } catch (IOException impossible) {
+            throw new UncheckedIOException("writing to an in-memory buffer failed", impossible);
+        }
+        return tar.toByteArray();
+    }
+
+    /** Serves each image under its reference. One without an id is resolved now. */
     void fill(Collection<Image> images, Progress progress) {
-        for (Image image : images) {
-            var path = Reference.of(image.reference());
-            if (dockerEngine.has(image.reference()) && status(path.manifest()) != 200) {
-                push(image, path, progress);
+        var registry = client();
+        for (var image : images) {
+            var id = image.id().isEmpty() ? dockerEngine.imageId(image.reference()) : image.id();
+            try {
+                var stored = registry.stored(id);
+                registry.tag(
+                        stored.isPresent() ? stored.get() : upload(registry, image.reference(), id, progress),
+                        ImageReference.parse(image.reference()));
+            } catch (IOException failed) {
+                throw new Problem(
+                        "cannot upload " + image.reference() + " to the testbed's registry: " + failed.getMessage(),
+                        "Check the free space of Docker's disk and of the temporary directory, and run the command again.",
+                        failed);
             }
         }
     }
 
-    private void push(Image image, Reference path, Progress progress) {
-        var step = progress.begin("registry: pushing " + image.reference(), Duration.ofSeconds(5));
-        // The engine pushes, and has the registry on its own machine.
-        var repository = "127.0.0.1:" + hostPort() + "/" + path.repository();
-        DockerEngine.ask("push " + image.reference() + " to the testbed's registry", () -> {
-            dockerEngine
-                    .client()
-                    .tagImageCmd(image.reference(), repository, path.tag())
-                    .exec();
-            try {
-                dockerEngine
-                        .client()
-                        .pushImageCmd(repository)
-                        .withTag(path.tag())
-                        .start()
-                        .awaitCompletion();
-            } catch (DockerClientException refused) {
-                throw refusedPush(image.reference(), refused);
-            } finally {
-                // Only the name: the image itself stays under its own.
-                dockerEngine
-                        .client()
-                        .removeImageCmd(repository + ":" + path.tag())
-                        .exec();
-            }
-            return null;
-        });
-        step.close();
+    private JsonNode upload(RegistryClient registry, String reference, String id, Progress progress)
+            throws IOException {
+        var architecture = dockerEngine.architecture();
+        var directory = Files.createTempDirectory("aeterna-chaos-image");
+        var step = progress.begin(
+                "registry: uploading " + reference + " (" + ImageIds.abbreviated(id) + ")", Duration.ofSeconds(5));
+        try (var saved = DockerEngine.ask(
+                "export the image " + reference,
+                () -> dockerEngine.client().saveImageCmd(id).exec())) {
+            var files = new ImageArchive(saved, directory)
+                    .image(architecture)
+                    .orElseThrow(() -> new Problem(
+                            "Docker has no complete image " + reference + " for linux/" + architecture,
+                            "Build or pull it with Docker's option `--platform linux/" + architecture + "`."));
+            var manifest = registry.store(id, files);
+            step.close();
+            return manifest;
+        } catch (IOException | RuntimeException failed) {
+            step.failed("see below");
+            throw failed;
+        } finally {
+            FileUtils.deleteQuietly(directory.toFile());
+        }
     }
 
-    /** Docker speaks plain HTTP to a registry on its own machine; Podman does when it is told to. */
-    static Problem refusedPush(String image, DockerClientException refused) {
-        var why = String.valueOf(refused.getMessage()).strip();
-        return new Problem(
-                "Docker could not push " + image + " to the testbed's registry: " + why,
-                why.contains("HTTP response to HTTPS client")
-                        ? "Configure Podman to allow insecure registries on 127.0.0.1. `./chaos doctor` shows how."
-                        : "Run `./chaos down` and `./chaos up` again.",
-                refused);
+    private RegistryClient client() {
+        return new RegistryClient(dockerEngine.address().host() + ":" + hostPort());
     }
 
     private int hostPort() {
@@ -166,41 +192,5 @@ final class RegistryMirror {
                 .findFirst()
                 .orElse(bindings[0]);
         return Integer.parseInt(ours.getHostPortSpec());
-    }
-
-    private int status(String path) {
-        var request = HttpRequest.newBuilder(
-                        URI.create("http://" + dockerEngine.address().host() + ":" + hostPort() + path))
-                .timeout(ANSWER)
-                .header("Accept", MANIFESTS)
-                .method("HEAD", HttpRequest.BodyPublishers.noBody())
-                .build();
-        try {
-            return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-            throw new Problem("interrupted while querying the testbed's registry", "Run the command again.", stopped);
-        } catch (IOException noAnswer) {
-            return 0;
-        }
-    }
-
-    /**
-     * An image's name without its registry's host, as a mirror is asked for it.
-     *
-     * @param repository such as {@code library/busybox}
-     * @param tag such as {@code 1.36}
-     */
-    record Reference(String repository, String tag) {
-        static Reference of(String reference) {
-            var name = DockerImageName.parse(reference);
-            var path = name.getRepository();
-            boolean library = !path.contains("/") && Set.of("", "docker.io").contains(name.getRegistry());
-            return new Reference(library ? "library/" + path : path, name.getVersionPart());
-        }
-
-        String manifest() {
-            return "/v2/" + repository + "/manifests/" + tag;
-        }
     }
 }

@@ -10,6 +10,7 @@ import aeterna.chaos.cluster.EndpointsStatus;
 import aeterna.chaos.cluster.Eviction;
 import aeterna.chaos.cluster.LeaseStatus;
 import aeterna.chaos.cluster.NodeStatus;
+import aeterna.chaos.cluster.PodImages;
 import aeterna.chaos.cluster.PodListener;
 import aeterna.chaos.cluster.PodParts;
 import aeterna.chaos.cluster.PodStatus;
@@ -111,6 +112,11 @@ public final class KubeCluster implements Cluster {
         return Parts.of(client.pods().inNamespace(namespace).withLabels(labels))
                 .map(PodReader::status)
                 .toList();
+    }
+
+    @Override
+    public List<PodImages> podImages(Map<String, String> labels) {
+        return PodReader.images(client, labels);
     }
 
     @Override

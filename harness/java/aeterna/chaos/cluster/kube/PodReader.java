@@ -1,5 +1,6 @@
 package aeterna.chaos.cluster.kube;
 
+import aeterna.chaos.cluster.PodImages;
 import aeterna.chaos.cluster.PodParts;
 import aeterna.chaos.cluster.PodStatus;
 import io.fabric8.kubernetes.api.model.ContainerState;
@@ -8,6 +9,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -95,5 +97,43 @@ final class PodReader {
                                 ContainerStatus::getName,
                                 status -> status.getContainerID().replaceFirst("^.*://", ""))),
                 mounts);
+    }
+
+    static List<PodImages> images(KubernetesClient client, Map<String, String> labels) {
+        return Parts.of(client.pods().inAnyNamespace().withLabels(labels))
+                .map(PodReader::images)
+                .toList();
+    }
+
+    static PodImages images(Pod pod) {
+        var spec = pod.getSpec();
+        var statuses = Stream.concat(
+                        pod.getStatus().getInitContainerStatuses().stream(),
+                        pod.getStatus().getContainerStatuses().stream())
+                .toList();
+        var containers = Stream.concat(spec.getInitContainers().stream(), spec.getContainers().stream())
+                .map(container -> {
+                    var status = statuses.stream()
+                            .filter(one -> one.getName().equals(container.getName()))
+                            .findFirst();
+                    return new PodImages.ContainerImage(
+                            container.getImage(),
+                            status.map(ContainerStatus::getImageID).orElse(""),
+                            status.map(ContainerStatus::getState)
+                                    .map(ContainerState::getWaiting)
+                                    .map(state -> said(state.getReason(), state.getMessage()))
+                                    .orElse(""));
+                })
+                .toList();
+        return new PodImages(
+                status(pod),
+                containers,
+                spec.getImagePullSecrets().stream()
+                        .flatMap(secret -> Stream.ofNullable(secret.getName()))
+                        .distinct()
+                        .toList(),
+                spec.getTolerations().stream()
+                        .map(toleration -> Objects.requireNonNullElse(toleration.getKey(), ""))
+                        .toList());
     }
 }

@@ -9,6 +9,7 @@ import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Substitutes;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.own.LocalBuilds;
+import aeterna.chaos.own.ManifestImages;
 import aeterna.chaos.own.OwnManifests;
 import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.own.StackFile;
@@ -19,6 +20,7 @@ import aeterna.chaos.plan.StackFaults;
 import aeterna.chaos.plan.StackPlan;
 import aeterna.chaos.probe.Probes;
 import aeterna.chaos.stack.ComponentStack;
+import aeterna.chaos.stack.ImageUse;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.stack.StackSettings;
 import aeterna.chaos.time.Timekeeper;
@@ -98,14 +100,17 @@ public final class OwnPlan implements StackPlan {
         return List.of();
     }
 
-    /** Only images that a recipe replaces are built or pulled here; the nodes pull the others. The keys are the manifests' references. */
+    /** The keys are the manifests' references. */
     @Override
     public Map<String, Image> ensureImages(Profile profile, Runnable beforeBuilding, Progress progress) {
-        var rendered = manifests();
-        beforeBuilding.run();
-        var byReference = builds().ensure(rendered, file.userWork().images(), progress);
+        var byReference = builds().ensure(manifests(), file.userWork().images(), beforeBuilding, progress);
         replacedImages = replaced(byReference);
         return byReference;
+    }
+
+    @Override
+    public ImageUse imageUse(Map<String, Image> images) {
+        return new ManifestImages(manifests()).use(images, file.source().isPresent());
     }
 
     /** The images that a local build replaced. A reference to a recipe itself asks for that build, and replaces nothing. */
@@ -123,13 +128,15 @@ public final class OwnPlan implements StackPlan {
     public OwnStack on(Testbed testbed, Profile profile, Map<String, Image> images, Timekeeper time) {
         var replaced = new TreeMap<String, String>();
         images.forEach((written, image) -> replaced.put(written, image.reference()));
+        var ids = new TreeMap<String, String>();
+        images.forEach((written, image) -> ids.put(written, image.id()));
         var clientImages = probeImage
                 .map(reference -> Map.of(Probes.IMAGE, new Image(Probes.IMAGE, Image.Flavour.OFFLINE, reference)))
                 .orElse(Map.of());
         return new OwnStack(
                 file,
                 manifests().withImages(replaced),
-                replaced,
+                ids,
                 new StackSettings(
                         testbed, context.stackDirectory(), OwnStack.profile(file), clientImages, Map.of(), time));
     }

@@ -311,6 +311,20 @@ class ShardMergeTest {
         assertRefused("the substitutes: only one of them has 'node image'");
     }
 
+    @Test
+    void shardsWithDifferentBuildsAreMergedOnlyIfTheTagNamesTheirSource() throws IOException {
+        store(1, trials -> steady(trials.image("app:dev", "first")));
+        store(2, trials -> steady(trials.image("app:dev", "second")));
+        assertRefused("the build of the image app: first and second");
+
+        store(1, trials -> steady(trials.image("app:0123456789ab", "first")));
+        store(2, trials -> steady(trials.image("app:0123456789ab", "second")));
+        assertThat(merge()).isZero();
+        assertThat(said()).contains("several builds of app:0123456789ab: first, second");
+        assertThat(merged().path().resolve("summary.json")).content().contains("\"first\"", "\"second\"");
+        assertThat(merged().path().resolve("report.html")).content().contains("Image ids", "first, second");
+    }
+
     private void assertRefused(String difference) {
         assertThat(merge()).isEqualTo(2);
         assertThat(said()).contains("shard 1/3 in " + shard(1).path(), shard(2).path() + " differ in " + difference);

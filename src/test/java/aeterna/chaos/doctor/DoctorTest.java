@@ -253,10 +253,6 @@ class DoctorTest {
         assertThat(state("Podman cgroups")).isEqualTo(State.MISSING);
         write("sys/fs/cgroup/cgroup.controllers", "cpu");
         assertThat(state("Podman cgroups")).isEqualTo(State.OK);
-
-        assertThat(state("Podman registries")).isEqualTo(State.MISSING);
-        write("etc/containers/registries.conf.d/a.conf", "[[registry]]\nlocation = \"127.0.0.1\"\ninsecure = true\n");
-        assertThat(state("Podman registries")).isEqualTo(State.OK);
     }
 
     @Test

@@ -12,6 +12,7 @@ import aeterna.chaos.cluster.Machines;
 import aeterna.chaos.cluster.NodeProcesses;
 import aeterna.chaos.cluster.NodeProcesses.ProcessCounts;
 import aeterna.chaos.cluster.NodeStatus;
+import aeterna.chaos.cluster.PodImages;
 import aeterna.chaos.cluster.PodListener;
 import aeterna.chaos.cluster.PodParts;
 import aeterna.chaos.cluster.PodProcesses;
@@ -39,6 +40,7 @@ import java.util.function.Function;
 /** A Kubernetes API that exists in memory alone, and the processes of its pods; remembers the acts. */
 public final class FakeCluster implements Cluster, PodProcesses {
     public final Map<String, PodStatus> pods = new LinkedHashMap<>();
+    public final Map<String, PodImages> podImages = new LinkedHashMap<>();
     public final Map<String, NodeStatus> nodes = new TreeMap<>();
     public final Map<String, Map<String, String>> annotations = new HashMap<>();
     public final List<Rollout> rollouts = new ArrayList<>();
@@ -287,6 +289,7 @@ public final class FakeCluster implements Cluster, PodProcesses {
 
     @Override
     public void deletePod(String namespace, String pod, String uid, Optional<Duration> grace) {
+        podImages.remove(pod);
         acts.add("delete " + namespace + "/" + pod + " "
                 + grace.map(Duration::toString).orElse("own grace"));
     }
@@ -363,4 +366,11 @@ public final class FakeCluster implements Cluster, PodProcesses {
 
     @Override
     public void close() {}
+
+    @Override
+    public List<PodImages> podImages(Map<String, String> labels) {
+        return podImages.values().stream()
+                .filter(one -> one.pod().labels().entrySet().containsAll(labels.entrySet()))
+                .toList();
+    }
 }

@@ -31,6 +31,7 @@ public final class JudgedTrials {
     private Expectation expected = Expectation.held();
     private String profile = "recommended";
     private List<String> substitutes = List.of();
+    private Map<String, String> images = Map.of();
 
     public JudgedTrials(String run, String scenario) {
         this.run = run;
@@ -47,6 +48,12 @@ public final class JudgedTrials {
     /** The next trials have that expectation. */
     public JudgedTrials expecting(Expectation expectation) {
         expected = expectation;
+        return this;
+    }
+
+    /** The next trials run that build of an image. */
+    public JudgedTrials image(String reference, String id) {
+        images = Map.of(reference, id);
         return this;
     }
 
@@ -125,7 +132,7 @@ public final class JudgedTrials {
                 expected,
                 List.of(),
                 "",
-                new ExperimentConditions(timers, Duration.ZERO, Duration.ZERO, substitutes, "", ""));
+                new ExperimentConditions(timers, Duration.ZERO, Duration.ZERO, substitutes, "", "").withImages(images));
         var entries = new ArrayList<Entry>();
         entries.add(new Entry.Began(
                 0,

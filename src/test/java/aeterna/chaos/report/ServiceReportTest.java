@@ -189,7 +189,7 @@ class ServiceReportTest {
                     """));
         assertThat(scenario.get("conditions")).isEqualTo(json.readTree("""
             {"node_timers": "tuned", "stock_detection_adds_ms": 40000, "stock_eviction_adds_ms": 320000, "flavours": {"web": "offline"},
-             "substitutes": ["node image"], "deployed": [], "left_out": [],
+             "images": {}, "substitutes": ["node image"], "deployed": [], "left_out": [],
              "stack_file": "shop/stack.yaml", "context": null, "notes": ["%s", "%s"]}
             """.formatted(TIMERS, CAVEAT)));
         assertThat(scenario.get("promises").findValuesAsString("id")).containsExactly("healthyAtEnd", "recoveryTime");

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.fakes.Histories;
+import aeterna.chaos.fakes.JudgedTrials;
+import aeterna.chaos.gate.Baseline;
 import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
+import aeterna.chaos.model.ImageIds;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.Verdict;
@@ -15,6 +18,7 @@ import aeterna.chaos.report.RunFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,5 +67,27 @@ class ResumedRunTest {
         assertThatThrownBy(() -> ResumedRun.read(run))
                 .isInstanceOf(Problem.class)
                 .hasMessageContaining("damaged");
+    }
+
+    @Test
+    void anotherBuildCannotBeResumedButCanBeGated() {
+        var first = new JudgedTrials("run", "A.a")
+                .image("app:dev", "first")
+                .recovered(1)
+                .histories();
+        var second = new JudgedTrials("next", "A.a")
+                .image("app:dev", "second")
+                .recovered(1)
+                .histories()
+                .get(0)
+                .began()
+                .setting();
+        var resumed = new ResumedRun(run, first);
+
+        resumed.demandSameImages(new ImageIds(Map.of("app:dev", "first")));
+        ResumedRun.read(run).demandSameImages(ImageIds.of(second));
+        assertThatThrownBy(() -> resumed.demandSameImages(ImageIds.of(second)))
+                .hasMessageContaining("first and second");
+        assertThat(Baseline.of(first).mismatch(second)).isEmpty();
     }
 }

@@ -1,0 +1,10 @@
+stack: rebuilt
+deploy: {manifests: web.yaml}
+clients:
+  visitor: {http: "web:80/"}
+promises:
+  recoveryTime: 20s
+  redundancyTime: 2m
+experiments:
+  crash:
+    fault: {kill-container: {workload: web, container: nginx}}
