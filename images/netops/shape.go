@@ -3,7 +3,6 @@ package main
 import (
 	"errors"
 	"fmt"
-	"runtime"
 
 	"github.com/vishvananda/netlink"
 	"github.com/vishvananda/netns"
@@ -15,7 +14,6 @@ const (
 	qdiscMajor  = 0xae7e
 	openClass   = qdiscMajor<<16 | 1
 	shapedClass = qdiscMajor<<16 | 2
-	netemMajor  = 0xae7f
 	// What is not to be slowed down passes through a class that no machine here fills.
 	openRate = 10_000_000_000 / 8
 )
@@ -23,13 +21,8 @@ const (
 // shape is what becomes of the packets that rules put into the shaped class on
 // their way out of a node.
 type shape struct {
-	KilobitsPerSecond uint64  `json:"kilobits_per_second,omitempty"`
-	Millis            uint32  `json:"millis,omitempty"`
-	JitterMillis      uint32  `json:"jitter_millis,omitempty"`
-	LossPercent       float32 `json:"loss_percent,omitempty"`
+	KilobitsPerSecond uint64 `json:"kilobits_per_second,omitempty"`
 }
-
-func (s *shape) netem() bool { return s.Millis > 0 || s.LossPercent > 0 }
 
 func (s *shape) set(space netns.NsHandle) error {
 	handle, link, err := cableIn(space)
@@ -43,24 +36,12 @@ func (s *shape) set(space netns.NsHandle) error {
 	if err := handle.QdiscReplace(root); err != nil {
 		return fmt.Errorf("htb: %w", err)
 	}
-	rate := uint64(openRate)
-	if s.KilobitsPerSecond > 0 {
-		rate = s.KilobitsPerSecond * 1000 / 8
-	}
+	rate := s.KilobitsPerSecond * 1000 / 8
 	for class, bytesPerSecond := range map[uint32]uint64{openClass: openRate, shapedClass: rate} {
 		attributes := netlink.ClassAttrs{LinkIndex: index, Parent: netlink.MakeHandle(qdiscMajor, 0), Handle: class}
 		if err := handle.ClassReplace(netlink.NewHtbClass(attributes, netlink.HtbClassAttrs{Rate: bytesPerSecond * 8})); err != nil {
 			return fmt.Errorf("htb class: %w", err)
 		}
-	}
-	if !s.netem() {
-		return nil
-	}
-	leaf := netlink.NewNetem(
-		netlink.QdiscAttrs{LinkIndex: index, Handle: netlink.MakeHandle(netemMajor, 0), Parent: shapedClass},
-		netlink.NetemQdiscAttrs{Latency: s.Millis * 1000, Jitter: s.JitterMillis * 1000, Loss: s.LossPercent, Limit: 10_000})
-	if err := handle.QdiscReplace(leaf); err != nil {
-		return fmt.Errorf("netem: %w", err)
 	}
 	return nil
 }
@@ -115,27 +96,4 @@ func unshape(space netns.NsHandle) error {
 		return err
 	}
 	return nil
-}
-
-// kernelHasNetem tries it on a namespace of our own.
-func kernelHasNetem() bool {
-	answer := make(chan bool, 1)
-	go func() {
-		runtime.LockOSThread() // never unlocked: the namespace goes with the thread
-		answer <- func() bool {
-			space, err := netns.New()
-			if err != nil {
-				return false
-			}
-			defer space.Close()
-			lo, err := netlink.LinkByName("lo")
-			if err != nil {
-				return false
-			}
-			return netlink.QdiscReplace(netlink.NewNetem(
-				netlink.QdiscAttrs{LinkIndex: lo.Attrs().Index, Handle: netlink.MakeHandle(netemMajor, 0), Parent: netlink.HANDLE_ROOT},
-				netlink.NetemQdiscAttrs{Latency: 1000})) == nil
-		}()
-	}()
-	return <-answer
 }

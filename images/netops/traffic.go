@@ -62,7 +62,7 @@ type trafficCounts struct {
 
 func runTraffic(arguments []string, out io.Writer) error {
 	if len(arguments) == 0 {
-		return usageError{"traffic: say set, clear, list or can"}
+		return usageError{"traffic: say set, clear or list"}
 	}
 	var tag, wanted string
 	containers := list[string]{parse: parseContainer}
@@ -90,10 +90,8 @@ func runTraffic(arguments []string, out io.Writer) error {
 		return clearTraffic(tag, containers.values)
 	case "list":
 		return listTraffic(containers.values, json.NewEncoder(out))
-	case "can":
-		return json.NewEncoder(out).Encode(map[string]bool{"netem": kernelHasNetem()})
 	}
-	return usageError{fmt.Sprintf("traffic: %q is none of set, clear, list, can", arguments[0])}
+	return usageError{fmt.Sprintf("traffic: %q is none of set, clear, list", arguments[0])}
 }
 
 func tableOf(tag string) string { return mark + "-" + tag }
@@ -395,7 +393,7 @@ func awaitQueue(at place, queue uint16) error {
 			break
 		}
 	}
-	return fmt.Errorf("%s: no process listens to queue %d", at, queue)
+	return fmt.Errorf("%s: no process listens to queue %d; latency needs the kernel modules nfnetlink_queue and xt_NFQUEUE", at, queue)
 }
 
 // endHelpers ends the processes of an act, those that another netops started included.

@@ -19,7 +19,7 @@ public interface Traffic {
      */
     void degrade(String tag, Collection<Flow> flows, Degradation how);
 
-    /** By which means of this kernel it would be degraded, such as {@code netem}, in the report's words. */
+    /** By which means of this kernel it would be degraded, such as {@code htb}, in the report's words. */
     String means(Degradation how);
 
     /** Takes back everything of that tag, in all machines and pods; nothing there is fine. */

@@ -28,8 +28,6 @@ final class NodeTraffic implements Traffic {
 
     private final Netops netops;
 
-    private volatile Boolean netem;
-
     NodeTraffic(Netops netops) {
         this.netops = netops;
     }
@@ -56,7 +54,7 @@ final class NodeTraffic implements Traffic {
     public void degrade(String tag, Collection<Flow> flows, Degradation how) {
         var nodes = netops.nodes();
         var places = byPlace(flows);
-        var queued = !how.latency().isZero() && !hasNetem();
+        var queued = !how.latency().isZero();
         if (queued) {
             places.keySet()
                     .forEach(place -> netops.start(Stream.concat(
@@ -99,9 +97,9 @@ final class NodeTraffic implements Traffic {
     }
 
     /** In this order: what is lost needs no delay, and what has been delayed passes no later rule of the table. */
-    private List<Map<String, Object>> acts(Degradation how, boolean queued) {
+    private static List<Map<String, Object>> acts(Degradation how, boolean queued) {
         var acts = new ArrayList<Map<String, Object>>();
-        if (how.lossPercent() > 0 && !hasNetem()) {
+        if (how.lossPercent() > 0) {
             acts.add(Map.of("act", "lose", "per_ten_thousand", Math.max(1, Math.round(how.lossPercent() * 100))));
         }
         if (!shape(how).isEmpty()) {
@@ -113,45 +111,23 @@ final class NodeTraffic implements Traffic {
         return acts;
     }
 
-    private Map<String, Object> shape(Degradation how) {
-        var shape = new LinkedHashMap<String, Object>();
-        if (how.kilobitsPerSecond() > 0) {
-            shape.put("kilobits_per_second", how.kilobitsPerSecond());
-        }
-        if (hasNetem() && !how.latency().isZero()) {
-            shape.put("millis", how.latency().toMillis());
-            shape.put("jitter_millis", how.jitter().toMillis());
-        }
-        if (hasNetem() && how.lossPercent() > 0) {
-            shape.put("loss_percent", how.lossPercent());
-        }
-        return shape;
+    private static Map<String, Object> shape(Degradation how) {
+        return how.kilobitsPerSecond() > 0 ? Map.of("kilobits_per_second", how.kilobitsPerSecond()) : Map.of();
     }
 
     @Override
     public String means(Degradation how) {
         var means = new ArrayList<String>();
-        if (hasNetem() && (!how.latency().isZero() || how.lossPercent() > 0)) {
-            means.add("netem");
-        }
-        if (!hasNetem() && !how.latency().isZero()) {
+        if (!how.latency().isZero()) {
             means.add("a userspace delay queue (NFQUEUE)");
         }
-        if (!hasNetem() && how.lossPercent() > 0) {
+        if (how.lossPercent() > 0) {
             means.add("random drops in the packet filter");
         }
         if (how.kilobitsPerSecond() > 0) {
             means.add("htb");
         }
         return String.join(", ", means);
-    }
-
-    /** Asked once: a kernel does not change while we look. */
-    private boolean hasNetem() {
-        if (netem == null) {
-            netem = netops.run(Stream.of("traffic", "can")).get(0).get("netem").asBoolean();
-        }
-        return netem;
     }
 
     private static Map<Place, List<Flow>> byPlace(Collection<Flow> flows) {
