@@ -21,11 +21,8 @@ public final class Headroom {
     /** Disk of a node and of the add-ons' images on it, as {@code du} of the volumes of an idle testbed shows. */
     private static final double DISK_OF_NODE = 0.15;
 
-    /**
-     * Disk of the stack's images on the nodes that run them, and of its data: 3.0 GiB by {@code du} of the volumes,
-     * on top of the nodes.
-     */
-    private static final double DISK_OF_STACK = 3;
+    /** Disk of the stack's images and data for each node, by {@code du} of the volumes. Every worker has every image. */
+    private static final double DISK_OF_STACK = 1.1;
 
     /** Memory of upstream's k3s, by its documentation ("Resource Profiling"): about 1.5 GB for a server and 275 MB for an agent. */
     private static final double MEMORY_OF_UPSTREAM_SERVER = 1.4;
@@ -37,8 +34,8 @@ public final class Headroom {
 
     private static final double DISK_OF_UPSTREAM_NODE = 0.3;
 
-    /** Each image is in the testbed's registry, and both packed and unpacked on every node that runs it. */
-    private static final double DISK_OF_UPSTREAM_STACK = 7;
+    /** Each image is in the testbed's registry, and both packed and unpacked on every worker. */
+    private static final double DISK_OF_UPSTREAM_STACK = 2.2;
 
     private static final double DISK_OF_PULLS = 3;
 
@@ -99,8 +96,8 @@ public final class Headroom {
     }
 
     private static double diskOf(int nodes, boolean stack, UpstreamShare upstream) {
-        double ofStack =
-                between(DISK_OF_STACK, DISK_OF_UPSTREAM_STACK, upstream.stack()) + upstream.unpulled() * DISK_OF_PULLS;
+        double ofStack = nodes * between(DISK_OF_STACK, DISK_OF_UPSTREAM_STACK, upstream.stack())
+                + upstream.unpulled() * DISK_OF_PULLS;
         return nodes * (upstream.nodes() ? DISK_OF_UPSTREAM_NODE : DISK_OF_NODE) + (stack ? ofStack : 0);
     }
 

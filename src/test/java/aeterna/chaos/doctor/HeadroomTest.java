@@ -50,9 +50,9 @@ class HeadroomTest {
     @Test
     void upstreamsImagesNeedMore() {
         var all = new Headroom.UpstreamShare(true, 1, 1);
-        assertThat(Headroom.needed(7, true, all)).isEqualTo("7.0 GiB of memory, 12.1 GiB of disk");
+        assertThat(Headroom.needed(7, true, all)).isEqualTo("7.0 GiB of memory, 20.5 GiB of disk");
         assertThat(Headroom.needed(7, true, new Headroom.UpstreamShare(true, 1, 0)))
-                .endsWith(" 9.1 GiB of disk");
+                .endsWith(" 17.5 GiB of disk");
         engine(2, 6, 50);
         assertThatCode(() -> headroom.require(7, true, OURS)).doesNotThrowAnyException();
         assertThatThrownBy(() -> headroom.require(7, true, all))
