@@ -13,35 +13,12 @@
 #
 # The entries for as-documented assume --topology three-zones. Numbers such as (3.2) refer to docs/promises.md.
 
-EveryFault.fill-volume:
-  any:
-    any: "NOT APPLICABLE (not-applicable): volumes are directories on the node's disk, so filling one would fill the host's disk"
-    k3s-offline: HELD
-    kind-offline: HELD
-EveryFault.stall-disk:
-  any:
-    any: "NOT APPLICABLE (not-applicable): volumes are directories on the node's disk, so stalling one would stall the host's disk"
-    k3s-offline: HELD
-    kind-offline: HELD
-EveryFault.power-cut:
-  any:
-    any: "NOT APPLICABLE (not-applicable): volumes are directories on the node's disk, so a power cut would shut down the host's disk"
-    k3s-offline: HELD
-    kind-offline: HELD
-PowerCutScenario:
-  any:
-    any: "NOT APPLICABLE (not-applicable): volumes are directories on the node's disk, so a power cut would shut down the host's disk"
-    k3s-offline: HELD
-    kind-offline: HELD
 PowerCutScenario.theOldPrimaryRejoinsAfterItsZoneLosesPower:
   as-documented:
-    k3s-offline: "BROKEN (recoveryTime or never, redundancyTime or never, promotion): commits on the new primary wait for two standbys, and leave the old primary no connection to rejoin (3.2)"
-    kind-offline: "BROKEN (recoveryTime or never, redundancyTime or never, promotion): commits on the new primary wait for two standbys, and leave the old primary no connection to rejoin (3.2)"
+    any: "BROKEN (recoveryTime or never, redundancyTime or never, promotion): commits on the new primary wait for two standbys, and leave the old primary no connection to rejoin (3.2)"
 DiskFullScenario:
   any:
-    any: "NOT APPLICABLE (not-applicable): volumes are directories on the node's disk, so filling one would fill the host's disk"
-    k3s-offline: "HELD or BROKEN (recoveryAfterHealing under 2m): a checkpoint on the full volume crashes the primary, which then waits in CrashLoopBackOff (docs/findings.md)"
-    kind-offline: "HELD or BROKEN (recoveryAfterHealing under 2m): a checkpoint on the full volume crashes the primary, which then waits in CrashLoopBackOff (docs/findings.md)"
+    any: "HELD or BROKEN (recoveryAfterHealing under 2m): a checkpoint on the full volume crashes the primary, which then waits in CrashLoopBackOff (docs/findings.md)"
 EveryFault.control-plane-outage:
   any:
     k3s: "NOT APPLICABLE (not-applicable): the controllers of upstream k3s bypass the API server's port and would mark every worker NotReady"

@@ -135,7 +135,7 @@ func findMachine(pid int) (*machine, error) {
 	return node, err
 }
 
-// volumeFolder is where our node keeps the volumes of pods, each a file system
+// volumeFolder is where a node keeps the volumes of pods, each a file system
 // in a file.
 const volumeFolder = "/var/lib/rancher/k3s/storage"
 

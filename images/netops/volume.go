@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
-	"path"
 	"runtime"
 	"strings"
 	"unsafe"
@@ -195,28 +194,6 @@ func (s storage) prove(root, image int) (uint64, error) {
 		return 0, errors.New("its file system has no journal; recreate the testbed with `./chaos down` and `./chaos up`")
 	}
 	return mounted.Dev, nil
-}
-
-// openLoopDevice creates the device file if needed: a container's /dev has only the devices that existed when it was created.
-func openLoopDevice(device uint64) (*os.File, error) {
-	block, err := os.Readlink("/sys/dev/block/" + deviceNumbers(device))
-	if err != nil {
-		return nil, err
-	}
-	name := "/dev/" + path.Base(block)
-	if err := unix.Mknod(name, unix.S_IFBLK|0o600, int(device)); err != nil && !errors.Is(err, fs.ErrExist) {
-		return nil, fmt.Errorf("creating %s: %w", name, err)
-	}
-	loop, err := os.Open(name)
-	if err != nil {
-		return nil, err
-	}
-	var stat unix.Stat_t
-	if err := unix.Fstat(int(loop.Fd()), &stat); err != nil || stat.Mode&unix.S_IFMT != unix.S_IFBLK || stat.Rdev != device {
-		loop.Close()
-		return nil, fmt.Errorf("%s is not the volume's device", name)
-	}
-	return loop, nil
 }
 
 func deviceNumbers(device uint64) string {

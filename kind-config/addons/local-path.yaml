@@ -91,22 +91,20 @@ data:
   setup: |
     #!/bin/sh
     set -eu
-    # The offline node image gives each volume its own file system. On other nodes, a volume is a plain directory.
-    volume=/usr/local/lib/k3s/volume
-    if nsenter -t 1 -m test -x "$volume"; then
-      nsenter -t 1 -m "$volume" make "$VOL_DIR" "$VOL_SIZE_BYTES"
-    else
-      mkdir -m 0777 -p "$VOL_DIR"
+    # Each volume has its own file system, so that a storage fault affects nothing else. Not every node image can format one.
+    if [ ! -e "$VOL_DIR.ext4" ]; then
+      rm -f "$VOL_DIR.new"
+      # A smaller file would get no journal.
+      truncate -s "$((VOL_SIZE_BYTES > 4194304 ? VOL_SIZE_BYTES : 4194304))" "$VOL_DIR.new"
+      # The journal keeps the file system consistent in a power cut. A new file reads as zeros, so the journal needs no zeroing.
+      /sbin/mkfs.ext4 -q -F -m 0 -O has_journal -E lazy_itable_init=0,lazy_journal_init=1 "$VOL_DIR.new"
+      mv "$VOL_DIR.new" "$VOL_DIR.ext4"
     fi
+    nsenter -t 1 -m /netops volume create "$VOL_DIR"
   teardown: |
     #!/bin/sh
     set -eu
-    volume=/usr/local/lib/k3s/volume
-    if nsenter -t 1 -m test -x "$volume"; then
-      nsenter -t 1 -m "$volume" remove "$VOL_DIR"
-    else
-      rm -rf "$VOL_DIR"
-    fi
+    nsenter -t 1 -m /netops volume remove "$VOL_DIR"
   # The provisioner fills in the node, the command and the volumes.
   helperPod.yaml: |
     apiVersion: v1
@@ -124,7 +122,7 @@ data:
       containers:
         # The provisioner copies the output of the container with this name into its own log.
         - name: helper-pod
-          image: "${image.busybox}"
+          image: "${image.base}"
           securityContext:
             privileged: true
           imagePullPolicy: IfNotPresent

@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"syscall"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -25,12 +26,17 @@ const (
 	kubeadmKubelet     = "/var/lib/kubelet/config.yaml"
 	kubeadmCredentials = "/etc/kubernetes/kubelet.conf"
 	kubeadmBootstrap   = "/etc/kubernetes/bootstrap-kubelet.conf"
+	kubeletUnitDropIns = "/etc/systemd/system/kubelet.service.d"
 	// kindReady is what kind waits for in the node's log: systemd says it when it has started everything.
 	kindReady = "Reached target Multi-User System"
 )
 
 // prepareKind puts containerd's folder where the image holds Kubernetes' own images: kind's clusters pull nothing to start.
+// It also shares the mounts, as the entrypoint of kindest/node does.
 func prepareKind() error {
+	if err := syscall.Mount("", "/", "", syscall.MS_SHARED|syscall.MS_REC, ""); err != nil {
+		return err
+	}
 	if err := os.MkdirAll(filepath.Dir(containerdRoot), 0o755); err != nil {
 		return err
 	}
@@ -72,6 +78,9 @@ func (n *node) runKind(ctx context.Context) error {
 	if err := writeKindDropIn(resolv); err != nil {
 		return err
 	}
+	if err := n.runBeforeKubelet(ctx); err != nil {
+		return err
+	}
 	n.keepRunning(&program{
 		name: "kubelet", path: programsFolder + "/kubelet", grace: 2 * time.Second,
 		args: func() []string {
@@ -105,6 +114,26 @@ func (n *node) runKind(ctx context.Context) error {
 	go pods.run(ctx, client)
 	go (&networkPolicies{node: n.name, children: n.children}).run(ctx, client)
 	return nil
+}
+
+// runBeforeKubelet runs the ExecStartPre commands of the kubelet's unit, as systemd does in kindest/node. It supports no quoting.
+func (n *node) runBeforeKubelet(ctx context.Context) error {
+	files, err := filepath.Glob(kubeletUnitDropIns + "/*.conf")
+	for _, file := range files {
+		unit, err := os.ReadFile(file)
+		if err != nil {
+			return err
+		}
+		for line := range strings.Lines(string(unit)) {
+			command, found := strings.CutPrefix(line, "ExecStartPre=")
+			if words := strings.Fields(command); found && len(words) > 0 {
+				if _, err := n.children.run(ctx, words[0], words[1:]...); err != nil {
+					return err
+				}
+			}
+		}
+	}
+	return err
 }
 
 // kindClient waits until the kubelet has credentials, and these the rights that kind gives with the pod network: what watches the API

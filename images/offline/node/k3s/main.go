@@ -110,10 +110,6 @@ func (n *node) boot() error {
 			return err
 		}
 	}
-	// Mounts that a pod makes for others (mountPropagation) and the kubelet's own must be seen by containerd's children.
-	if err := syscall.Mount("", "/", "", syscall.MS_SHARED|syscall.MS_REC, ""); err != nil {
-		return fmt.Errorf("making the mounts shared: %w (a node needs --privileged)", err)
-	}
 	if err := prepareCgroups(); err != nil {
 		return err
 	}
@@ -131,10 +127,6 @@ func (n *node) boot() error {
 	if err := n.choosePacketFilter(); err != nil {
 		return err
 	}
-	// Before anything can look for them: their mounts were lost with the container's last run.
-	if _, err := n.children.run(context.Background(), programsFolder+"/volume", "mount", volumesFolder); err != nil {
-		return fmt.Errorf("mounting the volumes: %w", err)
-	}
 	containerd, err := startContainerd(n.children, n.options)
 	if err != nil {
 		return err
@@ -149,9 +141,6 @@ func (n *node) boot() error {
 	say("k3s %s %s at %s", role, n.name, n.address)
 	return nil
 }
-
-// volumesFolder is where k3s's storage class keeps the volumes of pods.
-const volumesFolder = "/var/lib/rancher/k3s/storage"
 
 // sysctls of the node's own network that must be 1, and what does not work otherwise.
 var sysctls = map[string]string{

@@ -13,8 +13,8 @@ final class ImageOptions {
             converter = ModeConverter.class,
             defaultValue = "${sys:chaos.images:-auto}",
             description =
-                    "Image source: real (upstream images), offline (locally built images) or auto (upstream if available,"
-                            + " otherwise local). Default: ${DEFAULT-VALUE}.")
+                    "Image source: real (upstream images), offline (locally built images), auto (upstream if available,"
+                            + " otherwise local) or local-node (auto, with the locally built node image). Default: ${DEFAULT-VALUE}.")
     private ImageMode mode;
 
     ImageMode mode() {

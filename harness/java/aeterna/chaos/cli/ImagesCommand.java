@@ -98,7 +98,7 @@ final class ImagesCommand implements Runnable {
     /** What the mode would take for an image, the preferred one first. */
     private List<String> candidates(Recipe recipe) {
         var candidates = new ArrayList<String>();
-        if (options.mode() != ImageMode.OFFLINE) {
+        if (options.mode().forImage(recipe.name()) != ImageMode.OFFLINE) {
             recipe.real().ifPresent(candidates::add);
         }
         if (options.mode() != ImageMode.REAL || candidates.isEmpty()) {

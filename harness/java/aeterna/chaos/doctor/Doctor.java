@@ -222,8 +222,11 @@ public final class Doctor {
         if (host.programs().find("debootstrap").isPresent()) {
             return Diagnosis.ok("debootstrap", "installed");
         }
+        // Without root, the base image starts from Debian's own.
         return absent(
-                "debootstrap", "debootstrap", recipe -> recipe.debootstrap().isPresent());
+                "debootstrap",
+                "debootstrap",
+                recipe -> host.user().equals("root") && recipe.debootstrap().isPresent());
     }
 
     /** A tool that only some recipes need. It is installed where that is allowed in any case, for {@code --images offline}. */

@@ -40,7 +40,7 @@ final class Builder {
             Pattern.compile("(?i)(legacy|classic) builder (has been|was|is) (removed|not)|buildkit is (required|the"
                     + " only)|DOCKER_BUILDKIT=0 is no longer");
 
-    /** As much as all nodes of the largest topology here together. BuildKit takes the option and does not heed it. */
+    /** About as much as all nodes together. BuildKit takes the option and does not heed it. */
     private static final int PROCESSOR_SHARES = 32_768;
 
     private final Programs programs;
@@ -80,6 +80,21 @@ final class Builder {
         var builder = new Builder(compiler.targeting(Platform.ofEngine(programs)), disks, root);
         builder.checkBefore(recipes, engineCommand, progress);
         builder.runLanes(recipes, base, progress);
+    }
+
+    /** Debian's own images that these recipes start from, because debootstrap cannot run here. */
+    List<String> debianImages(List<Recipe> recipes) {
+        return recipes.stream()
+                .filter(recipe -> recipe.debootstrap().isPresent() && !bootstraps(recipe))
+                .flatMap(recipe -> recipe.real().stream())
+                .toList();
+    }
+
+    private boolean bootstraps(Recipe recipe) {
+        return recipe.debootstrap().isPresent()
+                && Platform.ofEngine(programs).equals(Platform.ofHost())
+                && (Files.exists(rootfs(recipe))
+                        || (root && programs.find("debootstrap").isPresent()));
     }
 
     private void runLanes(List<Recipe> recipes, Recipes base, Progress progress) {
@@ -139,15 +154,18 @@ final class Builder {
     private void checkBefore(List<Recipe> recipes, EngineCommand engineCommand, Progress progress) {
         var space = new DiskSpace(disks);
         for (Recipe recipe : recipes) {
-            if (recipe.debootstrap().isPresent() && !Files.exists(rootfs(recipe))) {
-                if (!root) {
-                    throw new Problem(
-                            "the image " + recipe.name() + " is built with debootstrap, which requires root",
-                            "Upstream images do not require root, and ./chaos doctor shows why they are not used. To"
-                                    + " build the substitutes, run ./chaos images as root once.");
-                }
-                requireProgram("debootstrap", "apt-get install debootstrap");
+            if (bootstraps(recipe)) {
                 space.need(cache.folder(), 1, "the Debian root filesystem");
+            } else if (recipe.debootstrap().isPresent()
+                    && recipe.real()
+                            .filter(engineCommand.references()::contains)
+                            .isEmpty()) {
+                var debian = recipe.real().orElse("Debian's image");
+                throw new Problem(
+                        "the image " + recipe.name() + " cannot be built: " + debian
+                                + " is not in Docker and cannot be pulled, and debootstrap requires root on a Linux host with Docker's architecture",
+                        "Load " + debian
+                                + " with `docker load`, or install debootstrap and run `./chaos images` as root once.");
             }
             if (!recipe.wheels().isEmpty() && !Files.exists(cache.part(wheelsPart(recipe)))) {
                 requireProgram("python3", "apt-get install python3-pip");
@@ -177,7 +195,7 @@ final class Builder {
     }
 
     private void fetch(Recipe recipe, Progress progress) {
-        recipe.debootstrap().ifPresent(tree -> debootstrap(recipe, tree, progress));
+        recipe.debootstrap().filter(any -> bootstraps(recipe)).ifPresent(tree -> debootstrap(recipe, tree, progress));
         if (!recipe.wheels().isEmpty()) {
             wheels(recipe, progress);
         }
@@ -294,7 +312,7 @@ final class Builder {
                 "image " + recipe.name() + ": assembling",
                 usual,
                 cache.log(recipe.name() + "-docker"))) {
-            if (recipe.debootstrap().isPresent()) {
+            if (bootstraps(recipe)) {
                 step.run(
                         Invocation.of(
                                 "docker",
@@ -313,8 +331,7 @@ final class Builder {
                     "docker",
                     "build",
                     "--force-rm",
-                    // Testbed and stack wait for images; nodes that start meanwhile would leave them a thirtieth of the
-                    // processors.
+                    // A warm testbed would leave the build a small share of the CPUs.
                     "--cpu-shares",
                     String.valueOf(PROCESSOR_SHARES),
                     "--label",
@@ -325,8 +342,9 @@ final class Builder {
                     "--build-arg",
                     "TARGETARCH=" + compiler.platform().architecture()));
             recipe.from()
-                    .ifPresent(from -> command.addAll(
-                            List.of("--build-arg", "BASE=" + base.get(from).tag())));
+                    .map(from -> base.get(from).tag())
+                    .or(() -> recipe.debootstrap().flatMap(any -> recipe.real()))
+                    .ifPresent(from -> command.addAll(List.of("--build-arg", "BASE=" + from)));
             command.add(context.toString());
             LoggedStep.LogReader logReader = (line, shown) -> {
                 Matcher matcher = DOCKER_STEP.matcher(line);

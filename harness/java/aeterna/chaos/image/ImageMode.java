@@ -13,7 +13,17 @@ public enum ImageMode {
     /** Upstream images only; a missing one is a problem. */
     REAL,
     /** Ours only. */
-    OFFLINE;
+    OFFLINE,
+    /** Our node image, for a machine on which upstream's fails. All other images are chosen as by {@link #AUTO}. */
+    LOCAL_NODE;
+
+    /** The mode that applies to one recipe or component; never {@link #LOCAL_NODE}. */
+    public ImageMode forImage(String name) {
+        if (this != LOCAL_NODE) {
+            return this;
+        }
+        return List.of("node", "kind-node").contains(name) ? OFFLINE : AUTO;
+    }
 
     /** The mode of that name, as in {@code -Dchaos.images=auto}. */
     public static ImageMode of(String name) {
@@ -21,11 +31,14 @@ public enum ImageMode {
                 .filter(mode -> mode.toString().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new Problem(
-                        "unknown image mode '" + name + "'", Nearest.remedy(name, List.of("auto", "real", "offline"))));
+                        "unknown image mode '" + name + "'",
+                        Nearest.remedy(
+                                name,
+                                Arrays.stream(values()).map(ImageMode::toString).toList())));
     }
 
     @Override
     public String toString() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

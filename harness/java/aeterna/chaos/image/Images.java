@@ -114,7 +114,7 @@ public final class Images {
     }
 
     private Optional<Image> have(Recipe recipe, Set<String> there) {
-        if (mode != ImageMode.OFFLINE
+        if (mode.forImage(recipe.name()) != ImageMode.OFFLINE
                 && recipe.real()
                         .map(EngineCommand::familiar)
                         .filter(there::contains)
@@ -238,6 +238,7 @@ public final class Images {
     private int build(List<String> names, Progress progress) {
         List<Recipe> needed = unbuilt(names);
         if (!needed.isEmpty()) {
+            obtain(builder.debianImages(needed), true, progress);
             builder.build(needed, recipes, engineCommand, progress);
         }
         return needed.size();
@@ -245,13 +246,12 @@ public final class Images {
 
     /** Pulls what is wanted from registries that answer; the familiar names of what came. */
     private Set<String> pull(Collection<String> names, Set<String> there, Progress progress) {
-        if (mode == ImageMode.OFFLINE) {
-            return Set.of();
-        }
+
         var wanted = new LinkedHashSet<String>();
         for (String name : names) {
             recipes.get(name)
                     .real()
+                    .filter(any -> mode.forImage(name) != ImageMode.OFFLINE)
                     .filter(reference -> !there.contains(EngineCommand.familiar(reference)))
                     .ifPresent(wanted::add);
         }

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param about what it is for, in a line
  * @param real the upstream image whose place it takes, if it takes one's
  * @param from the recipe whose image it starts from
- * @param debootstrap the Debian tree it consists of; then there is no Dockerfile
+ * @param debootstrap the Debian tree it consists of; where that cannot be built, the Dockerfile starts from {@code real}
  * @param go the programs compiled for it
  * @param files what comes with the Go modules that it is made from
  * @param version what its tag begins with, for those who read the tag; empty for none

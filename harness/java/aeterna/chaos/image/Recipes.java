@@ -160,11 +160,12 @@ public final class Recipes {
         if (debootstrap.isEmpty() && !dockerfile) {
             throw file.problem("the recipe has no Dockerfile", "Add " + folder.resolve("Dockerfile") + ".");
         }
-        if (debootstrap.isPresent() && (dockerfile || from.isPresent())) {
+        if (debootstrap.isPresent()
+                && (from.isPresent() || dockerfile != file.find("real").isPresent())) {
             throw file.get("debootstrap")
                     .problem(
                             "a debootstrap recipe cannot have other build steps",
-                            "Remove 'debootstrap', or the Dockerfile and 'from'.");
+                            "Remove 'from'. For hosts without debootstrap, specify both 'real' and a Dockerfile that starts from it.");
         }
         var go = new ArrayList<GoBinary>();
         file.find("go").ifPresent(list -> list.list().forEach(item -> go.add(goBinary(folder, item))));

@@ -61,10 +61,8 @@ public record LocalBuilds(Images images, ImageMode mode, Path stackDirectory) im
      * gives access to are left out.
      *
      * @param containers the images that Docker itself runs
-     * @param beforeBuilding runs once no image can be refused any more
      */
-    public Map<String, Image> ensure(
-            OwnManifests manifests, Collection<String> containers, Runnable beforeBuilding, Progress progress) {
+    public Map<String, Image> ensure(OwnManifests manifests, Collection<String> containers, Progress progress) {
         var resolver = images.resolver();
         var usage = new ManifestImages(manifests);
         var withSecret = usage.withPullSecret();
@@ -93,7 +91,6 @@ public record LocalBuilds(Images images, ImageMode mode, Path stackDirectory) im
         local.addAll(resolver.present(usage.mentioned().stream()
                 .filter(text -> !references.contains(text))
                 .toList()));
-        beforeBuilding.run();
         var byReference = new TreeMap<String, Image>();
         local.forEach(reference -> byReference.put(reference, new Image(reference, Image.Flavour.REAL, reference)));
         recipes.forEach((reference, recipe) -> byReference.put(reference, built(recipe, progress)));

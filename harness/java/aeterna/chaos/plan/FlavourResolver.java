@@ -227,20 +227,16 @@ public record FlavourResolver(Map<String, String> flavours, Map<String, String> 
         }
         // --images real asks for no component by name.
         boolean unasked = mode == ImageMode.REAL && upstream.onlyWhenAsked().isPresent();
-        return said.orElse((unasked ? ImageMode.AUTO : mode).toString());
+        return said.orElse((unasked ? ImageMode.AUTO : mode.forImage(component)).toString());
     }
 
     /**
      * Pulls or builds every image of a stack, and returns the images by name.
      *
-     * @param beforeBuilding runs once the images are chosen and the upstream ones are pulled
      */
     public Map<String, Image> ensure(
-            StackDefinition definition,
-            PlanContext context,
-            Profile profile,
-            Runnable beforeBuilding,
-            Progress progress) {
+            StackDefinition definition, PlanContext context, Profile profile, Progress progress) {
+
         var images = context.images();
         var resolver = images.resolver();
         var wanted = new LinkedHashSet<String>();
@@ -286,7 +282,6 @@ public record FlavourResolver(Map<String, String> flavours, Map<String, String> 
                     }
                 },
                 names -> {
-                    beforeBuilding.run();
                     wanted.addAll(names);
                     var there = new LinkedHashMap<>(images.ensure(wanted, progress));
                     there.keySet().retainAll(names);
@@ -303,7 +298,7 @@ public record FlavourResolver(Map<String, String> flavours, Map<String, String> 
 
     /** The images without contacting Docker or a registry: upstream images only where they are explicitly requested. */
     public Map<String, Image> named(StackDefinition definition, PlanContext context, Profile profile) {
-        var mode = context.mode() == ImageMode.AUTO ? ImageMode.OFFLINE : context.mode();
+        var mode = context.mode() == ImageMode.REAL ? ImageMode.REAL : ImageMode.OFFLINE;
         return named(definition, context.stackDirectory(), context.images().recipes(), mode, profile, Set::copyOf);
     }
 

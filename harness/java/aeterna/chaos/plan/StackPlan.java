@@ -52,9 +52,8 @@ public interface StackPlan {
     /**
      * Builds or pulls the stack's images, and returns them by name.
      *
-     * @param beforeBuilding runs once the images are chosen and before any is built, so that a testbed can start meanwhile
      */
-    Map<String, Image> ensureImages(Profile profile, Runnable beforeBuilding, Progress progress);
+    Map<String, Image> ensureImages(Profile profile, Progress progress);
 
     /** How the stack uses the images from {@link #ensureImages}. */
     default ImageUse imageUse(Map<String, Image> images) {

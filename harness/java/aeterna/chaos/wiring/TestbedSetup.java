@@ -23,7 +23,6 @@ import aeterna.chaos.wiring.testbed.ExistingClusterRun;
 import aeterna.chaos.wiring.testbed.MovedPorts;
 import aeterna.chaos.wiring.testbed.PreparationTimes;
 import aeterna.chaos.wiring.testbed.TestbedRepair;
-import aeterna.chaos.wiring.testbed.TestbedStart;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -94,14 +93,18 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         if (created.testbedIsOurs()) {
             harness.requireRoom(request, withStack ? Optional.of(wanted) : Optional.empty(), Optional.of(progress));
         }
-        // Which images a partial stack needs depends on what the warm testbed runs already.
-        if (withStack && !created.testbedIsOurs() && wanted.profile().leftOut().isEmpty()) {
+        // Images come first, because a build starves a starting control plane. On a warm testbed, the images of a
+        // partial stack depend on what is deployed already.
+        if (withStack && (created.testbedIsOurs() || wanted.profile().leftOut().isEmpty())) {
             times.begin(Activity.IMAGES);
             images();
+            if (created.testbedIsOurs()) {
+                harness.ensureImages(request.provider(), progress);
+            }
             times.begin(Activity.TESTBED);
         }
         reservation = provider.reserve(request.name());
-        testbed = withStack && created.testbedIsOurs() ? startBesideImages() : provider.up(request, progress);
+        testbed = provider.up(request, progress);
         MovedPorts.line(request.topology(), testbed.topology()).ifPresent(tell);
         var journal = harness.journal(clock, Watcher.none());
         harness.leftovers(journal).undo(testbed, tell);
@@ -119,21 +122,6 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
             tell.accept("stack: skipping components that no selected scenario uses: "
                     + String.join(", ", new TreeSet<>(wanted.profile().leftOut())));
         }
-    }
-
-    /** Its nodes start as soon as their own images are there, while those of the stack are still made. */
-    private Testbed startBesideImages() {
-        try (var start = new TestbedStart(() -> provider.up(request, progress), () -> provider.down(request.name()))) {
-            times.begin(Activity.IMAGES);
-            images = plan.ensureImages(wanted.profile(), () -> beginWithImages(start), progress);
-            times.begin(Activity.TESTBED);
-            return start.take();
-        }
-    }
-
-    private void beginWithImages(TestbedStart start) {
-        harness.ensureImages(request.provider(), progress);
-        start.begin();
     }
 
     /** The testbed that is there, as it is. */
@@ -244,7 +232,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
     /** Builds or pulls the stack's images once, and returns them by name. */
     public Map<String, Image> images() {
         if (images == null) {
-            images = plan.ensureImages(wanted.profile(), () -> {}, progress);
+            images = plan.ensureImages(wanted.profile(), progress);
         }
         return images;
     }

@@ -31,7 +31,7 @@ public interface AeternaHarness {
     /** @deprecated use {@link StackPlan#ensureImages} */
     @Deprecated
     default Map<String, Image> ensureStack(Profile profile, FlavourChoice flavours, Progress progress) {
-        return plan(flavours, Optional.empty()).ensureImages(profile, () -> {}, progress);
+        return plan(flavours, Optional.empty()).ensureImages(profile, progress);
     }
 
     /** @deprecated use {@link StackPlan#manifestFindings} */

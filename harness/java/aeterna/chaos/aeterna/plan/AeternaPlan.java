@@ -150,8 +150,8 @@ public final class AeternaPlan implements StackPlan {
     }
 
     @Override
-    public Map<String, Image> ensureImages(Profile profile, Runnable beforeBuilding, Progress progress) {
-        return flavours.ensure(DEFINITION, context, profile, beforeBuilding, progress);
+    public Map<String, Image> ensureImages(Profile profile, Progress progress) {
+        return flavours.ensure(DEFINITION, context, profile, progress);
     }
 
     @Override

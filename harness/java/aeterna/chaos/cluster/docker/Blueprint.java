@@ -1,6 +1,7 @@
 package aeterna.chaos.cluster.docker;
 
 import aeterna.chaos.model.Image;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -34,8 +35,13 @@ public record Blueprint(
      * @param sandbox what holds the namespaces of a pod, and runs before anything else in it
      * @param inCluster what pods of the add-ons run, {@code sandbox} among them
      * @param addOns manifests of CoreDNS, metrics and storage, filled
+     * @param netops the program that mounts the volumes in each node
      */
-    public record Materials(Image node, Image registry, Image sandbox, List<Image> inCluster, List<String> addOns) {
+    public record Materials(
+            Image node, Image registry, Image sandbox, List<Image> inCluster, List<String> addOns, Path netops) {
+        /** Where each node has its copy of netops. The storage provisioner's scripts use this path too. */
+        public static final String NETOPS_IN_NODE = "/netops";
+
         public Materials {
             inCluster = List.copyOf(inCluster);
             addOns = List.copyOf(addOns);

@@ -100,7 +100,7 @@ public final class DockerProvider implements Provider {
                 identity,
                 topology,
                 host,
-                server.getLabels().containsKey(Labels.VOLUMES),
+                server.getLabels().containsKey(Labels.RECIPE),
                 distribution,
                 new ApiAccess(
                         dockerEngine,
@@ -229,7 +229,12 @@ public final class DockerProvider implements Provider {
         var nodes = new VerifiedNodes(dockerEngine, request.name(), request.topology(), Optional.empty());
         try (var netops = netops(request.name(), nodes)) {
             var testbedParts = new NewTestbed.TestbedParts(
-                    dockerEngine, blueprint.distribution(), materials, digest, new KernelLimits(netops::run));
+                    dockerEngine,
+                    blueprint.distribution(),
+                    materials,
+                    digest,
+                    new KernelLimits(netops::run),
+                    state.resolve(request.name() + "-support.zip"));
             var making = new NewTestbed(testbedParts, placed, progress, time, () -> down(request.name()));
             return making.make(() -> find(request.name())
                     .orElseThrow(() -> new Problem(

@@ -32,7 +32,7 @@ record DockerTestbed(
         Optional<Identity> identity,
         Topology topology,
         String host,
-        boolean ownVolumes,
+        boolean substituteNodes,
         Distribution distribution,
         ApiAccess api,
         Machines machines,
@@ -49,12 +49,7 @@ record DockerTestbed(
         implements Testbed {
     @Override
     public String variant() {
-        return ownVolumes ? provider + "-offline" : provider;
-    }
-
-    @Override
-    public boolean substituteNodes() {
-        return ownVolumes;
+        return substituteNodes ? provider + "-offline" : provider;
     }
 
     @Override
@@ -105,10 +100,8 @@ record DockerTestbed(
                 Capability.POD_PROCESSES,
                 Capability.POD_KILL,
                 Capability.TRAFFIC,
-                Capability.STRAIN);
-        if (ownVolumes) {
-            capabilities.add(Capability.VOLUMES);
-        }
+                Capability.STRAIN,
+                Capability.VOLUMES);
         if (distribution.controllersUseApiPort(substituteNodes())) {
             capabilities.add(Capability.API_OUTAGE);
         }

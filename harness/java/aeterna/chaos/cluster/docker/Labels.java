@@ -20,8 +20,8 @@ final class Labels {
     /** A digest of what the testbed was asked to be: another digest means another testbed. */
     static final String REQUEST = "aeterna.chaos/request";
 
-    /** On nodes that give each volume of a pod a file system of its own; from their image. */
-    static final String VOLUMES = "aeterna.chaos/volumes";
+    /** On nodes that run this project's image, from which they inherit it. */
+    static final String RECIPE = "aeterna.chaos/recipe";
 
     /** The role of the helper that stays as long as the testbed. */
     static final String RESIDENT = "netops-resident";

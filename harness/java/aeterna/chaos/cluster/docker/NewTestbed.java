@@ -1,18 +1,15 @@
 package aeterna.chaos.cluster.docker;
 
 import aeterna.chaos.cluster.NodeStatus;
-import aeterna.chaos.cluster.NodeTimersInForce;
-import aeterna.chaos.cluster.PodStatus;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.TestbedRequest;
-import aeterna.chaos.model.Node;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.time.Timekeeper;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.Network;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,16 +35,8 @@ final class NewTestbed {
     /** Usual times on two cores with images cached, for the progress display. */
     private static final Duration USUAL_SERVER = Duration.ofSeconds(15);
 
-    private static final Duration USUAL_NODES = Duration.ofSeconds(10);
-    private static final Duration USUAL_ADD_ONS = Duration.ofSeconds(20);
-
     /** A container is created in a second or two; what takes longer is stuck in the engine. */
     private static final Duration LAST_START = Duration.ofSeconds(10);
-
-    /** Less than a minute is usual, and half of it on an idle machine; one slow processor for all nodes needs four. */
-    private static final Duration NODES = Duration.ofMinutes(6);
-
-    private static final Duration ADD_ONS = Duration.ofMinutes(6);
 
     /** Tried in turn: another network of the machine may have some of them. */
     private static final List<String> SUBNETS =
@@ -63,7 +52,8 @@ final class NewTestbed {
             Distribution distribution,
             Blueprint.Materials materials,
             String digest,
-            KernelLimits kernelLimits) {}
+            KernelLimits kernelLimits,
+            Path supportBundle) {}
 
     private final TestbedParts testbedParts;
     private final TestbedRequest request;
@@ -94,21 +84,44 @@ final class NewTestbed {
         var onInterrupt = new Thread(this::removeHalfMade, "remove-half-made-testbed");
         Runtime.getRuntime().addShutdownHook(onInterrupt);
         boolean made = false;
+        var bundle = new SupportBundle();
         try {
             start();
             try (var testbed = find.get()) {
-                finish(testbed);
+                finish(testbed, bundle);
                 markComplete(testbed);
             }
             var testbed = find.get();
             testbed.demandOurs();
             made = true;
             return testbed;
+        } catch (Problem failed) {
+            throw withBundle(failed, bundle);
         } finally {
             if (forget(onInterrupt) && !made) {
                 removeHalfMade();
             }
         }
+    }
+
+    private Problem withBundle(Problem failed, SupportBundle bundle) {
+        if (starts.isEmpty() || Thread.currentThread().isInterrupted() || FreePorts.wasTaken(failed.getMessage())) {
+            return failed;
+        }
+        var engine = testbedParts.engine();
+        bundle.add("docker.txt", () -> engine.client().versionCmd().exec() + "\ncgroup v" + engine.groupsVersion());
+        bundle.add("containers.txt", () -> {
+            var states = new StringBuilder();
+            for (var container : engine.containers(request.name())) {
+                var name = VerifiedNodes.FoundNodes.of(container).name();
+                bundle.add(
+                        "containers/" + name + ".log",
+                        () -> engine.logTail(container.getId(), SupportBundle.LOG_LINES));
+                states.append(name + ": " + container.getStatus() + "\n");
+            }
+            return states.toString();
+        });
+        return bundle.attachTo(failed, testbedParts.materials().node(), testbedParts.supportBundle());
     }
 
     private void markComplete(Testbed testbed) {
@@ -318,64 +331,13 @@ final class NewTestbed {
                 last);
     }
 
-    private void finish(Testbed testbed) {
-        int all = request.topology().nodes().size();
-        var step = progress.begin("testbed " + request.name() + ": nodes Ready", USUAL_NODES);
-        testbedParts.materials().addOns().forEach(testbed.cluster()::apply);
-        new NodeTimersInForce(testbed.cluster()).note(request.timers());
-        var nodes = time.eventually(NODES, () -> {
-            var now = testbed.cluster().nodes();
-            var ready = now.stream().filter(NodeStatus::ready).count();
-            step.at(ready, all, "");
-            return ready == all;
-        });
-        if (!nodes) {
-            step.failed("not all Ready within " + NODES.toSeconds() + " s");
-            throw notReady(testbed);
+    private void finish(Testbed testbed, SupportBundle bundle) {
+        try {
+            new NewCluster(testbed, testbedParts.materials(), progress, time).prepare(request);
+        } catch (Problem failed) {
+            bundle.addCluster(testbed.cluster());
+            throw failed;
         }
-        step.close();
-        awaitAddOns(testbed);
-    }
-
-    private Problem notReady(Testbed testbed) {
-        var ready = testbed.cluster().nodes().stream()
-                .filter(NodeStatus::ready)
-                .map(NodeStatus::name)
-                .toList();
-        var missing = request.topology().nodes().stream()
-                .map(Node::name)
-                .filter(node -> !ready.contains(node))
-                .toList();
-        return new Problem(
-                "nodes not Ready within " + NODES.toSeconds() + " s: " + String.join(", ", missing)
-                        + "; last lines of the log of " + missing.get(0) + ":\n"
-                        + testbedParts.engine().logTail(NodeContainer.name(request.name(), missing.get(0)), 15),
-                "If memory or CPU is low, stop other programs. Then run `./chaos up` again.");
-    }
-
-    private void awaitAddOns(Testbed testbed) {
-        var step = progress.begin("testbed " + request.name() + ": DNS, metrics, storage", USUAL_ADD_ONS);
-        var running = time.eventually(ADD_ONS, () -> {
-            var pods = testbed.cluster().pods();
-            step.at(pods.stream().filter(PodStatus::ready).count(), pods.size(), "");
-            return !pods.isEmpty()
-                    && pods.stream().allMatch(PodStatus::ready)
-                    && testbed.cluster().unavailableApis().isEmpty();
-        });
-        if (!running) {
-            var waiting = new ArrayList<>(testbed.cluster().pods().stream()
-                    .filter(pod -> !pod.ready())
-                    .map(pod -> pod.name() + " ("
-                            + (pod.trouble().isEmpty() ? pod.phase() : pod.trouble())
-                            + (pod.node().isEmpty() ? "" : " on " + pod.node()) + ")")
-                    .toList());
-            waiting.addAll(testbed.cluster().unavailableApis());
-            step.failed("not Ready within " + ADD_ONS.toSeconds() + " s");
-            throw new Problem(
-                    "add-ons not Ready within " + ADD_ONS.toSeconds() + " s: " + String.join(", ", waiting),
-                    "The usual cause is an image that cannot be pulled. Run `./chaos images` to build missing images.");
-        }
-        step.close();
     }
 
     static boolean allReady(Testbed testbed, Duration patience, Timekeeper time) {

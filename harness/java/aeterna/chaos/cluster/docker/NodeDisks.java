@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** The loop-device volumes of this project's node image. The netops program proves what each one is before it acts. Thread-safe. */
+/** The loop-device volumes of a testbed's nodes. The netops program proves what each one is before it acts. Thread-safe. */
 final class NodeDisks implements Disks {
     /** A node mounts its volumes first when it boots, after it has replayed their journals. */
     private static final Duration MOUNTING = Duration.ofSeconds(60);

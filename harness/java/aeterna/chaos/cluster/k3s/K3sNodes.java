@@ -17,6 +17,7 @@ import org.testcontainers.containers.startupcheck.IsRunningStartupCheckStrategy;
 import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.k3s.K3sContainer;
 import org.testcontainers.utility.DockerImageName;
+import org.testcontainers.utility.MountableFile;
 
 /** Nodes of one testbed, by k3s's documented options, files and folders only. */
 final class K3sNodes {
@@ -80,10 +81,13 @@ final class K3sNodes {
                 .withCreateContainerCmdModifier(create -> create
                         // By this name it is found again.
                         .withImage(materials.node().reference())
+                        .withEntrypoint(Blueprint.Materials.NETOPS_IN_NODE, "boot", "/bin/k3s")
                         .getHostConfig()
                         .withCgroupnsMode("private"))
                 .withEnv("K3S_TOKEN", token)
                 .withEnv(garbageCollection(materials.node()))
+                .withCopyToContainer(
+                        MountableFile.forHostPath(materials.netops(), 0755), Blueprint.Materials.NETOPS_IN_NODE)
                 .withCopyToContainer(Transferable.of(registries()), "/etc/rancher/k3s/registries.yaml")
                 .withCopyToContainer(Transferable.of(kubeletConfig()), KUBELET_CONFIG);
     }

@@ -61,6 +61,7 @@ public final class Kind implements Distribution {
         var settings = new KindSettings(container.request(), materials, container.addresses()).text();
         return List.of(() -> {
             create(container, settings, progress);
+            mountVolumesAtBoot(container.request(), materials.netops());
             if (materials.node().flavour() == Image.Flavour.REAL) {
                 removeProvisioner(container.request());
             }
@@ -140,6 +141,20 @@ public final class Kind implements Distribution {
             """.formatted(registry)));
         NodeContainer.CONNECTION_TRACKING.forEach((setting, value) ->
                 inside(containers.get(0), "echo " + value + " >/proc/sys/" + setting.replace('.', '/')));
+    }
+
+    /** systemd reads the drop-in at the node's next start. Until then, the provisioner mounts each volume that it creates. */
+    private void mountVolumesAtBoot(TestbedRequest request, Path netops) {
+        request.topology().nodes().parallelStream()
+                .map(node -> KindNodes.container(request.name(), node.name()))
+                .forEach(node -> {
+                    demand(Invocation.of(
+                            "docker", "cp", netops.toString(), node + ":" + Blueprint.Materials.NETOPS_IN_NODE));
+                    inside(node, """
+    mkdir -p /etc/systemd/system/kubelet.service.d
+    printf '[Service]\\nExecStartPre=%s boot\\n' >/etc/systemd/system/kubelet.service.d/20-volumes.conf
+    """.formatted(Blueprint.Materials.NETOPS_IN_NODE));
+                });
     }
 
     /**

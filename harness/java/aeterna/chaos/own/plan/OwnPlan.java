@@ -102,8 +102,8 @@ public final class OwnPlan implements StackPlan {
 
     /** The keys are the manifests' references. */
     @Override
-    public Map<String, Image> ensureImages(Profile profile, Runnable beforeBuilding, Progress progress) {
-        var byReference = builds().ensure(manifests(), file.userWork().images(), beforeBuilding, progress);
+    public Map<String, Image> ensureImages(Profile profile, Progress progress) {
+        var byReference = builds().ensure(manifests(), file.userWork().images(), progress);
         replacedImages = replaced(byReference);
         return byReference;
     }

@@ -98,7 +98,7 @@ public record ImageOutlook(
             case REAL -> Optional.of(image.reference());
             case OFFLINE ->
                 // What upstream's own image would be was looked for before this one was chosen.
-                mode == ImageMode.OFFLINE || image.name().startsWith(RealFlavours.PREFIX)
+                mode.forImage(image.name()) == ImageMode.OFFLINE || image.name().startsWith(RealFlavours.PREFIX)
                         ? Optional.empty()
                         : images.recipes().get(image.name()).real();
         };

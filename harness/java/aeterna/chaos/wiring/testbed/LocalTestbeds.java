@@ -40,7 +40,8 @@ public final class LocalTestbeds {
     private static final List<String> HELPERS = List.of("netops");
 
     /** What pods of every testbed run, with the stack or without. */
-    private static final List<String> ADD_ONS = List.of("pause", "coredns", "metrics-server", "local-path", "busybox");
+    private static final List<String> ADD_ONS =
+            List.of("pause", "coredns", "metrics-server", "local-path", "busybox", "base");
 
     private final Path home;
     private final Path state;
@@ -127,7 +128,7 @@ public final class LocalTestbeds {
         if (mode != ImageMode.REAL) {
             nodeImages.add(node.tag());
         }
-        if (mode != ImageMode.OFFLINE) {
+        if (mode.forImage(node.name()) != ImageMode.OFFLINE) {
             node.real().ifPresent(nodeImages::add);
         }
         var fingerprint =
@@ -146,7 +147,12 @@ public final class LocalTestbeds {
         var inCluster = ADD_ONS.stream().map(byName::get).toList();
         var values = inCluster.stream().collect(Collectors.toMap(image -> "image." + image.name(), Image::reference));
         return new Blueprint.Materials(
-                byName.get(node), byName.get("registry"), byName.get("pause"), inCluster, addOns().filled(values));
+                byName.get(node),
+                byName.get("registry"),
+                byName.get("pause"),
+                inCluster,
+                addOns().filled(values),
+                images.file(byName.get("netops"), "/aeterna-chaos-netops"));
     }
 
     private ManifestTemplates addOns() {

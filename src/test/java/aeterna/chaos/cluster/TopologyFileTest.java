@@ -121,7 +121,7 @@ class TopologyFileTest {
 
     @Test
     void theAddOnsNameOnlyKnownImages() {
-        var images = List.of("coredns", "metrics-server", "local-path", "busybox").stream()
+        var images = List.of("coredns", "metrics-server", "local-path", "base").stream()
                 .collect(Collectors.toMap(name -> "image." + name, name -> name + ":1"));
         assertThat(new ManifestTemplates(Path.of("kind-config/addons")).filled(images))
                 .hasSize(3);

@@ -29,7 +29,6 @@ class LocalBuildsTest {
 
     private final Map<String, String> docker = new HashMap<>();
     private final FakePrograms programs = new FakePrograms().installed("docker");
-    private boolean testbedStarted;
 
     @TempDir
     private Path home;
@@ -52,7 +51,7 @@ class LocalBuildsTest {
     private Map<String, Image> ensure(OwnManifests manifests, String... containers) {
         var images = Images.of(home, ImageMode.AUTO, programs, Map.of("XDG_CACHE_HOME", home.toString()));
         return new LocalBuilds(images, ImageMode.AUTO, Path.of("stack"))
-                .ensure(manifests, List.of(containers), () -> testbedStarted = true, Progress.none());
+                .ensure(manifests, List.of(containers), Progress.none());
     }
 
     private static OwnManifests workload(String kind, String image, String secrets) {
@@ -81,7 +80,6 @@ class LocalBuildsTest {
         assertThat(manifests.texts("shop", Map.of("app:dev", "app:dev")).get(0))
                 .contains("IfNotPresent")
                 .doesNotContain("Always");
-        assertThat(testbedStarted).isTrue();
     }
 
     @Test
@@ -117,13 +115,12 @@ class LocalBuildsTest {
         "no basic auth credentials, docker login r.example",
         "no matching manifest for linux/amd64 in the manifest list entries, --platform linux/amd64"
     })
-    void anUnavailableImageIsRefusedBeforeATestbedStarts(String error, String fix) {
+    void anUnavailableImageIsRefusedWithItsFix(String error, String fix) {
         programs.fails("docker pull", error);
         assertThatThrownBy(() -> ensure(workload("Job", "r.example/app:1", "")))
                 .isInstanceOfSatisfying(
                         Problem.class, problem -> assertThat(problem.remedy()).contains(fix));
         assertThat(programs.commands("docker pull")).hasSize(1);
-        assertThat(testbedStarted).isFalse();
     }
 
     @Test
@@ -131,7 +128,6 @@ class LocalBuildsTest {
         docker.put("app:dev", "sha256:built linux/arm64");
         assertThatThrownBy(() -> ensure(workload("Job", "app:dev", "{name: login}")))
                 .hasMessageContaining("linux/arm64");
-        assertThat(testbedStarted).isFalse();
     }
 
     @Test

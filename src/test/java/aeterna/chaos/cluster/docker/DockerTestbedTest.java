@@ -8,6 +8,7 @@ import aeterna.chaos.expect.Expectations;
 import aeterna.chaos.fakes.FakePrograms;
 import aeterna.chaos.fault.ControlPlaneOutage;
 import aeterna.chaos.fault.FaultKind;
+import aeterna.chaos.model.Capability;
 import aeterna.chaos.model.Expectation.Word;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,6 +43,7 @@ class DockerTestbedTest {
                 null,
                 null,
                 null);
+        assertThat(testbed.capabilities()).contains(Capability.VOLUMES);
         var expectations = Expectations.read(Path.of("scenarios/expected.yaml"));
 
         assertThat(testbed.capabilities()

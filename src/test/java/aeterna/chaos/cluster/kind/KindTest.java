@@ -62,7 +62,7 @@ class KindTest {
 
     private void make(Image.Flavour flavour) {
         var node = new Image("kind-node", flavour, "nodes:1");
-        var materials = new Blueprint.Materials(node, node, node, List.of(), List.of());
+        var materials = new Blueprint.Materials(node, node, node, List.of(), List.of(), Path.of("netops"));
         var addresses = new Addresses("172.28.3", EngineAddress.of(programs, Map.of("DOCKER_HOST", "tcp://far:1")));
         new Kind(programs, shown -> Path.of("kind"), state)
                 .starts(materials, new NodeContainer(request, addresses, Map.of(), 6443), progress)
@@ -137,6 +137,10 @@ class KindTest {
                         "docker update --cpu-shares=4096 t-worker3");
         assertThat(programs.commands("docker exec"))
                 .filteredOn(command -> command.contains("http://172.28.3.2:5000"))
+                .hasSize(4);
+        assertThat(programs.commands("docker cp")).hasSize(4).contains("docker cp netops t-worker:/netops");
+        assertThat(programs.commands("docker exec"))
+                .filteredOn(command -> command.contains("ExecStartPre=/netops boot"))
                 .hasSize(4);
         assertThat(progress.lines()).isNotEmpty();
         assertThat(state).isEmptyDirectory();

@@ -1,0 +1,157 @@
+package main
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"time"
+
+	"golang.org/x/sys/unix"
+)
+
+const (
+	releaseInterval = 100 * time.Millisecond
+	// A file system that stays this many intervals after its node's end is taken for frozen.
+	intervalsUntilThaw = 30
+	intervalsAtMost    = 3000
+)
+
+// nodeStorage mounts the volumes of the node in which this process runs. It uses system calls alone, so it works on any node image.
+type nodeStorage struct {
+	root  string
+	ioctl ioctlFunc
+	sleep func(time.Duration)
+}
+
+// runBoot prepares a starting node's mounts. It then replaces itself with the given program, which therefore keeps PID 1.
+func runBoot(program []string, _ io.Writer) error {
+	// Pods with mountPropagation do not start on private mounts.
+	if err := unix.Mount("", "/", "", unix.MS_SHARED|unix.MS_REC, ""); err != nil {
+		return fmt.Errorf("sharing the mounts, which needs a privileged container: %w", err)
+	}
+	if err := (nodeStorage{"/", kernelIoctl, time.Sleep}).mountAll(); err != nil || len(program) == 0 {
+		return err
+	}
+	return fmt.Errorf("%s: %w", program[0], syscall.Exec(program[0], program, os.Environ()))
+}
+
+// runVolume serves the storage provisioner, whose helper pod has formatted DIRECTORY.ext4.
+func runVolume(arguments []string, _ io.Writer) error {
+	if len(arguments) == 2 {
+		parent, name := path.Split(path.Clean(arguments[1]))
+		node := nodeStorage{"/", kernelIoctl, time.Sleep}
+		if act := map[string]func(string) error{"create": node.create, "remove": node.remove}[arguments[0]]; act != nil && parent == volumeFolder+"/" {
+			return act(name)
+		}
+	}
+	return usageError{"volume: specify create or remove, and a directory in " + volumeFolder}
+}
+
+func (n nodeStorage) directory(name string) string { return path.Join(n.root, volumeFolder, name) }
+
+func (n nodeStorage) create(name string) error {
+	if err := n.mount(name); err != nil {
+		return err
+	}
+	// initdb refuses a directory that is not empty.
+	if err := os.Remove(n.directory(name) + "/lost+found"); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	// Without the sync, an early power cut would undo both changes.
+	return n.withVolume(name, func(v *volume) error { return errors.Join(v.root.Chmod(0o777), unix.Syncfs(v.fd())) })
+}
+
+func (n nodeStorage) remove(name string) error {
+	if n.isMounted(name) {
+		if err := n.unmount(name); err != nil {
+			return err
+		}
+	}
+	return errors.Join(os.RemoveAll(n.directory(name)+imageSuffix), os.RemoveAll(n.directory(name)))
+}
+
+func (n nodeStorage) mountAll() error {
+	images, err := filepath.Glob(n.directory("*") + imageSuffix)
+	for _, image := range images {
+		name := strings.TrimSuffix(path.Base(image), imageSuffix)
+		if err := n.mount(name); err != nil {
+			return fmt.Errorf("mounting the volume %s: %w", name, err)
+		}
+	}
+	return err
+}
+
+// mount also replays the journal. It does nothing if the volume is mounted.
+func (n nodeStorage) mount(name string) error {
+	if err := os.MkdirAll(n.directory(name), 0o755); err != nil || n.isMounted(name) {
+		return err
+	}
+	image, err := os.OpenFile(n.directory(name)+imageSuffix, os.O_RDWR|unix.O_NOFOLLOW, 0)
+	if err != nil {
+		return err
+	}
+	defer image.Close()
+	if err := n.awaitRelease(name, image); err != nil {
+		return err
+	}
+	loop, err := attachLoop(image)
+	if err != nil {
+		return err
+	}
+	defer loop.Close()
+	return n.mountDevice(name, loop)
+}
+
+// awaitRelease waits while the kernel still writes what the killed node has left: a second loop device would corrupt the file system.
+// If the node was killed during a stall, the old device stays until its file system is thawed.
+func (n nodeStorage) awaitRelease(name string, image *os.File) error {
+	for waits := 1; waits <= intervalsAtMost; waits++ {
+		old, err := attachedLoop(image)
+		if old == nil {
+			return err
+		}
+		if waits%intervalsUntilThaw == 0 && n.mountDevice(name, old) == nil {
+			err = n.unmount(name)
+		}
+		old.Close()
+		if err != nil {
+			return err
+		}
+		n.sleep(releaseInterval)
+	}
+	return fmt.Errorf("its earlier loop device is still in use after %s", intervalsAtMost*releaseInterval)
+}
+
+func (n nodeStorage) mountDevice(name string, loop *os.File) error {
+	return unix.Mount(loop.Name(), n.directory(name), "ext4", unix.MS_NOATIME, "")
+}
+
+// unmount thaws first, because a frozen file system keeps its loop device after its last unmount. A volume that was shut down may refuse
+// the thaw, and is not frozen.
+func (n nodeStorage) unmount(name string) error {
+	_ = n.withVolume(name, (*volume).thaw)
+	return unix.Unmount(n.directory(name), unix.MNT_DETACH)
+}
+
+func (n nodeStorage) isMounted(name string) bool {
+	var own, parent unix.Stat_t
+	return unix.Lstat(n.directory(name), &own) == nil && unix.Stat(n.directory(""), &parent) == nil && own.Dev != parent.Dev
+}
+
+// withVolume acts only on a volume that passes the proof.
+func (n nodeStorage) withVolume(name string, act func(*volume) error) error {
+	root, err := os.OpenRoot(n.root)
+	if err != nil {
+		return err
+	}
+	defer root.Close()
+	volumes, err := volumesBelow(root, name, n.ioctl)
+	defer closeVolumes(volumes)
+	return errors.Join(err, inParallel(volumes, act))
+}
