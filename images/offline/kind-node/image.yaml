@@ -3,4 +3,6 @@ real: kindest/node:v1.34.3
 from: node
 go:
   - {module: ../pause, package: ., output: pause, ldflags: "-s -w"}
-expect: {pause: 5s, docker: 40s}
+  # kubeadm passes options that Debian's etcd does not have.
+  - {module: etcd, package: ., output: etcd, ldflags: "-s -w"}
+expect: {pause: 5s, etcd: 1m50s, docker: 40s}

@@ -12,5 +12,4 @@ go:
       - {package: linux-64/kubernetes-node-1.34.3-h6950dcc_0.conda, sha256: d1f62e267993e810823d9feecd9937b0295115d285a703e345630a9df4131c16}
       - {package: linux-64/kubernetes-server-1.34.3-h6950dcc_0.conda, sha256: 631a0431adb3dde7c9599b4dc0f8b8b2c53d2c7bb3b1dc558f66adef0024c907}
   - {module: k3s, package: ., output: k3s, ldflags: "-s -w"}
-  - {module: etcd, package: ., output: etcd, ldflags: "-s -w"}
-expect: {kubernetes: 10m, k3s: 60s, etcd: 1m50s, docker: 40s}
+expect: {kubernetes: 10m, k3s: 60s, docker: 40s}

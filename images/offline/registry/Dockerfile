@@ -1,9 +1,10 @@
-FROM scratch
-COPY bin/registry /bin/registry
+ARG BASE
+FROM ${BASE}
+RUN apt-get update -qq \
+ && apt-get install -y -qq docker-registry >/dev/null \
+ && rm -rf /var/lib/apt/lists/*
 COPY config.yml /etc/distribution/config.yml
-# Without this it tries to send traces to a collector on localhost.
-ENV PATH=/bin OTEL_TRACES_EXPORTER=none
 VOLUME ["/var/lib/registry"]
 EXPOSE 5000
-ENTRYPOINT ["registry"]
+ENTRYPOINT ["docker-registry"]
 CMD ["serve", "/etc/distribution/config.yml"]

@@ -23,7 +23,7 @@ class GoModulesTest {
      */
     private static final Set<Path> APART = Set.of(
             IMAGES.resolve("offline/node/kubernetes"),
-            IMAGES.resolve("offline/node/etcd"),
+            IMAGES.resolve("offline/kind-node/etcd"),
             IMAGES.resolve("offline/kind"),
             IMAGES.resolve("netops"),
             IMAGES.resolve("offline/nats"),

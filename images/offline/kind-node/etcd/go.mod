@@ -1,4 +1,4 @@
-module aeterna.chaos/images/node/etcd
+module aeterna.chaos/images/kind-node/etcd
 
 go 1.26.0
 
