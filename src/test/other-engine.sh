@@ -11,7 +11,7 @@
 # --podman runs the Podman service instead. Podman requires cgroup v2 for nodes.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-engine=(dockerd -H unix:///var/run/docker.sock -H tcp://0.0.0.0:2375 --tls=false --userland-proxy=false
+engine=(dockerd -H unix:///var/run/docker.sock -H tcp://0.0.0.0:2375 --tls=false
   --add-runtime plain=/usr/local/bin/runc-without-sys-resource --default-runtime plain)
 version=1
 case ${1:-} in

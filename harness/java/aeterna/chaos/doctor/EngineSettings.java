@@ -2,18 +2,13 @@ package aeterna.chaos.doctor;
 
 import aeterna.chaos.doctor.Diagnosis.Fix;
 import aeterna.chaos.process.Invocation;
-import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** How the engine is set up, as far as testbeds feel it. */
 final class EngineSettings {
     private static final Duration PATIENCE = Duration.ofSeconds(15);
-    private static final Pattern USERLAND_PROXY = Pattern.compile("\"?userland-proxy\"?\\s*[:=]\\s*(true|false)");
 
     private final Host host;
     private final boolean engine;
@@ -31,11 +26,10 @@ final class EngineSettings {
 
     List<Diagnosis> diagnoses() {
         if (!here) {
-            return List.of(userlandProxy());
+            return List.of();
         }
-        // The file and the arguments of a dockerd say nothing of it.
         boolean podman = engine && docker("version").contains("Podman Engine");
-        return podman ? List.of(privileges(true), ownGroups()) : List.of(privileges(false), userlandProxy());
+        return podman ? List.of(privileges(true), ownGroups()) : List.of(privileges(false));
     }
 
     private Diagnosis privileges(boolean podman) {
@@ -78,48 +72,6 @@ final class EngineSettings {
                         subject,
                         "with cgroup v1, the Podman service does not give each container its own cgroup, so nodes do not start",
                         "Boot the host with cgroup v2 (systemd.unified_cgroup_hierarchy=1), or use Docker.");
-    }
-
-    private Diagnosis userlandProxy() {
-        String subject = "userland-proxy";
-        if (!engine) {
-            return Diagnosis.warning(subject, "unknown, because Docker does not respond", "");
-        }
-        String why = "The proxy accepts connections to ports on which no pod listens. Set \"userland-proxy\": false in "
-                + "daemon.json.";
-        if (!here) {
-            return Diagnosis.warning(subject, "unknown, because Docker runs on another host", why);
-        }
-        String commandLine = dockerdCommandLine();
-        for (String source : List.of(commandLine, host.read(EngineSetup.CONFIG).orElse(""))) {
-            Matcher setting = USERLAND_PROXY.matcher(source);
-            if (setting.find()) {
-                return setting.group(1).equals("false")
-                        ? Diagnosis.ok(subject, "off")
-                        : Diagnosis.warning(subject, "on", why);
-            }
-        }
-        return commandLine.isEmpty()
-                ? Diagnosis.warning(subject, "unknown, because Docker runs on another host", why)
-                : Diagnosis.warning(subject, "enabled (Docker's default)", why);
-    }
-
-    /** The arguments of the dockerd of this machine; empty when there is none to see. */
-    private String dockerdCommandLine() {
-        try (var processes = Files.newDirectoryStream(host.file("/proc"), "[0-9]*")) {
-            for (Path process : processes) {
-                String commandLine = host.read("/proc/" + process.getFileName() + "/cmdline")
-                        .orElse("")
-                        .replace('\0', ' ');
-                String program = commandLine.split(" ", 2)[0];
-                if (program.equals("dockerd") || program.endsWith("/dockerd")) {
-                    return commandLine;
-                }
-            }
-        } catch (IOException hidden) {
-            return "";
-        }
-        return "";
     }
 
     private String docker(String... arguments) {

@@ -135,9 +135,7 @@ final class EngineSetup {
             }
         }
         ObjectNode unchanged = config.deepCopy();
-        if (!config.has("userland-proxy")) {
-            config.put("userland-proxy", false);
-        }
+
         if (wrapped) {
             ObjectNode runtimes =
                     config.get("runtimes") instanceof ObjectNode found ? found : config.putObject("runtimes");

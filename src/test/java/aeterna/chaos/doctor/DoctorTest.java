@@ -43,7 +43,6 @@ class DoctorTest {
         write("proc/sys/fs/inotify/max_user_instances", "8192\n");
         write("proc/sys/fs/inotify/max_user_watches", "1048576\n");
         write("proc/meminfo", "MemTotal: 24684084 kB\nMemAvailable:   20228064 kB\n");
-        write("etc/docker/daemon.json", "{\"userland-proxy\": false}");
         programs.prints("mvn", "Apache Maven 3.8.7 (x)");
         programs.prints("go env GOVERSION", "go1.26.8");
         programs.prints("docker version --format {{.Client", "28.2.2");
@@ -59,7 +58,6 @@ class DoctorTest {
                 .allSatisfy(diagnosis ->
                         assertThat(diagnosis.state()).as("%s", diagnosis).isIn(State.OK, State.WARNING));
         assertThat(state("memory")).isEqualTo(State.OK);
-        assertThat(state("userland-proxy")).isEqualTo(State.OK);
         assertThat(fixes()).isEmpty();
     }
 
@@ -205,7 +203,6 @@ class DoctorTest {
         assertThat(examine())
                 .extracting(Diagnosis::subject)
                 .doesNotContain("ports", "cgroup", "fs.inotify.max_user_instances", "container privileges");
-        assertThat(diagnosis("userland-proxy").seen()).isEqualTo("unknown, because Docker runs on another host");
 
         programs.fails("docker version --format {{.Server", "Cannot connect");
         assertThat(fixes()).as("starting another engine here").isEmpty();
@@ -247,18 +244,11 @@ class DoctorTest {
         write("proc/self/status", "CapBnd:\t000001fffeffffff\n");
         assertThat(state("container privileges")).isEqualTo(State.WARNING);
         assertThat(diagnosis("container privileges").remedy()).contains("default_ulimits");
-        assertThat(examine()).extracting(Diagnosis::subject).doesNotContain("userland-proxy");
         assertThat(fixes()).isEmpty();
 
         assertThat(state("Podman cgroups")).isEqualTo(State.MISSING);
         write("sys/fs/cgroup/cgroup.controllers", "cpu");
         assertThat(state("Podman cgroups")).isEqualTo(State.OK);
-    }
-
-    @Test
-    void theEnginesOwnArgumentsCountMoreThanItsFile() throws IOException {
-        write("proc/77/cmdline", "/usr/bin/dockerd\0--userland-proxy=true\0");
-        assertThat(state("userland-proxy")).isEqualTo(State.WARNING);
     }
 
     private List<Diagnosis> examine() {

@@ -32,9 +32,9 @@ class EngineSetupTest {
     }
 
     @Test
-    void aPlainMachineGetsAnEngineWithoutUserlandProxy() throws IOException {
+    void aPlainMachineGetsAnEngineWithDockersDefaults() {
         start();
-        assertThat(config()).isEqualToIgnoringWhitespace("{\"userland-proxy\": false}");
+        assertThat(root.resolve("etc/docker/daemon.json")).doesNotExist();
         assertThat(root.resolve("usr/local/bin")).doesNotExist();
         assertThat(programs.commands("sh -c exec setsid --fork dockerd")).hasSize(1);
     }
@@ -44,8 +44,7 @@ class EngineSetupTest {
         capabilities(WITHOUT_SYS_RESOURCE);
         start();
         assertThat(config()).isEqualToIgnoringWhitespace("""
-            {"userland-proxy": false,
-             "runtimes": {"runc-without-sys-resource": {"path": "/usr/local/bin/runc-without-sys-resource"}},
+            {"runtimes": {"runc-without-sys-resource": {"path": "/usr/local/bin/runc-without-sys-resource"}},
              "default-runtime": "runc-without-sys-resource"}
             """);
         assertThat(root.resolve("usr/local/bin/runc-without-sys-resource")).isExecutable();
