@@ -82,19 +82,8 @@ final class Builder {
         builder.runLanes(recipes, base, progress);
     }
 
-    /** Debian's own images that these recipes start from, because debootstrap cannot run here. */
-    List<String> debianImages(List<Recipe> recipes) {
-        return recipes.stream()
-                .filter(recipe -> recipe.debootstrap().isPresent() && !bootstraps(recipe))
-                .flatMap(recipe -> recipe.real().stream())
-                .toList();
-    }
-
-    private boolean bootstraps(Recipe recipe) {
-        return recipe.debootstrap().isPresent()
-                && Platform.ofEngine(programs).equals(Platform.ofHost())
-                && (Files.exists(rootfs(recipe))
-                        || (root && programs.find("debootstrap").isPresent()));
+    DebianBase debian() {
+        return new DebianBase(programs, cache, root);
     }
 
     private void runLanes(List<Recipe> recipes, Recipes base, Progress progress) {
@@ -154,7 +143,7 @@ final class Builder {
     private void checkBefore(List<Recipe> recipes, EngineCommand engineCommand, Progress progress) {
         var space = new DiskSpace(disks);
         for (Recipe recipe : recipes) {
-            if (bootstraps(recipe)) {
+            if (debian().bootstraps(recipe)) {
                 space.need(cache.folder(), 1, "the Debian root filesystem");
             } else if (recipe.debootstrap().isPresent()
                     && recipe.real()
@@ -163,7 +152,8 @@ final class Builder {
                 var debian = recipe.real().orElse("Debian's image");
                 throw new Problem(
                         "the image " + recipe.name() + " cannot be built: " + debian
-                                + " is not in Docker and cannot be pulled, and debootstrap requires root on a Linux host with Docker's architecture",
+                                + " is not in Docker and cannot be pulled, and debootstrap requires root"
+                                + " on a Linux host with Docker's architecture",
                         "Load " + debian
                                 + " with `docker load`, or install debootstrap and run `./chaos images` as root once.");
             }
@@ -195,73 +185,12 @@ final class Builder {
     }
 
     private void fetch(Recipe recipe, Progress progress) {
-        recipe.debootstrap().filter(any -> bootstraps(recipe)).ifPresent(tree -> debootstrap(recipe, tree, progress));
+        recipe.debootstrap()
+                .filter(any -> debian().bootstraps(recipe))
+                .ifPresent(tree -> debian().debootstrap(recipe, tree, progress));
         if (!recipe.wheels().isEmpty()) {
             wheels(recipe, progress);
         }
-    }
-
-    private Path rootfs(Recipe recipe) {
-        return cache.part(recipe.name() + "-" + recipe.hash()).resolve("rootfs.tar");
-    }
-
-    private void debootstrap(Recipe recipe, Debootstrap tree, Progress progress) {
-        String part = recipe.name() + "-" + recipe.hash();
-        if (Files.exists(rootfs(recipe))) {
-            return;
-        }
-        Path draft = cache.draft(part);
-        Path packages = cache.folder().resolve("packages");
-        try {
-            Files.createDirectories(packages);
-        } catch (IOException failed) {
-            throw new Problem("the directory " + packages + " cannot be created", "Make its parent writable.", failed);
-        }
-        try (var step = new LoggedStep(
-                programs,
-                progress,
-                "image " + recipe.name() + ": Debian " + tree.suite(),
-                recipe.expected("debootstrap"),
-                cache.log(recipe.name() + "-debootstrap"))) {
-            var command = new ArrayList<String>();
-            if (programs.find("unshare").isPresent()) {
-                // In mounts of its own: what debootstrap mounts is gone with it, also when it is killed.
-                command.addAll(List.of("unshare", "--mount"));
-            }
-            command.addAll(
-                    List.of("debootstrap", "--variant=" + tree.variant(), "--cache-dir=" + packages.toAbsolutePath()));
-            if (!tree.include().isEmpty()) {
-                command.add("--include=" + String.join(",", tree.include()));
-            }
-            Path files = draft.resolve("tree");
-            command.addAll(List.of(tree.suite(), files.toString()));
-            var apt = new AptSettings(programs);
-            apt.mirror().ifPresent(command::add);
-            var bootstrap = Invocation.of(command).with("LC_ALL", "C").with("DEBIAN_FRONTEND", "noninteractive");
-            step.run(
-                    apt.proxy()
-                            .map(proxy -> bootstrap.with("http_proxy", proxy))
-                            .orElse(bootstrap),
-                    (line, shown) -> shown.at(0, 0, line));
-            tree.overlay()
-                    .ifPresent(overlay -> step.run(
-                            Invocation.of(
-                                    "cp",
-                                    "-R",
-                                    "--preserve=mode",
-                                    recipe.folder().resolve(overlay) + "/.",
-                                    files.toString()),
-                            (line, shown) -> shown.at(0, 0, line)));
-            var tar = new ArrayList<String>(List.of("tar", "--numeric-owner", "--sort=name", "-C", files.toString()));
-            tree.exclude()
-                    .ifPresent(
-                            file -> tar.add("--exclude-from=" + recipe.folder().resolve(file)));
-            tar.addAll(List.of("-cf", draft.resolve("rootfs.tar").toString(), "."));
-            step.step().at(0, 0, "packing the root filesystem");
-            step.run(Invocation.of(tar), (line, shown) -> shown.at(0, 0, line));
-            step.run(Invocation.of("rm", "-rf", "--one-file-system", files.toString()), (line, shown) -> {});
-        }
-        cache.keep(draft, part);
     }
 
     private String wheelsPart(Recipe recipe) {
@@ -312,7 +241,7 @@ final class Builder {
                 "image " + recipe.name() + ": assembling",
                 usual,
                 cache.log(recipe.name() + "-docker"))) {
-            if (bootstraps(recipe)) {
+            if (debian().bootstraps(recipe)) {
                 step.run(
                         Invocation.of(
                                 "docker",
@@ -321,7 +250,7 @@ final class Builder {
                                 "LABEL " + Recipe.LABEL + "=" + recipe.name(),
                                 "--change",
                                 "CMD [\"/bin/sh\"]",
-                                rootfs(recipe).toString(),
+                                debian().rootfs(recipe).toString(),
                                 recipe.tag()),
                         (line, shown) -> shown.at(0, 0, line));
                 return;

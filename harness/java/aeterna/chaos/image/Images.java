@@ -238,7 +238,7 @@ public final class Images {
     private int build(List<String> names, Progress progress) {
         List<Recipe> needed = unbuilt(names);
         if (!needed.isEmpty()) {
-            obtain(builder.debianImages(needed), true, progress);
+            obtain(builder.debian().images(needed), true, progress);
             builder.build(needed, recipes, engineCommand, progress);
         }
         return needed.size();

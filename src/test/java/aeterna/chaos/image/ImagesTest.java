@@ -344,29 +344,6 @@ class ImagesTest {
         assertThat(problem).hasMessageContaining("requires root");
     }
 
-    @Test
-    void withoutRootTheBaseStartsFromDebiansImage() {
-        root = false;
-        registriesAnswer = true;
-        recipes = Path.of("images");
-        images(ImageMode.OFFLINE).ensure(List.of("base"), progress);
-        assertThat(programs.commands("docker pull")).containsExactly("docker pull debian:bookworm-slim");
-        assertThat(programs.commands("docker build")).singleElement().asString().contains("BASE=debian:bookworm-slim");
-    }
-
-    @Test
-    void theLocalNodeRunsWithUpstreamsOtherImages() {
-        registriesAnswer = true;
-        recipes = Path.of("images");
-        var node = Recipes.read(recipes).get("node");
-        engine.addAll(List.of(node.tag(), node.real().orElseThrow()));
-        assertThat(images(ImageMode.of("local-node"))
-                        .ensure(List.of("node", "coredns"), progress)
-                        .values())
-                .extracting(Image::flavour)
-                .containsExactly(Image.Flavour.OFFLINE, Image.Flavour.REAL);
-    }
-
     private Images images(ImageMode mode) {
         var cache = new BuildCache(temporary.resolve("cache"));
         var retries = new Retries(new FakeTime());

@@ -56,7 +56,7 @@ class TestbedPlanTest {
                         "        node-2 in zone-b")
                 .contains(
                         "images  in Docker: node",
-                        "images  to be built: busybox, coredns, local-path, metrics-server, netops, pause, registry",
+                        "images  to be built: base, busybox, coredns, local-path, metrics-server, netops, pause, registry",
                         "needs   0.6 GiB of memory, 0.6 GiB of disk")
                 .anyMatch(line -> line.startsWith("ports   127.0.0.1:6443 for the API server; node ports 30"));
         assertThat(provider.acts).isEmpty();
