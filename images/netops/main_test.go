@@ -23,7 +23,7 @@ func TestWrongCommandLinesExitWithTwoAndSayWhatWasWrong(t *testing.T) {
 		"wait long":                             "takes no options",
 		"pod freeze --container 12":             "is not the full id of a container",
 		"pod freeze":                            "name --container and --pod",
-		"traffic":                               "say set, clear, list or can",
+		"traffic":                               "say set, clear or list",
 		"traffic clear":                         `"" is no tag`,
 		"traffic set --tag abcd --wanted {":     "--wanted",
 		"delay --tag abcd":                      "--container",
