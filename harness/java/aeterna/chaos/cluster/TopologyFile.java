@@ -71,13 +71,17 @@ public record TopologyFile(Path folder) {
                 Nearest.remedy(named, names()) + " To use another file, specify its path, such as ./cluster.yaml.");
     }
 
-    /** What finds the file again from the project's folder, on every machine where it lies as here. */
+    /** The name in histories and baselines. It must not depend on where a checkout or a CI job's workspace is. */
     private String name(Path file) {
         var home = folder.toAbsolutePath().normalize().getParent();
         var path = file.toAbsolutePath().normalize();
         var known = path.getFileName().toString().replaceFirst("\\.yaml$", "");
         if (path.getParent().equals(folder.toAbsolutePath().normalize()) && names().contains(known)) {
             return known;
+        }
+        var workspace = Path.of("").toAbsolutePath();
+        if (path.startsWith(workspace) && !path.startsWith(home) && !home.startsWith(workspace)) {
+            return workspace.relativize(path).toString();
         }
         var relative = home.relativize(path).toString();
         return relative.length() < path.toString().length() ? relative : path.toString();

@@ -6,6 +6,7 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Series;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Substitutes;
+import aeterna.chaos.model.TopologyNames;
 import aeterna.chaos.model.Verdict;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -249,13 +250,15 @@ public record Baseline(
     /** Whether a run in that setting has the same experiments, although its images or timers may differ. */
     boolean sameStack(Setting setting) {
         return provider.equals(setting.provider())
-                && topology.equals(setting.topology())
+                && TopologyNames.match(topology, setting.topology())
                 && profile.equals(setting.profile());
     }
 
     private void demandComparable(Baseline other) {
         demandSame("provider", provider, other.provider, "Compare it with ");
-        demandSame("topology", topology, other.topology, "Compare it with ");
+        if (!TopologyNames.match(topology, other.topology)) {
+            demandSame("topology", topology, other.topology, "Compare it with ");
+        }
         demandSame("profile", profile, other.profile, "Compare it with ");
         demandSameConditions(other);
     }

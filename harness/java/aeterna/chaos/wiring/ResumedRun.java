@@ -5,6 +5,7 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.ImageIds;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Setting;
+import aeterna.chaos.model.TopologyNames;
 import aeterna.chaos.report.RunFolder;
 import aeterna.chaos.run.Repetition;
 import java.util.List;
@@ -39,12 +40,10 @@ record ResumedRun(RunFolder folder, List<History> histories) {
         var folder = report.into().get();
         var parts = read(folder);
         parts.setting().ifPresent(setting -> {
-            demandSame(
-                    folder,
-                    "topology",
-                    setting.topology(),
-                    request.testbed().topology().name(),
-                    "--topology");
+            var topology = request.testbed().topology().name();
+            if (!TopologyNames.match(setting.topology(), topology)) {
+                demandSame(folder, "topology", setting.topology(), topology, "--topology");
+            }
             demandSame(
                     folder,
                     "profile",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.model.Node;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.TopologyNames;
 import aeterna.chaos.model.Zone;
 import aeterna.chaos.yaml.Yaml;
 import java.io.IOException;
@@ -30,6 +31,20 @@ class TopologyFileTest {
         assertThat(topology.controlPlane().taints())
                 .containsExactly("node-role.kubernetes.io/control-plane=:NoSchedule");
         assertThat(topology.apiPort()).isEqualTo(6443);
+    }
+
+    @Test
+    void aFileInTheWorkspaceHasTheSameNameWhereverTheHarnessIs(@TempDir Path installed) throws IOException {
+        var file = Path.of("src/test/three-workers.yaml");
+        var name = files.read(file.toString()).name();
+        assertThat(new TopologyFile(Files.createDirectory(installed.resolve("kind-config")))
+                        .read(file.toAbsolutePath().toString())
+                        .name())
+                .isEqualTo(name);
+        assertThat(List.of(file.toAbsolutePath().toString(), "../team/" + file))
+                .allMatch(stored -> TopologyNames.match(stored, name));
+        assertThat(List.of("/team/other.yaml", "staging/" + file))
+                .noneMatch(stored -> TopologyNames.match(stored, name));
     }
 
     @Test
