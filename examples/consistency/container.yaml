@@ -23,7 +23,7 @@ experiments:
   replica-cut-off:
     fault: {partition: {from: {follower: cache}, to: {leader: cache}}, duration: 15s}
     promises: {recoveryTime: 5s}
-    expected: "BROKEN (staleReads): the replica answers for as long as it is cut off"
+    expected: "BROKEN (staleReads under 30s): the replica answers for as long as it is cut off"
   primary-loses-volume:
     fault: {lose-volume: {leader: cache}}
     promises: {recoveryTime: 90s, staleReads: none}

@@ -19,7 +19,7 @@ experiments:
   standby-cut-off:
     fault: {partition: {from: {follower: db}, to: {leader: db}}, duration: 15s}
     promises: {recoveryTime: 5s}
-    expected: "BROKEN (staleReads): a standby answers however far it is behind"
+    expected: "BROKEN (staleReads under 30s): a standby answers however far it is behind"
   asynchronous-commits:
     fault: {kill-pod-abruptly: {leader: db}}
     # A synchronous commit of the other client would flush the asynchronous ones too.

@@ -13,4 +13,4 @@ observation: {baseline: 5s, quiet: 10s}
 experiments:
   replica-cut-off:
     fault: {partition: {from: {follower: cache}, to: {leader: cache}}, duration: 15s}
-    expected: "BROKEN (staleReads): the replica answers for as long as it is cut off"
+    expected: "BROKEN (staleReads under 30s): the replica answers for as long as it is cut off"
