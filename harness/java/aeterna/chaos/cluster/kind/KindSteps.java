@@ -31,6 +31,8 @@ final class KindSteps implements AutoCloseable {
     /** Of everything that it said, what tells why it failed: its own words, and those of the program that it ran in a node. */
     static String trouble(List<String> said) {
         var reasons = said.stream()
+                // For a failed Docker command, kind's own error has only the exit code.
+                .map(line -> line.replaceFirst(".*Error response from daemon:", ERROR))
                 .filter(line -> line.regionMatches(true, 0, ERROR, 0, ERROR.length()))
                 .map(line -> line.substring(ERROR.length()).strip())
                 .collect(Collectors.joining("; "));

@@ -157,6 +157,13 @@ class KindTest {
     }
 
     @Test
+    void dockersReasonIsKeptSoThatATakenPortIsRetried() {
+        assertThat(KindSteps.trouble(List.of(
+                        "ERROR: exit status 125", "docker: Error response from daemon: port is already allocated.")))
+                .isEqualTo("exit status 125; port is already allocated.");
+    }
+
+    @Test
     void theProvisionerOfUpstreamsNodeImageMakesWayForTheTestbeds() {
         make(Image.Flavour.OFFLINE);
         assertThat(programs.commands()).noneMatch(command -> command.contains("kubectl"));
