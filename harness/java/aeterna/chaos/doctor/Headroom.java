@@ -74,12 +74,7 @@ public final class Headroom {
         });
     }
 
-    /** What a testbed of so many nodes takes with our images, with the stack or without. */
-    public static String needed(int nodes, boolean stack) {
-        return needed(nodes, stack, UpstreamShare.NONE);
-    }
-
-    /** The same with some of upstream's images. */
+    /** What a testbed of so many nodes takes, with the stack or without. */
     public static String needed(int nodes, boolean stack, UpstreamShare upstream) {
         return String.format(
                 Locale.ROOT,

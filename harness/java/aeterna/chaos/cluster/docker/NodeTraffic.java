@@ -54,8 +54,7 @@ final class NodeTraffic implements Traffic {
     public void degrade(String tag, Collection<Flow> flows, Degradation how) {
         var nodes = netops.nodes();
         var places = byPlace(flows);
-        var queued = !how.latency().isZero();
-        if (queued) {
+        if (!how.latency().isZero()) {
             places.keySet()
                     .forEach(place -> netops.start(Stream.concat(
                             Stream.of(
@@ -72,7 +71,7 @@ final class NodeTraffic implements Traffic {
                                     how.jitter().toMillis() + "ms"),
                             place.podUid().isEmpty() ? Stream.of() : Stream.of("--pod", place.podUid()))));
         }
-        var acts = acts(how, queued);
+        var acts = acts(how);
         var shape = shape(how);
         set(
                 tag,
@@ -97,7 +96,7 @@ final class NodeTraffic implements Traffic {
     }
 
     /** In this order: what is lost needs no delay, and what has been delayed passes no later rule of the table. */
-    private static List<Map<String, Object>> acts(Degradation how, boolean queued) {
+    private static List<Map<String, Object>> acts(Degradation how) {
         var acts = new ArrayList<Map<String, Object>>();
         if (how.lossPercent() > 0) {
             acts.add(Map.of("act", "lose", "per_ten_thousand", Math.max(1, Math.round(how.lossPercent() * 100))));
@@ -105,7 +104,7 @@ final class NodeTraffic implements Traffic {
         if (!shape(how).isEmpty()) {
             acts.add(Map.of("act", "classify"));
         }
-        if (queued) {
+        if (!how.latency().isZero()) {
             acts.add(Map.of("act", "queue", "queue", QUEUE));
         }
         return acts;
