@@ -62,7 +62,8 @@ final class Exploration implements ScheduleRunner {
     StretchGenerator stretches(SearchScope scope, int mostNodes, Consumer<String> tell) {
         var groups = retried(() -> faults.groups(session.stack(ComponentStack.class)));
         var moves = scope.safetyMoves(groups, session.testbed().topology(), mostNodes, this::obstacle, tell);
-        return new StretchGenerator(moves, request.trials().seed().orElseThrow());
+        return new StretchGenerator(
+                moves, faults.uncheckedGroups(), request.trials().seed().orElseThrow());
     }
 
     /** A steady stack may be between two leaders, or answer late. That must not end the search. */

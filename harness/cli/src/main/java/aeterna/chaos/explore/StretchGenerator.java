@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
@@ -34,6 +35,7 @@ public final class StretchGenerator {
 
     private final Map<Optional<PodGroup>, List<Move>> moves = new LinkedHashMap<>();
     private final List<Move> outages = new ArrayList<>();
+    private final Set<String> unchecked;
     private final SplittableRandom random;
     private final Novelty novelty = new Novelty();
     private final Map<AimedTactic, Integer> used = new HashMap<>();
@@ -52,8 +54,12 @@ public final class StretchGenerator {
 
     private record AimedTactic(Tactic tactic, Optional<PodGroup> group) {}
 
-    /** @param all at least one; each is within the tolerance, or a {@linkplain Moves#totalOutage total outage} */
-    public StretchGenerator(List<Move> all, long seed) {
+    /**
+     * @param all at least one; each is within the tolerance, or a {@linkplain Moves#totalOutage total outage}
+     * @param unchecked the groups whose data no promise checks
+     */
+    public StretchGenerator(List<Move> all, Set<String> unchecked, long seed) {
+        this.unchecked = Set.copyOf(unchecked);
         for (var move : all) {
             (Moves.totalOutage(move) ? outages : moves.computeIfAbsent(move.group(), group -> new ArrayList<>()))
                     .add(move);
@@ -99,7 +105,7 @@ public final class StretchGenerator {
                 novelty.count(happened, List.of(step), 1);
             } else {
                 tactic.ifPresent(aimed -> used.merge(aimed, -1, Integer::sum));
-                postponed = Optional.of(step.move()).filter(move -> Moves.totalOutage(move) && !happened.isEmpty());
+                postponed = Optional.of(step.move()).filter(move -> Moves.totalOutage(move) && steps.size() > 1);
             }
         }
         novelty.count(List.of(), happened, 1);
@@ -239,8 +245,9 @@ public final class StretchGenerator {
     }
 
     /** The group that the user has named a leader for most likely holds the data. */
-    private static double weight(Optional<PodGroup> group) {
-        return group.map(pods -> (pods.hasLeader() ? 6 : 1) * (pods.volume().isPresent() ? 2 : 1))
+    private double weight(Optional<PodGroup> group) {
+        return group.filter(pods -> !unchecked.contains(pods.name()))
+                .map(pods -> (pods.hasLeader() ? 6 : 1) * (pods.volume().isPresent() ? 2 : 1))
                 .orElse(1);
     }
 

@@ -56,7 +56,7 @@ final class SampleStack {
                 .safetyMoves(groups, TOPOLOGY, mostNodes, move -> Optional.empty(), line -> {});
     }
 
-    static StretchGenerator stretches(List<PodGroup> groups, long seed) {
-        return new StretchGenerator(safetyMoves(groups, Tolerance.USUAL, Integer.MAX_VALUE), seed);
+    static StretchGenerator stretches(List<PodGroup> groups, long seed, String... unchecked) {
+        return new StretchGenerator(safetyMoves(groups, Tolerance.USUAL, Integer.MAX_VALUE), Set.of(unchecked), seed);
     }
 }

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -72,4 +73,9 @@ public interface StackFaults {
 
     /** For each client, one line on what a safety-only schedule checks of its data, and why not more. */
     List<String> dataCoverage();
+
+    /** The groups that are known to hold no data that is checked. A safety search spends little time on them. */
+    default Set<String> uncheckedGroups() {
+        return Set.of();
+    }
 }

@@ -157,6 +157,11 @@ record AeternaExperiments(List<ExperimentSpec> specs, String location) implement
     }
 
     @Override
+    public Set<String> uncheckedGroups() {
+        return Set.of(Cache.ID);
+    }
+
+    @Override
     public List<String> dataCoverage() {
         return List.of(
                 "data of the pooler and Qdrant: new and old writes, overwrites and deletes",

@@ -32,6 +32,7 @@ import aeterna.chaos.workload.AckedWrites;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Aims every fault of the catalogue at Aeterna's stack. Each experiment checks that the stack recovers without data loss. */
 public final class AeternaFaults implements StackFaults {
@@ -121,6 +122,11 @@ public final class AeternaFaults implements StackFaults {
         return fault instanceof HeldFault held
                 ? experiment.inject(held.holdFor(ofSeconds(10)))
                 : experiment.inject((OneShotFault) fault);
+    }
+
+    @Override
+    public Set<String> uncheckedGroups() {
+        return AeternaExperiments.NONE.uncheckedGroups();
     }
 
     @Override
