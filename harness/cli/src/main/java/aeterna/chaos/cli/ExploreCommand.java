@@ -199,15 +199,20 @@ final class ExploreCommand implements Callable<Integer> {
             }
             out.println("findings will be saved in " + files.directory());
             var saved = parallel.begin(request, session.folder(), files);
-            result = safety
-                    ? new SafetySearch(
-                                    stretches,
-                                    chosen,
-                                    session.time(),
-                                    out::println,
-                                    summary -> summary.write(session.folder().path()))
-                            .run(exploration, limits, saved::save)
-                    : new ScheduleSearch(exploration, limits, session.time(), out::println, saved::save).run(generator);
+            if (safety) {
+                var search = new SafetySearch(
+                        stretches,
+                        chosen,
+                        limits,
+                        session.time(),
+                        out::println,
+                        summary -> summary.write(session.folder().path()));
+                session.ledger().ownedBy(search);
+                result = search.run(exploration, saved::save);
+            } else {
+                result = new ScheduleSearch(exploration, limits, session.time(), out::println, saved::save)
+                        .run(generator);
+            }
             saved.result(
                     result.verdict(),
                     result + (result.verdict() == Verdict.VOID ? "; nothing was proven: " + result.whyVoid() : ""));

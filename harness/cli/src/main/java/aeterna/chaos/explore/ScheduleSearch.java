@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -60,14 +61,14 @@ public final class ScheduleSearch {
 
     /** Searches until a limit is reached, or nothing more can run. */
     public SearchResult run(Supplier<MoveSchedule> schedules) {
-        return run("schedule-", schedules);
+        return run("schedule-", schedules, this::hasTime);
     }
 
-    SearchResult run(String prefix, Supplier<MoveSchedule> schedules) {
+    SearchResult run(String prefix, Supplier<MoveSchedule> schedules, BooleanSupplier goesOn) {
         Optional<Problem> stopped = Optional.empty();
         try {
             var falseStarts = 0;
-            for (var number = 1; hasTime() && !foundEnough() && falseStarts < MOST_FALSE_STARTS; number++) {
+            for (var number = 1; goesOn.getAsBoolean() && !foundEnough() && falseStarts < MOST_FALSE_STARTS; number++) {
                 falseStarts = explore(prefix + number, schedules.get()).injected() ? 0 : falseStarts + 1;
                 while (!waiting.isEmpty()) {
                     waiting.sort(

@@ -30,6 +30,7 @@ class SafetySearchTest {
 
     private final FakeTime time = new FakeTime();
     private final List<SafetySummary> stored = new ArrayList<>();
+    private SafetySearch search;
 
     private static StretchRecord tested(int steps, int served, boolean checked, boolean unrecovered) {
         var all = IntStream.rangeClosed(1, steps).boxed().collect(Collectors.toSet());
@@ -52,13 +53,14 @@ class SafetySearchTest {
                     lost,
                     tested.apply(schedule.steps().size()));
         };
-        return new SafetySearch(
-                        SampleStack.stretches(List.of(SampleStack.DB, SampleStack.WEB), seed),
-                        seed,
-                        time,
-                        line -> {},
-                        stored::add)
-                .run(runner, new SearchLimits(ofMinutes(5), ofMinutes(15), 1, OptionalInt.of(1)), finding -> {});
+        search = new SafetySearch(
+                SampleStack.stretches(List.of(SampleStack.DB, SampleStack.WEB), seed),
+                seed,
+                new SearchLimits(ofMinutes(5), ofMinutes(15), 1, OptionalInt.of(1)),
+                time,
+                line -> {},
+                stored::add);
+        return search.run(runner, finding -> {});
     }
 
     private void assertFound(int withinStretches, int shrunkTo, Predicate<List<TimedMove>> losingEpisode) {
@@ -178,6 +180,50 @@ class SafetySearchTest {
     }
 
     @Test
+    void theOutageOfAStretchThatNeverStartedIsTriedOnceMore() {
+        var generator = SampleStack.stretches(List.of(SampleStack.DB), 1);
+        generator.next();
+        generator.learn(StretchRecord.NONE);
+        assertThat(generator.next().moves()).singleElement().matches(Moves::totalOutage);
+        generator.learn(StretchRecord.NONE);
+        assertThat(generator.next().moves()).contains(KILL);
+    }
+
+    @Test
+    void theFirstTacticsSpareAGroupWhoseDataIsNotChecked() {
+        var generator = SampleStack.stretches(List.of(SampleStack.DB, SampleStack.QUEUE), 1, "db");
+        for (var number = 0; number < 3; number++) {
+            assertThat(generator.next().steps())
+                    .filteredOn(step -> step.central() && !Moves.totalOutage(step.move()))
+                    .map(step -> step.move().group())
+                    .contains(Optional.of(SampleStack.QUEUE))
+                    .doesNotContain(Optional.of(SampleStack.DB));
+        }
+    }
+
+    @Test
+    void aSearchWhoseTimeEndsDuringASampleGoesOnToCheckAllKeys() {
+        var samples = new ArrayList<Boolean>();
+        var result = search(1, schedule -> false, steps -> {
+            samples.add(search.sampleSuffices());
+            time.pass(ofMinutes(2));
+            return tested(steps, 50, true, false);
+        });
+        assertThat(samples).containsExactly(true, true, false);
+        assertThat(result.verdict()).isEqualTo(Verdict.HELD);
+    }
+
+    @Test
+    void aSearchWhoseDataWasDeletedByARepairIsNotHeld() {
+        var result = search(1, schedule -> false, steps -> {
+            search.keysDiscarded();
+            return tested(steps, 50, true, false);
+        });
+        assertThat(result.verdict()).isEqualTo(Verdict.VOID);
+        assertThat(result.whyVoid()).contains("deployed again");
+    }
+
+    @Test
     void anUnseenOrderIsPreferred() {
         var kill = new TimedMove(KILL, 0, 0, false);
         var lag = new TimedMove(move("freeze-pod", "FOLLOWERS db"), 0, 5, false);
@@ -189,15 +235,17 @@ class SafetySearchTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, false, HELD", "2, true, VOID", "5, false, VOID", "5, true, VOID"})
-    void aFailedReadBackOrAnUncheckedEndIsNeverHeld(int stretch, boolean unreadable, Verdict verdict) {
+    @CsvSource({"2, false, HELD", "2, true, VOID", "56, false, HELD", "567, false, VOID", "5, true, VOID"})
+    void aFailedReadBackOrAnUncheckedEndIsNeverHeld(String stretches, boolean unreadable, Verdict verdict) {
         var unchecked = new StretchRecord(Set.of(1), Set.of(), Set.of(), 500, 100, 50, false, false, unreadable);
         var number = new AtomicInteger();
 
         var result = search(
                 1,
                 schedule -> false,
-                steps -> number.incrementAndGet() == stretch ? unchecked : tested(steps, 50, true, false));
+                steps -> stretches.contains(String.valueOf(number.incrementAndGet()))
+                        ? unchecked
+                        : tested(steps, 50, true, false));
 
         assertThat(result.verdict()).isEqualTo(verdict);
     }

@@ -137,7 +137,7 @@ final class RunningClients {
             return;
         }
         try (var reader = LedgerReader.start(workload, time, notes, timeout)) {
-            if (!time.until(timeout, Duration.ofMillis(20), reader::done)) {
+            if (!reader.await()) {
                 notes.trouble("workload", "the ledger could not be read back within " + Words.of(timeout));
             }
         }

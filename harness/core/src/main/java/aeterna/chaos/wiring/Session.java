@@ -32,6 +32,7 @@ import aeterna.chaos.wiring.session.GracefulEnd;
 import aeterna.chaos.wiring.session.RunProgress;
 import aeterna.chaos.wiring.session.StackObservers;
 import aeterna.chaos.wiring.testbed.ExistingClusterRun;
+import aeterna.chaos.workload.SearchLedger;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -187,6 +188,11 @@ public final class Session {
     /** Removes the stack with its data, and deploys it again. */
     public void reinstall() {
         tested.reinstall(end);
+    }
+
+    /** The keys that safety-only schedules have written so far. */
+    public SearchLedger ledger() {
+        return tested.ledger();
     }
 
     /** Sets the experiments file that the report's command to reproduce later experiments names. */

@@ -142,5 +142,6 @@ final class StackUnderTest implements AutoCloseable {
         watcher.close();
         setup.close();
         priority.close();
+        ledger.release();
     }
 }

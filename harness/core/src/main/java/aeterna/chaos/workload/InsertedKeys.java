@@ -13,6 +13,9 @@ record InsertedKeys(String client, LedgerKeys own, ClientLedger ledger, Reader r
 
     private static final Set<Long> STORED = Set.of(PRESENT);
 
+    /** A lookup that times out loses all its answers. */
+    private static final int LOOKED_UP = 500;
+
     @Override
     public boolean overwritten() {
         return false;
@@ -30,7 +33,9 @@ record InsertedKeys(String client, LedgerKeys own, ClientLedger ledger, Reader r
     public void read(List<String> keys, BiConsumer<String, Long> answers) throws Exception {
         var lookup = reader.lookup();
         if (lookup.isPresent()) {
-            lookup.get().find(keys).forEach((key, found) -> answers.accept(key, found ? PRESENT : KeyOp.ABSENT));
+            lookup.get()
+                    .find(keys.subList(0, Math.min(keys.size(), LOOKED_UP)))
+                    .forEach((key, found) -> answers.accept(key, found ? PRESENT : KeyOp.ABSENT));
             return;
         }
         var byPrefix = keys.stream().collect(Collectors.groupingBy(LedgerKeys::prefixOf, Collectors.toSet()));

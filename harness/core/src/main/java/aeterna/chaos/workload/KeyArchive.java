@@ -1,58 +1,128 @@
 package aeterna.chaos.workload;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Words;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** A sample of one client's keys from earlier experiments. Its size is bounded, however many there were. Not thread-safe. */
-final class KeyArchive {
+/** All of one client's keys from earlier experiments. They are kept in a temporary file, because a search can have millions. Thread-safe. */
+final class KeyArchive implements AutoCloseable {
+    static final int SAMPLED_KEYS = 500;
 
-    private static final int EXPERIMENTS = 32;
-    private static final int KEYS_PER_EXPERIMENT = 1000;
-    private static final int CHECKED_EXPERIMENTS = 4;
-    private static final int CHECKED_KEYS = 500;
+    private static final int SAMPLED_EXPERIMENTS = 4;
 
     /** @param origin the experiment that wrote it */
     record OldKey(String key, Set<Long> allowed, String origin) {}
 
-    private final List<List<OldKey>> experiments = new ArrayList<>();
+    /** The keys of one experiment in the file. */
+    private record Segment(String origin, long offset, int bytes) {}
+
+    private final List<Segment> segments = new ArrayList<>();
     private final Random random;
+
+    /** Not a channel, which the interrupt of a slow read-back would close. */
+    private final RandomAccessFile file;
+
+    private int size;
 
     KeyArchive(long seed) {
         random = new Random(seed);
+        try {
+            var path = Files.createTempFile("chaos-ledger-", "");
+            file = new RandomAccessFile(path.toFile(), "rw");
+            // An open file needs no name, and without one not even SIGKILL leaves it behind.
+            Files.delete(path);
+        } catch (IOException failed) {
+            throw unusable(failed);
+        }
     }
 
-    /** The first experiment is never dropped: its keys have been through every fault and compaction. */
-    void add(String origin, SortedMap<String, Set<Long>> keys) {
+    synchronized void add(String origin, SortedMap<String, Set<Long>> keys) {
         if (keys.isEmpty()) {
             return;
         }
-        if (experiments.size() == EXPERIMENTS) {
-            experiments.remove(random.nextInt(1, EXPERIMENTS));
+        var lines = new StringBuilder();
+        keys.forEach((key, allowed) -> {
+            lines.append(key);
+            allowed.forEach(value -> lines.append('\t').append(value));
+            lines.append('\n');
+        });
+        var bytes = lines.toString().getBytes(UTF_8);
+        try {
+            var offset = file.length();
+            file.seek(offset);
+            file.write(bytes);
+            segments.add(new Segment(origin, offset, bytes.length));
+        } catch (IOException failed) {
+            throw unusable(failed);
         }
-        experiments.add(spread(
-                keys.entrySet().stream()
-                        .map(key -> new OldKey(key.getKey(), Set.copyOf(key.getValue()), origin))
-                        .toList(),
-                KEYS_PER_EXPERIMENT));
+        size += keys.size();
     }
 
-    /** A new sample from the first, the latest and some other experiments. */
-    List<OldKey> draw() {
-        var chosen = new ArrayList<>(experiments);
-        while (chosen.size() > CHECKED_EXPERIMENTS) {
+    /** The keys of each experiment, which are loaded only when they are asked for. */
+    synchronized Iterator<List<OldKey>> all() {
+        return List.copyOf(segments).stream().map(this::load).iterator();
+    }
+
+    /** A new sample from the first experiment, whose keys have been through every fault and compaction, the latest, and some others. */
+    synchronized List<OldKey> sample() {
+        var chosen = new ArrayList<>(segments);
+        while (chosen.size() > SAMPLED_EXPERIMENTS) {
             chosen.remove(random.nextInt(1, chosen.size() - 1));
         }
         return chosen.stream()
-                .flatMap(keys -> spread(keys, CHECKED_KEYS / chosen.size()).stream())
+                .flatMap(segment -> spread(load(segment), SAMPLED_KEYS / chosen.size()).stream())
                 .toList();
     }
 
-    int size() {
-        return experiments.stream().mapToInt(List::size).sum();
+    synchronized int size() {
+        return size;
+    }
+
+    private synchronized List<OldKey> load(Segment segment) {
+        var bytes = new byte[segment.bytes()];
+        try {
+            file.seek(segment.offset());
+            file.readFully(bytes);
+        } catch (IOException failed) {
+            throw unusable(failed);
+        }
+        return new String(bytes, UTF_8)
+                .lines()
+                .map(line -> line.split("\t", -1))
+                .map(fields -> new OldKey(
+                        fields[0],
+                        Stream.of(fields).skip(1).map(Long::valueOf).collect(Collectors.toUnmodifiableSet()),
+                        segment.origin()))
+                .toList();
+    }
+
+    @Override
+    public synchronized void close() {
+        try {
+            file.close();
+        } catch (IOException failed) {
+            throw unusable(failed);
+        }
+    }
+
+    private static Problem unusable(IOException failed) {
+        return new Problem(
+                "the keys of earlier experiments cannot be stored: " + Words.of(failed),
+                "Check that " + System.getProperty("java.io.tmpdir") + " is writable and has free space.",
+                failed);
     }
 
     /** One key from each equal slice, because stores lose runs of writes. The last key is the likeliest not to be on disk yet. */

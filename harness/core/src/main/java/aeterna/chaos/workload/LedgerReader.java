@@ -27,19 +27,22 @@ public final class LedgerReader implements AutoCloseable {
 
     private static final Duration ATTEMPT = Duration.ofSeconds(30);
     private static final Duration INTERVAL = Duration.ofMillis(500);
+    private static final Duration POLL = Duration.ofMillis(20);
 
     /** How long retries may keep failing after a successful read, before the result of that read stands. */
     private static final Duration FAILING = Duration.ofSeconds(60);
 
     private final Timekeeper time;
     private final Recorder recorder;
-    private final long end;
+    private final Duration timeout;
+    private volatile long end;
     private int unfinished;
     private boolean closed;
 
     private LedgerReader(Timekeeper time, Recorder recorder, Duration limit, int parts) {
         this.time = time;
         this.recorder = recorder;
+        timeout = limit;
         end = time.nanos() + limit.toNanos();
         unfinished = parts;
     }
@@ -48,7 +51,7 @@ public final class LedgerReader implements AutoCloseable {
      * Starts reading and returns at once.
      *
      * @param recorder gets each {@link Entry.ReadBack}, and an {@link Entry.Trouble} for each new kind of failure
-     * @param limit no attempt runs beyond it
+     * @param limit no attempt runs beyond it, counted from the start or the latest {@linkplain Workload.Running#progress progress}
      */
     public static LedgerReader start(Workload.Running clients, Timekeeper time, Recorder recorder, Duration limit) {
         var parts = clients.parts();
@@ -60,6 +63,14 @@ public final class LedgerReader implements AutoCloseable {
     /** Whether every client has its final result. */
     public synchronized boolean done() {
         return unfinished == 0;
+    }
+
+    /** Waits for every client's final result. False if the limit has passed. */
+    public boolean await() throws InterruptedException {
+        while (!done() && time.nanos() < end) {
+            time.until(Duration.ofNanos(end - time.nanos()), POLL, this::done);
+        }
+        return done();
     }
 
     /** Records nothing more, and starts no further attempt. */
@@ -87,6 +98,7 @@ public final class LedgerReader implements AutoCloseable {
         private final Workload.Running part;
         private final Map<List<String>, Map<String, Integer>> recorded = new HashMap<>();
         private long giveUp = Long.MAX_VALUE;
+        private long progress;
         private String lastFailure = "";
 
         PartReader(Workload.Running part) {
@@ -95,6 +107,11 @@ public final class LedgerReader implements AutoCloseable {
 
         @Override
         public void run() {
+            if (part.progress() > progress) {
+                progress = part.progress();
+                end = time.nanos() + timeout.toNanos();
+                giveUp = time.nanos() + FAILING.toNanos();
+            }
             var left = end - time.nanos();
             if (left <= 0 || !active()) {
                 return;

@@ -9,14 +9,16 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
- * Reads a sample of old keys after a client's own read-back. A wrong answer stands once no key has come right for {@link LedgerReader#LAG},
+ * Reads old keys after a client's own read-back. A wrong answer stands once no key has come right for {@link LedgerReader#LAG},
  * because a replica that catches up is not a loss. Thread-safe.
  */
 final class OldKeyCheck implements Workload.Running {
@@ -25,23 +27,32 @@ final class OldKeyCheck implements Workload.Running {
     private final WrittenData data;
     private final Clock clock;
     private final Recorder recorder;
-    private final int sampled;
+    private final KeyArchive archive;
+    private final BooleanSupplier sampleSuffices;
+
+    /** The keys of the current batch that have no final result. */
     private final Map<String, KeyArchive.OldKey> pending = new LinkedHashMap<>();
+
     private final Map<String, Long> wrongSince = new HashMap<>();
     private final List<String> wrong = new ArrayList<>();
+    private Iterator<List<KeyArchive.OldKey>> batches = Collections.emptyIterator();
+    private int planned;
+    private int decided;
     private long lastArrival = Long.MIN_VALUE;
     private int recorded = -1;
     private boolean closed;
     private volatile boolean ownRead;
 
-    /** Records the sample as unread, so that a check that never runs does not pass. */
-    OldKeyCheck(Workload.Running part, List<KeyArchive.OldKey> sample, Clock clock, Recorder recorder) {
+    /** Records the keys as unread, so that a check that never runs does not pass. */
+    OldKeyCheck(
+            Workload.Running part, KeyArchive archive, BooleanSupplier sampleSuffices, Clock clock, Recorder recorder) {
+        this.archive = archive;
+        this.sampleSuffices = sampleSuffices;
         this.part = part;
         this.clock = clock;
         this.recorder = recorder;
         data = part.written().orElseThrow();
-        sample.forEach(key -> pending.put(key.key(), key));
-        sampled = pending.size();
+        planned = archive.size();
         recordProgress();
     }
 
@@ -49,7 +60,9 @@ final class OldKeyCheck implements Workload.Running {
     public List<Entry.ReadBack> readBack() throws Exception {
         if (!ownRead) {
             var own = part.readBack();
-            ownRead = !part.mayFindMore();
+            if (!part.mayFindMore()) {
+                plan();
+            }
             return own;
         }
         var began = clock.nanos();
@@ -59,17 +72,36 @@ final class OldKeyCheck implements Workload.Running {
         } finally {
             merge(began, answers);
         }
-        if (answers.isEmpty()) {
+        if (answers.isEmpty() && mayFindMore()) {
             throw new IOException("no old key of " + data.client() + " could be read");
         }
         return List.of();
     }
 
+    private synchronized void plan() {
+        if (ownRead) {
+            return;
+        }
+        if (planned > KeyArchive.SAMPLED_KEYS && sampleSuffices.getAsBoolean()) {
+            var sample = archive.sample();
+            planned = sample.size();
+            batches = List.of(sample).iterator();
+        } else {
+            batches = archive.all();
+        }
+        ownRead = true;
+    }
+
     private synchronized List<String> unread() {
+        if (pending.isEmpty() && batches.hasNext()) {
+            wrongSince.clear();
+            batches.next().forEach(key -> pending.put(key.key(), key));
+        }
         return List.copyOf(pending.keySet());
     }
 
     private synchronized void merge(long began, Map<String, Long> answers) {
+        var before = pending.size();
         var right = pending.values().stream()
                 .filter(old -> answers.containsKey(old.key()))
                 .collect(Collectors.partitioningBy(old -> old.allowed().contains(answers.get(old.key()))));
@@ -86,6 +118,7 @@ final class OldKeyCheck implements Workload.Running {
                 wrong.add(old.key() + " of " + old.origin() + " " + defect(old, answers.get(old.key())));
             }
         }
+        decided += before - pending.size();
         recordProgress();
     }
 
@@ -100,10 +133,10 @@ final class OldKeyCheck implements Workload.Running {
     }
 
     private synchronized void recordProgress() {
-        if (sampled > 0 && !closed && recorded != pending.size()) {
-            recorded = pending.size();
+        if (planned > 0 && !closed && recorded != decided) {
+            recorded = decided;
             recorder.record(new LedgerEvent.OldKeysRead(
-                    clock.nanos(), data.client(), data.overwritten(), sampled, recorded, wrong));
+                    clock.nanos(), data.client(), data.overwritten(), planned, planned - decided, wrong));
         }
     }
 
@@ -115,9 +148,15 @@ final class OldKeyCheck implements Workload.Running {
         return !wrong.isEmpty();
     }
 
+    /** The first batch with a loss ends the check: each further one would wait for its keys too, and add them all to the history. */
     @Override
     public synchronized boolean mayFindMore() {
-        return !ownRead || !pending.isEmpty();
+        return !ownRead || !pending.isEmpty() || (wrong.isEmpty() && decided < planned);
+    }
+
+    @Override
+    public synchronized long progress() {
+        return decided;
     }
 
     @Override

@@ -22,7 +22,7 @@ import java.util.function.BiConsumer;
 /** The data of {@link Overwrites}. It sees the workload's operations on their way to the history. Thread-safe. */
 final class OverwrittenKeys implements WrittenData, Recorder {
 
-    /** A slow store is read in several attempts, because attempts that time out count as failures despite their progress. */
+    /** A slow store is read in several attempts, because each attempt that times out is reported as a failure. */
     private static final Duration ATTEMPT = Duration.ofSeconds(15);
 
     private final RegisterClient store;

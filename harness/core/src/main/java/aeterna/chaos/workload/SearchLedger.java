@@ -9,10 +9,26 @@ import java.util.Map;
 
 /** Carries acknowledged writes from one experiment to the next, so that each also checks old data. Thread-safe. */
 public final class SearchLedger {
+    /** The search that the experiments belong to. Without one, each experiment reads all old keys. */
+    public interface LedgerOwner {
+        /** Whether the check that starts now may read only a sample, because a later one will read all keys. Called on any thread. */
+        default boolean sampleSuffices() {
+            return false;
+        }
+
+        /** The stack's data is about to be deleted, so nothing will check its keys again. */
+        default void keysDiscarded() {}
+    }
 
     private final Map<String, KeyArchive> archives = new HashMap<>();
     private final List<OldKeyCheck> checks = new ArrayList<>();
     private String origin = "";
+    private LedgerOwner owner = new LedgerOwner() {};
+
+    /** Applies to the experiments that start from now on. */
+    public synchronized void ownedBy(LedgerOwner search) {
+        owner = search;
+    }
 
     /** The same clients, which read old keys after their own. Only one experiment may run at a time. */
     public Workload checking(String experiment, Workload clients) {
@@ -43,7 +59,7 @@ public final class SearchLedger {
         var checked = new HashMap<Workload.Running, Workload.Running>();
         for (var part : parts) {
             part.written().ifPresent(data -> {
-                var check = new OldKeyCheck(part, archive(data).draw(), clock, recorder);
+                var check = new OldKeyCheck(part, archive(data), owner::sampleSuffices, clock, recorder);
                 checks.add(check);
                 checked.put(part, check);
             });
@@ -55,7 +71,7 @@ public final class SearchLedger {
     private void archivePrevious() {
         if (checks.stream().anyMatch(OldKeyCheck::foundLoss)) {
             // The next experiment must not be blamed for the same loss.
-            archives.clear();
+            release();
         }
         for (var check : checks) {
             archive(check.data()).add(origin, check.data().expected());
@@ -76,7 +92,15 @@ public final class SearchLedger {
 
     /** Forgets all keys. To be called before the harness deletes the stack's data. */
     public synchronized void clear() {
-        archivePrevious();
+        if (size() > 0) {
+            owner.keysDiscarded();
+        }
+        release();
+    }
+
+    /** Frees the disk space of the stored keys. */
+    public synchronized void release() {
+        archives.values().forEach(KeyArchive::close);
         archives.clear();
     }
 }

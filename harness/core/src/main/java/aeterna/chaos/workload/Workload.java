@@ -44,6 +44,12 @@ public interface Workload {
             return false;
         }
 
+        /** Grows while a read-back of any size gets closer to its end. Each increase renews its timeout. */
+        @API(status = INTERNAL)
+        default long progress() {
+            return 0;
+        }
+
         /** What this part wrote, for a {@link SearchLedger}; empty if its keys cannot be read again later. */
         @API(status = INTERNAL)
         default Optional<WrittenData> written() {

@@ -20,7 +20,7 @@ public interface WrittenData {
     /** The values that each acknowledged key may have from now on, without the keys that the read-back found wrong. */
     SortedMap<String, Set<Long>> expected();
 
-    /** Reads keys from the store, and passes on each definite answer. */
+    /** Reads keys from the store, and passes on each definite answer. It may leave keys for the next call. */
     void read(List<String> keys, BiConsumer<String, Long> answers) throws Exception;
 
     /** Frees what the client remembers about this experiment's keys. */

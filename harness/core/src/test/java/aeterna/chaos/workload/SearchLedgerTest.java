@@ -31,8 +31,12 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A chain of experiments on one store, judged by the real promises. */
@@ -46,6 +50,8 @@ class SearchLedgerTest {
     private boolean lookupFails;
     private boolean keepsKeys = true;
     private int lookedUp;
+    private boolean sampling = true;
+    private int discards;
 
     private final Reader reader = new Reader() {
         @Override
@@ -69,6 +75,26 @@ class SearchLedgerTest {
             remembered.remove(prefix);
         }
     };
+
+    @BeforeEach
+    void own() {
+        ledger.ownedBy(new SearchLedger.LedgerOwner() {
+            @Override
+            public boolean sampleSuffices() {
+                return sampling;
+            }
+
+            @Override
+            public void keysDiscarded() {
+                discards++;
+            }
+        });
+    }
+
+    @AfterEach
+    void release() {
+        ledger.release();
+    }
 
     private Map<String, Boolean> lookUp(List<String> keys) throws IOException {
         if (lookupFails) {
@@ -102,8 +128,9 @@ class SearchLedgerTest {
             running.stop();
             time.pass(ofSeconds(1));
             try (var readBack = LedgerReader.start(running, time, entries::add, ofMinutes(5))) {
-                time.pass(ofMinutes(4));
-                assertThat(readBack.done()).isTrue();
+                assertThat(readBack.await()).isTrue();
+            } catch (InterruptedException stopped) {
+                throw new AssertionError(stopped);
             }
         }
         assertThat(registers.containers).isZero();
@@ -124,13 +151,13 @@ class SearchLedgerTest {
     }
 
     @Test
-    void memoryAndReadsStopGrowing() {
+    void theCostOfASampleStopsGrowing() {
         var costs = new HashSet<List<Integer>>();
-        for (var i = 0; i < 100; i++) {
+        for (var i = 0; i < 20; i++) {
             lookedUp = 0;
             inserts(() -> {});
-            if (i >= 32) {
-                costs.add(List.of(ledger.size(), lookedUp, remembered.size()));
+            if (i >= 4) {
+                costs.add(List.of(lookedUp, remembered.size()));
             }
         }
         assertThat(costs).hasSize(1);
@@ -139,19 +166,38 @@ class SearchLedgerTest {
                 .isEqualTo(Reason.OLD_DATA_LOST);
     }
 
-    @Test
-    void theArchiveIsBoundedAtAnyRate() {
-        var keys = new TreeMap<String, Set<Long>>();
-        IntStream.range(0, 5000).forEach(number -> keys.put("k" + number, Set.of(1L)));
-        var archive = new KeyArchive(1);
-        IntStream.range(0, 200).forEach(number -> archive.add("s" + number, keys));
+    @ParameterizedTest
+    @CsvSource({"true, 0", "true, 777", "false, 1234", "true, 1999"})
+    void aCompleteCheckFindsAnySingleLostKey(boolean withLookup, int index) {
+        looksUp = withLookup;
+        for (var i = 0; i < 10; i++) {
+            inserts(() -> {});
+        }
+        sampling = false;
+        var key = List.copyOf(rows.keySet()).get(index);
+        var finding = inserts(() -> rows.remove(key));
+        assertThat(finding.reason()).isEqualTo(Reason.OLD_DATA_LOST);
+        assertThat(finding.because()).startsWith("1 of ").contains(key);
+    }
 
-        assertThat(archive.size()).isEqualTo(32_000);
-        assertThat(archive.draw())
-                .hasSize(500)
-                .isNotEqualTo(archive.draw())
-                .map(KeyArchive.OldKey::origin)
-                .contains("s0", "s199");
+    @Test
+    void theArchiveReturnsEveryKeyOrABoundedSample() {
+        var keys = new TreeMap<String, Set<Long>>();
+        LongStream.range(0, 1000).forEach(number -> keys.put("k" + number, Set.of(-1L, number)));
+        try (var archive = new KeyArchive(1)) {
+            IntStream.range(0, 50).forEach(number -> archive.add("s" + number, keys));
+            assertThat(archive.all())
+                    .toIterable()
+                    .hasSize(50)
+                    .map(batch -> batch.stream()
+                            .collect(Collectors.toMap(KeyArchive.OldKey::key, KeyArchive.OldKey::allowed)))
+                    .containsOnly(keys);
+            assertThat(archive.sample())
+                    .hasSize(500)
+                    .isNotEqualTo(archive.sample())
+                    .map(KeyArchive.OldKey::origin)
+                    .contains("s0", "s49");
+        }
     }
 
     @Test
@@ -165,12 +211,15 @@ class SearchLedgerTest {
     }
 
     @Test
-    void aSlowStoreHasAllItsOldKeysRead() {
-        for (var i = 0; i < 4; i++) {
+    void aCheckThatAdvancesOutlastsItsTimeout() {
+        for (var i = 0; i < 15; i++) {
             overwrites(() -> {});
         }
+        sampling = false;
+        var began = time.nanos();
         assertThat(overwrites(() -> registers.latency = ofMillis(800)).verdict())
                 .isEqualTo(Verdict.HELD);
+        assertThat(time.since(began)).isGreaterThan(ofMinutes(6));
     }
 
     @Test
@@ -184,6 +233,7 @@ class SearchLedgerTest {
         assertThat(inserts(rows::clear).reason()).isEqualTo(Reason.DATA_LOST);
         assertThat(inserts(() -> {}).verdict()).isEqualTo(Verdict.HELD);
         ledger.clear();
+        assertThat(discards).isOne();
         rows.clear();
         assertThat(inserts(() -> {}).verdict()).isEqualTo(Verdict.HELD);
         keepsKeys = false;

@@ -29,13 +29,14 @@ record OldWrites(List<LedgerEvent.OldKeysRead> reads) {
         if (reads.isEmpty()) {
             return own;
         }
-        var sample = reads.stream().mapToInt(LedgerEvent.OldKeysRead::sampled).sum()
-                + " sampled keys of earlier experiments";
+        var planned = reads.stream().mapToInt(LedgerEvent.OldKeysRead::sampled).sum();
+        var unread = reads.stream().mapToInt(LedgerEvent.OldKeysRead::unread).sum();
+        var checked = (planned - unread) + " checked keys of earlier experiments";
         var wrong = reads.stream()
                 .flatMap(read -> read.wrong().stream().map(line -> read.client() + ": " + line))
                 .toList();
         if (!wrong.isEmpty()) {
-            var loss = wrong.size() + " of " + sample + " are lost or reverted";
+            var loss = wrong.size() + " of " + checked + " are lost or reverted";
             return own.verdict() == Verdict.BROKEN
                     ? own.but(Verdict.BROKEN, "; " + loss)
                     : Finding.of(promise, Verdict.BROKEN, loss + ": " + Words.first(LISTED, wrong))
@@ -44,10 +45,12 @@ record OldWrites(List<LedgerEvent.OldKeysRead> reads) {
         if (own.verdict() != Verdict.HELD) {
             return own;
         }
-        var unread = reads.stream().mapToInt(LedgerEvent.OldKeysRead::unread).sum();
         return unread == 0
-                ? own.but(Verdict.HELD, "; " + sample + " are intact")
-                : Finding.of(promise, Verdict.VOID, unread + " of " + sample + " could not be read")
+                ? own.but(Verdict.HELD, "; " + checked + " are intact")
+                : Finding.of(
+                                promise,
+                                Verdict.VOID,
+                                unread + " of " + planned + " keys of earlier experiments could not be read")
                         .withReason(Reason.UNREADABLE);
     }
 }
