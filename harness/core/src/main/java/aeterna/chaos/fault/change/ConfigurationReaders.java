@@ -4,9 +4,13 @@ import aeterna.chaos.cluster.ClusterObjects;
 import aeterna.chaos.cluster.ConfigurationChecksum;
 import aeterna.chaos.cluster.ObjectId;
 import aeterna.chaos.manifest.ConfigReference;
+import aeterna.chaos.model.Problem;
 import aeterna.chaos.yaml.Yaml;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
@@ -17,17 +21,44 @@ import tools.jackson.databind.node.ObjectNode;
  * start, so a broken one would pass without a restart.
  */
 record ConfigurationReaders(Map<ObjectId, ObjectNode> before, Map<ObjectId, ObjectNode> now) {
-    /** The readers of these objects, except those that the change itself creates or restarts. */
+    /**
+     * The readers of these objects, except those that the change itself creates or restarts.
+     *
+     * @throws Problem if an object has readers, and none of them can be restarted
+     */
     Map<ObjectId, ObjectNode> stale(ClusterObjects objects, List<ObjectId> touched) {
         var configuration = touched.stream().filter(this::needsRestart).toList();
-        var namespaces =
-                configuration.stream().map(ObjectId::namespace).distinct().toList();
-        var found = new ChangeScope(List.of(), namespaces).read(objects);
-        found.entrySet()
-                .removeIf(entry -> !entry.getKey().isWorkload()
-                        || differs(entry.getKey(), "/spec/template")
-                        || references(entry.getKey(), entry.getValue()).noneMatch(configuration::contains));
-        return found;
+        var candidates = configuration.stream()
+                .map(ObjectId::namespace)
+                .distinct()
+                .flatMap(namespace -> objects.list(namespace, Set.of("Event", "ReplicaSet", "Job")).stream())
+                .toList();
+        var stale = new LinkedHashMap<ObjectId, ObjectNode>();
+        for (var changed : configuration) {
+            var readers = new LinkedHashMap<ObjectId, ObjectNode>();
+            candidates.stream()
+                    .filter(object -> references(object).anyMatch(changed::equals))
+                    .forEach(object -> readers.put(ObjectId.of(object), object));
+            // An operator may restart its pods for a changed resource.
+            if (before.containsKey(changed)
+                    && now.containsKey(changed)
+                    && touched.stream().noneMatch(ObjectId::isCustom)) {
+                requireRestartable(changed, readers.keySet());
+            }
+            stale.putAll(readers);
+        }
+        stale.keySet().removeIf(id -> !id.isWorkload() || differs(id, "/spec/template"));
+        return stale;
+    }
+
+    private static void requireRestartable(ObjectId changed, Set<ObjectId> readers) {
+        if (!readers.isEmpty() && readers.stream().noneMatch(ObjectId::isWorkload)) {
+            throw new Problem(
+                    "nothing would start with the changed " + changed + ": its reader "
+                            + readers.iterator().next() + " cannot be restarted",
+                    "Annotate it with " + ConfigurationChecksum.NO_RESTART
+                            + " if it is reloaded, or if another step restarts its readers.");
+        }
     }
 
     /** A copy with another pod template, as {@code kubectl rollout restart} makes it. */
@@ -50,9 +81,23 @@ record ConfigurationReaders(Map<ObjectId, ObjectNode> before, Map<ObjectId, Obje
         return objects.containsKey(id) ? objects.get(id).at(pointer) : MissingNode.getInstance();
     }
 
-    private static Stream<ObjectId> references(ObjectId id, ObjectNode workload) {
-        return ConfigReference.in(Yaml.parse(
-                        id.toString(), workload.at("/spec/template/spec").toString()))
+    /** The pods of Jobs are left out: they have read their configuration for the last time. */
+    private static Optional<JsonNode> podSpec(ObjectNode object) {
+        var id = ObjectId.of(object);
+        return switch (id.kind()) {
+            case "Pod" ->
+                Optional.of(object.path("spec"))
+                        .filter(spec ->
+                                spec.path("restartPolicy").asString("Always").equals("Always"));
+            case "CronJob" -> Optional.of(object.at("/spec/jobTemplate/spec/template/spec"));
+            default -> Optional.of(object.at("/spec/template/spec")).filter(spec -> id.isWorkload());
+        };
+    }
+
+    private static Stream<ObjectId> references(ObjectNode object) {
+        var id = ObjectId.of(object);
+        return podSpec(object).stream()
+                .flatMap(spec -> ConfigReference.in(Yaml.parse(id.toString(), spec.toString())))
                 .map(reference -> new ObjectId(
                         "v1", reference.kind(), id.namespace(), reference.name().text()));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.cluster.ClusterObjects;
+import aeterna.chaos.cluster.ObjectId;
 import aeterna.chaos.cluster.state.Eviction;
 import aeterna.chaos.cluster.state.NodeStatus;
 import aeterna.chaos.cluster.state.Rollout;
@@ -196,6 +197,22 @@ class ChangesTest {
                 "config.yaml",
                 SECRET.replace("hunter2", data).replace("login,", "login, annotations: {" + annotation + ": x},"));
         assertThat(run("{apply: config.yaml}").verdict()).isEqualTo(verdict);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            v1 | Pod | {READS} | VOID
+            v1 | Pod | {READS, restartPolicy: Never} | HELD
+            batch/v1 | CronJob | {jobTemplate: {spec: {template: {spec: {READS}}}}} | VOID
+            """)
+    void aConfigurationThatNothingStartsWithProvesNothing(String version, String kind, String spec, Verdict verdict)
+            throws IOException {
+        world.apply(new ObjectId(version, kind, "aeterna", "reader").manifest() + "spec: "
+                + spec.replace("READS", "volumes: [{secret: {secretName: login}}]"));
+        write("config.yaml", SECRET.replace("hunter2", "hunter3"));
+        var result = run("{apply: config.yaml}");
+        assertThat(result.verdict()).isEqualTo(verdict);
+        assertThat(result.because()).contains(verdict == Verdict.VOID ? kind + "/reader" : "kept");
     }
 
     @Test
