@@ -5,8 +5,10 @@ import static aeterna.chaos.mutation.Mutant.defect;
 import static aeterna.chaos.mutation.Ruling.broken;
 import static aeterna.chaos.mutation.Ruling.unproven;
 import static aeterna.chaos.mutation.When.ALWAYS;
+import static java.time.Duration.ofSeconds;
 
 import aeterna.chaos.check.Promises;
+import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.mutation.SimulatedQueue.QueueQuirk;
 import java.util.List;
@@ -39,6 +41,15 @@ final class QueueMutants {
                 control(
                         "a queue duplicates, and promises only no loss",
                         s -> s.queue(false).with(QueueQuirk.STORES_TWICE, FAILOVER)),
+                control(
+                        "a consumer pauses within the limit",
+                        s -> s.queue(true).with(QueueQuirk.DELIVERS_ONLY_IN_DRAIN, When.between(0, 5))),
+                defect(
+                        "a consumer pauses beyond the limit",
+                        broken("recoveryTime", Reason.LATE),
+                        s -> s.hold(Hold.holdFor(ofSeconds(45)))
+                                .queue(true)
+                                .with(QueueQuirk.DELIVERS_ONLY_IN_DRAIN, When.between(0, 35))),
                 defect(
                         "a queue loses messages only from a backlog",
                         lost,
