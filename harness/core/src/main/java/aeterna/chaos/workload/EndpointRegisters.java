@@ -111,13 +111,20 @@ final class EndpointRegisters extends RegisterClient {
                             RegisterReply.of(Reply.fail("not sent: " + Words.withCause(refused))));
                 }
             }
-            var reply = connection.send(request);
-            idle.set(connection);
-            // A late response must not be taken for that of the next request.
-            if (!reply.answered() || !reuses || closed) {
-                disconnect();
+            var kept = false;
+            try {
+                var reply = connection.send(request);
+                // A late response must not be taken for that of the next request.
+                // That request may have ended already, and left its own connection.
+                kept = reply.answered() && reuses && idle.compareAndSet(null, connection);
+                return CompletableFuture.completedFuture(reply);
+            } finally {
+                if (!kept) {
+                    connection.close();
+                } else if (closed) {
+                    disconnect();
+                }
             }
-            return CompletableFuture.completedFuture(reply);
         }
 
         private void disconnect() {

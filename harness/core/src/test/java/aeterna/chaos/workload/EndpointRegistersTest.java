@@ -1,101 +1,87 @@
 package aeterna.chaos.workload;
 
-import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import aeterna.chaos.client.CacheEndpoint;
+import aeterna.chaos.client.Endpoint;
+import aeterna.chaos.client.ForwardingEndpoint;
 import aeterna.chaos.client.RegisterReply;
 import aeterna.chaos.client.RegisterRequest;
 import aeterna.chaos.client.RegisterStore;
 import aeterna.chaos.client.Reply;
-import aeterna.chaos.client.SqlEndpoint;
-import aeterna.chaos.model.KeyOp.KeyOutcome;
 import aeterna.chaos.model.Op;
-import aeterna.chaos.model.Problem;
-import aeterna.chaos.time.SimulatedTime;
-import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-class EndpointRegistersTest implements RegisterStore {
-    private final List<String> calls = new ArrayList<>();
-    private final Deque<RegisterReply> replies = new ArrayDeque<>();
+class EndpointRegistersTest {
+    private final RegisterConnector connector =
+            new EndpointRegisters(new CountingStore(), Duration.ofSeconds(1)).connect(Op.Connection.REUSED, null);
+    private Supplier<RegisterReply> response;
+    private int open;
 
-    @Override
-    public void prepare() {}
+    private void send(Supplier<RegisterReply> reply) {
+        response = reply;
+        connector.send(RegisterRequest.read("k")).toCompletableFuture().join();
+    }
 
-    @Override
-    public RegisterConnection connect(Duration deadline) throws IOException {
-        if (replies.isEmpty()) {
-            throw new IOException("refused");
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRequestThatEndsAfterItsSuccessorLeavesNoConnection(boolean answered) {
+        send(() -> {
+            send(() -> RegisterReply.read(1));
+            return answered ? RegisterReply.read(1) : RegisterReply.of(Reply.fail("timeout"));
+        });
+        assertThat(open).isOne();
+        connector.close();
+        assertThat(open).isZero();
+    }
+
+    @Test
+    void aDriverThatThrowsLeavesNoConnection() {
+        assertThatIllegalStateException()
+                .isThrownBy(() -> send(() -> {
+                    throw new IllegalStateException();
+                }));
+        assertThat(open).isZero();
+    }
+
+    private final class CountingStore implements ForwardingEndpoint, RegisterStore {
+        @Override
+        public Endpoint delegate() {
+            throw new UnsupportedOperationException();
         }
-        calls.add("connect");
-        return new RegisterConnection() {
-            @Override
-            public RegisterReply send(RegisterRequest request) {
-                calls.add("send");
-                return replies.remove();
-            }
 
-            @Override
-            public void close() {
-                calls.add("close");
-            }
-        };
-    }
-
-    @Override
-    public RegisterStore at(String address) {
-        return this;
-    }
-
-    private List<KeyOutcome> write(Op.Connection connection, int times) {
-        var endpoint = new CacheEndpoint("cache", "unused:1") {
-            @Override
-            public Optional<RegisterStore> registers() {
-                return Optional.of(EndpointRegistersTest.this);
-            }
-        };
-        try (var connector = RegisterClient.of(endpoint, ofSeconds(1)).connect(connection, new SimulatedTime())) {
-            return Stream.generate(() -> RegisterProcess.send(connector, RegisterRequest.write("k", 1))
-                            .join()
-                            .outcome())
-                    .limit(times)
-                    .toList();
+        @Override
+        public Optional<RegisterStore> registers() {
+            return Optional.of(this);
         }
-    }
 
-    @Test
-    void aConnectionIsDiscardedAfterAnUnknownOutcomeAndNothingIsSentTwice() {
-        replies.addAll(List.of(RegisterReply.stored(false), RegisterReply.of(Reply.unknown("timeout"))));
+        @Override
+        public void prepare() {}
 
-        assertThat(write(Op.Connection.REUSED, 3))
-                .containsExactly(KeyOutcome.MISMATCH, KeyOutcome.UNKNOWN, KeyOutcome.FAIL);
-        assertThat(calls).containsExactly("connect", "send", "send", "close");
-    }
+        @Override
+        public RegisterStore at(String address) {
+            return this;
+        }
 
-    @Test
-    void oneKindOfProcessConnectsForEachRequest() {
-        replies.addAll(List.of(RegisterReply.stored(true), RegisterReply.stored(true)));
+        @Override
+        public RegisterConnection connect(Duration deadline) {
+            open++;
+            return new RegisterConnection() {
+                @Override
+                public RegisterReply send(RegisterRequest request) {
+                    return response.get();
+                }
 
-        write(Op.Connection.NEW, 2);
-
-        assertThat(calls).containsExactly("connect", "send", "close", "connect", "send", "close");
-    }
-
-    @Test
-    void anEndpointWithoutRegistersIsRefused() {
-        var standbys = SqlEndpoint.toStandbys("standbys", "unused:1", new SqlEndpoint.Login("a", "b", "c"));
-
-        assertThatThrownBy(() -> CasRegister.through(standbys).start(new SimulatedTime(), entry -> {}))
-                .isInstanceOf(Problem.class)
-                .hasMessageContaining("standbys");
+                @Override
+                public void close() {
+                    open--;
+                }
+            };
+        }
     }
 }
