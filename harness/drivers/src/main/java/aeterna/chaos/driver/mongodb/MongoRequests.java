@@ -4,13 +4,14 @@ import aeterna.chaos.client.Reply;
 import com.mongodb.MongoClientSettings;
 import com.mongodb.MongoCommandException;
 import com.mongodb.MongoException;
+import com.mongodb.MongoInterruptedException;
 import com.mongodb.MongoServerException;
 import com.mongodb.MongoTimeoutException;
 import com.mongodb.ReadConcern;
 import com.mongodb.ReadPreference;
-import com.mongodb.client.MongoClient;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoDatabase;
+import com.mongodb.client.internal.MongoClientImpl;
 import com.mongodb.connection.ServerDescription;
 import com.mongodb.event.CommandListener;
 import com.mongodb.event.CommandStartedEvent;
@@ -30,7 +31,7 @@ final class MongoRequests implements AutoCloseable {
     /** The threads whose request has not reached a connection. The driver's exceptions do not tell. */
     private final Set<Thread> unsent = ConcurrentHashMap.newKeySet();
 
-    private final MongoClient client;
+    private final MongoClientImpl client;
     private final MongoDatabase database;
 
     MongoRequests(RoutedStreams streams, MongoClientSettings.Builder settings, String name) {
@@ -107,6 +108,16 @@ final class MongoRequests implements AutoCloseable {
 
     @Override
     public void close() {
-        client.close();
+        try {
+            client.close();
+        } catch (MongoInterruptedException halfClosed) {
+            // The driver has left its monitors running, and would ignore a second close.
+            Thread.interrupted();
+            try {
+                client.getCluster().close();
+            } finally {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 }

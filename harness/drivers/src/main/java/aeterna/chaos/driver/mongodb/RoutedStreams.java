@@ -5,7 +5,6 @@ import aeterna.chaos.client.Routes;
 import aeterna.chaos.client.TlsSockets;
 import com.mongodb.MongoClientSettings;
 import com.mongodb.MongoDriverInformation;
-import com.mongodb.client.MongoClient;
 import com.mongodb.client.internal.Clusters;
 import com.mongodb.client.internal.MongoClientImpl;
 import com.mongodb.connection.SocketSettings;
@@ -27,7 +26,7 @@ import java.util.concurrent.Executor;
  * port, so this class uses its internal API. Discovery, server selection and pooling remain the driver's own.
  */
 record RoutedStreams(Routes routes, Optional<TlsSockets> tls) implements StreamFactoryFactory {
-    MongoClient client(MongoClientSettings settings) {
+    MongoClientImpl client(MongoClientSettings settings) {
         var driver = MongoDriverInformation.builder().driverName("sync").build();
         var cluster = Clusters.createCluster(settings, driver, this, AsyncClientExecutor.NO_OP);
         return new MongoClientImpl(cluster, driver, settings, this, AsyncClientExecutor.NO_OP);

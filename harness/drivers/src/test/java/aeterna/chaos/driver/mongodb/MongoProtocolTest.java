@@ -111,6 +111,26 @@ class MongoProtocolTest extends ProtocolContract {
     }
 
     @Test
+    void anInterruptedThreadStillClosesItsClient() throws Exception {
+        var others = Thread.getAllStackTraces().keySet();
+        var session = replicaSet("").open(Op.Connection.REUSED);
+        assertThat(session.write("a", DEADLINE).outcome()).isEqualTo(Op.Outcome.OK);
+        var monitors = Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> !others.contains(thread) && thread.getName().startsWith("cluster-"))
+                .toList();
+        Thread.currentThread().interrupt();
+        try {
+            session.close();
+        } finally {
+            assertThat(Thread.interrupted()).isTrue();
+        }
+        for (var monitor : monitors) {
+            monitor.join(DEADLINE.toMillis());
+        }
+        assertThat(monitors).isNotEmpty().noneMatch(Thread::isAlive);
+    }
+
+    @Test
     void aWriteWithoutAPrimaryFails() throws Exception {
         var endpoint = replicaSet("");
         primary.server.close();
