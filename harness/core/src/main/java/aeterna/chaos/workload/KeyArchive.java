@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** All of one client's keys from earlier experiments. They are kept in a temporary file, because a search can have millions. Thread-safe. */
+/** All of one client's keys from earlier experiments. A search can have millions, so they are in a file. Thread-safe. */
 final class KeyArchive implements AutoCloseable {
     static final int SAMPLED_KEYS = 500;
 
