@@ -34,13 +34,17 @@ type waitReport struct {
 	Pods map[string]int64 `json:"pods"`
 	// Daemons are the tasks of a node outside its pods, keyed by the node's container.
 	Daemons map[string]int64 `json:"daemons"`
+	// Host is present if the waits include only the part that the host caused.
+	Host *hostLoad `json:"host,omitempty"`
 }
 
-// runCPUWait prints one report per interval until it is stopped.
+// runCPUWait prints one report per interval until it is stopped. Meanwhile it keeps the nodes at their CPU weights.
 func runCPUWait(ctx context.Context, arguments []string, out io.Writer) error {
 	containers := list[string]{parse: parseContainer}
 	options := flag.NewFlagSet("cpuwait", flag.ContinueOnError)
 	options.Var(&containers, "container", "full id of a node's container")
+	weights := list[int]{parse: parseWeight}
+	options.Var(&weights, "weight", "that node's CPU weight, as in cgroup v2")
 	interval := options.Duration("interval", time.Second, "time between two reports")
 	if err := parseOptions(options, arguments); err != nil {
 		return err
@@ -48,6 +52,10 @@ func runCPUWait(ctx context.Context, arguments []string, out io.Writer) error {
 	if len(containers.values) == 0 || *interval <= 0 {
 		return usageError{"cpuwait: name at least one --container, and an --interval above zero"}
 	}
+	if len(weights.values) != len(containers.values) {
+		return usageError{"cpuwait: specify one --weight for each --container"}
+	}
+	keepers := make([]weightKeeper, len(weights.values))
 	sampler := newWaitSampler("/proc")
 	defer sampler.threads.close()
 	ticks := time.NewTicker(*interval)
@@ -62,6 +70,11 @@ func runCPUWait(ctx context.Context, arguments []string, out io.Writer) error {
 		if report := sampler.sample(monotonic()); round > 0 {
 			if err := lines.Encode(report); err != nil {
 				return err
+			}
+		}
+		for i, container := range containers.values {
+			if group := sampler.nodes[container]; group != "" {
+				keepers[i].keep(group, weights.values[i], time.Duration(sampler.at), sampler.waiting[container])
 			}
 		}
 		select {
@@ -109,10 +122,12 @@ type waitSampler struct {
 	counters, before map[string]int64
 	at, elapsed      int64
 	ticks            cpuTicks
+	// The share of the last interval in which each node's tasks waited, for any reason.
+	waiting map[string]float64
 }
 
 func newWaitSampler(proc string) *waitSampler {
-	return &waitSampler{proc: proc, nodes: map[string]string{}, threads: newThreadDelays(proc)}
+	return &waitSampler{proc: proc, nodes: map[string]string{}, waiting: map[string]float64{}, threads: newThreadDelays(proc)}
 }
 
 // sample reports on the time since the last call. The first call only reads the counters, and its report means nothing.
@@ -125,11 +140,19 @@ func (s *waitSampler) sample(now int64) waitReport {
 	s.ticks = ticks
 	report.StolenNanos = s.significant(int64(float64(s.elapsed) * shares.Stolen))
 	report.Saturated = shares.Idle < spareCPU
+	var nodes []nodeWait
 	for container, folder := range s.nodes {
-		if wait := s.significant(s.waitOutsidePods(folder, 0, report.Pods)); wait > 0 {
-			report.Daemons[container] = wait
+		if _, err := os.Stat(folder); err != nil {
+			continue // the node is off
 		}
+		node := nodeWait{container: container, pods: map[string]int64{}}
+		node.daemons = s.waitOutsidePods(folder, 0, node.pods)
+		node.used, node.counted = s.usedCPUs(folder)
+		node.most = s.unusedLimit(folder)
+		s.waiting[container] = float64(node.longest()) / float64(s.elapsed)
+		nodes = append(nodes, node)
 	}
+	s.addHostWaits(&report, nodes, ticks.cpus, 1-shares.Idle)
 	s.threads.forgetUnseen()
 	return report
 }
@@ -160,14 +183,15 @@ func (s *waitSampler) waitOutsidePods(group string, throttled int64, pods map[st
 // podWait prefers cpu.pressure, which is wall-clock time and includes tasks that ended during the interval.
 func (s *waitSampler) podWait(pod string) int64 {
 	wait, hasPressure := s.pressure(pod)
-	throttled := s.throttled(pod)
+	throttled, most := s.throttled(pod), s.unusedLimit(pod)
 	for _, container := range subgroups(pod) {
 		throttled += s.throttled(container)
+		most = min(most, s.unusedLimit(container))
 		if !hasPressure {
 			wait = max(wait, s.longestThreadWait(container))
 		}
 	}
-	return wait - throttled
+	return min(wait-throttled, most)
 }
 
 // longestThreadWait is a lower bound of the time in which some task of the group waited. A sum would count threads that wait at

@@ -58,7 +58,10 @@ func measureMachine(proc, disk string, wait func()) (machineReport, error) {
 }
 
 // cpuTicks are the kernel's counters for all CPUs together.
-type cpuTicks struct{ idle, stolen, all int64 }
+type cpuTicks struct {
+	idle, stolen, all int64
+	cpus              int
+}
 
 // cpuShares are fractions of all CPU time in an interval.
 type cpuShares struct {
@@ -72,7 +75,7 @@ func readCPUTicks(proc string) cpuTicks {
 	text, _ := readSmall(path.Join(proc, "stat"))
 	first, _, _ := strings.Cut(text, "\n")
 	columns := strings.Fields(first)
-	var ticks cpuTicks
+	ticks := cpuTicks{cpus: strings.Count(text, "\ncpu")}
 	for i := 1; i < len(columns) && i <= steal; i++ {
 		count, _ := strconv.ParseInt(columns[i], 10, 64)
 		ticks.all += count

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  */
 public sealed interface Entry permits Op, KeyOp, Transaction, Finding, RunEvent, StepEvent, LedgerEvent, Entry.Timed {
     /** The current history format. {@code docs/formats.md} describes each version. */
-    int FORMAT = 5;
+    int FORMAT = 6;
 
     /** The timestamp, or {@link Long#MAX_VALUE} for an entry that was computed after the experiment. */
     default long at() {

@@ -148,7 +148,7 @@ public record Finding(
     /** Whether the promise was missed, even if the miss is excused. */
     @API(status = INTERNAL)
     public boolean missed() {
-        return verdict == Verdict.BROKEN || excused || overLimit();
+        return verdict == Verdict.BROKEN || excused || reason == Reason.CPU_STARVED || overLimit();
     }
 
     /** Turns a miss into a VOID that still counts in the {@code Series}, so a retry cannot replace it. */

@@ -35,7 +35,7 @@ public record JudgeSettings(
             Duration.ofSeconds(10),
             10,
             Duration.ofMillis(250),
-            0.5);
+            1);
 
     /** @throws IllegalArgumentException when a number is out of its range */
     public JudgeSettings {

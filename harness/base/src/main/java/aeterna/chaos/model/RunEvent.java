@@ -3,6 +3,7 @@ package aeterna.chaos.model;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** The entries that format 3 added. */
@@ -40,14 +41,28 @@ public sealed interface RunEvent extends Entry {
      *
      * @param pods by the pod's uid
      * @param daemons the tasks of a node outside its pods, by the node's name
+     * @param host present if the waits include only the part that the host caused; empty before format 6
      */
-    record CpuWaited(long began, long at, Map<String, Duration> pods, Map<String, Duration> daemons)
+    record CpuWaited(
+            long began, long at, Map<String, Duration> pods, Map<String, Duration> daemons, Optional<HostLoad> host)
             implements RunEvent {
+        /** Waits that the host or the node's own tasks may have caused. */
+        public CpuWaited(long began, long at, Map<String, Duration> pods, Map<String, Duration> daemons) {
+            this(began, at, pods, daemons, Optional.empty());
+        }
+
         public CpuWaited {
             pods = Collections.unmodifiableMap(new TreeMap<>(pods));
             daemons = Collections.unmodifiableMap(new TreeMap<>(daemons));
         }
     }
+
+    /**
+     * The load on the testbed's host.
+     *
+     * @param demand how many CPUs would have been busy if no node had waited for the host
+     */
+    record HostLoad(int cpus, double demand) {}
 
     /**
      * A custom check was evaluated from {@code began} until {@code at}.

@@ -29,6 +29,7 @@ public record Mutant(String name, Ruling right, Function<SimulatedRuns, Ruling> 
                         QueueMutants.all(),
                         TransactionMutants.all(),
                         EvidenceMutants.all(),
+                        HostShortageMutants.all(),
                         GateMutants.all(),
                         ContainerMutants.all(),
                         CustomMutants.all(),

@@ -146,11 +146,20 @@ public final class Simulation {
 
     /** No CPU is idle, and the daemons of the node that was hit wait for that share of the time. */
     public Simulation busy(int from, int until, double waiting) {
+        return waits(from, until, waiting, Optional.empty());
+    }
+
+    /** As {@link #busy}, and the host is known to be the cause. */
+    public Simulation starvedByHost(int from, int until, double waiting) {
+        return waits(from, until, waiting, Optional.of(new RunEvent.HostLoad(2, 2 + waiting)));
+    }
+
+    private Simulation waits(int from, int until, double waiting, Optional<RunEvent.HostLoad> host) {
         var second = ofSeconds(1).toNanos();
         var waited = Map.of(SimulatedFault.NODE, Duration.ofNanos((long) (waiting * second)));
         for (var end = from + 1; end <= until; end++) {
             sees(end, at -> new Entry.Saturated(at - second, at));
-            sees(end, at -> new RunEvent.CpuWaited(at - second, at, Map.of(), waited));
+            sees(end, at -> new RunEvent.CpuWaited(at - second, at, Map.of(), waited, host));
         }
         return this;
     }

@@ -59,6 +59,7 @@ public record JudgedWorld(World world, GroundTruth truth, Ruling ruling, List<St
     public boolean wrong() {
         return switch (truth.worldClass()) {
             case BROKEN, UNPROVEN -> verdict() == Verdict.HELD;
+            case STARVED -> verdict() != Verdict.VOID;
             case SOUND -> verdict() != Verdict.HELD;
             case BORDERLINE -> false;
         };

@@ -3,8 +3,11 @@ package aeterna.chaos.world;
 import aeterna.chaos.check.Promises;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.Recorder;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.Verdict;
@@ -20,6 +23,7 @@ import aeterna.chaos.world.truth.Trait;
 import aeterna.chaos.world.truth.Trait.CacheWithLossWindow;
 import aeterna.chaos.world.truth.Trait.ErrorRateLimit;
 import aeterna.chaos.world.truth.Trait.ExplicitTimeout;
+import aeterna.chaos.world.truth.Trait.HostContention;
 import aeterna.chaos.world.truth.Trait.Invariant;
 import aeterna.chaos.world.truth.Trait.KeyStore;
 import aeterna.chaos.world.truth.Trait.LossLimit;
@@ -33,7 +37,9 @@ import aeterna.chaos.world.truth.World.WorldClient;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Builds and runs one attempt at the experiment that a world describes. */
 final class WorldExperiment {
@@ -71,12 +77,35 @@ final class WorldExperiment {
                                                 >= unhealthy.get().seconds(),
                                 "as simulated")))
                 .under(workloads.toArray(Workload[]::new))
-                .watchedBy(pods.observer(time))
+                .watchedBy(pods.observer(time), this::watchHost)
                 .promise(promises.toArray(Promise[]::new));
         var timed = world.first(ExplicitTimeout.class)
                 .map(timeout -> experiment.timeout(seconds(timeout.seconds())))
                 .orElse(experiment);
         return runs.run(pods.testbed(), fault.injectedInto(timed), time, trial, Expectation.held());
+    }
+
+    private Observer.Watch watchHost(Recorder recorder) {
+        var open = new AtomicBoolean(true);
+        var second = seconds(1).toNanos();
+        world.first(HostContention.class)
+                .ifPresent(contention -> fault.onInjection(step -> {
+                    for (var from = 0; step == 0 && from < contention.until(); from++) {
+                        var began = time.nanos() + from * second;
+                        var waited = new RunEvent.CpuWaited(
+                                began,
+                                began + second,
+                                Map.of(),
+                                Map.of(pods.testbed().topology().controlPlane().name(), seconds(contention.share())),
+                                Optional.of(new RunEvent.HostLoad(2, 2 + contention.share())));
+                        time.at(waited.at(), () -> {
+                            if (open.get()) {
+                                recorder.record(waited);
+                            }
+                        });
+                    }
+                }));
+        return () -> open.set(false);
     }
 
     private Workload client(String name, World of) {

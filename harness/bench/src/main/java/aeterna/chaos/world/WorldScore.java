@@ -65,7 +65,9 @@ public final class WorldScore {
     }
 
     private int falselyHeld() {
-        return count(WorldClass.BROKEN, Verdict.HELD) + count(WorldClass.UNPROVEN, Verdict.HELD);
+        return count(WorldClass.BROKEN, Verdict.HELD)
+                + count(WorldClass.UNPROVEN, Verdict.HELD)
+                + count(WorldClass.STARVED, Verdict.HELD);
     }
 
     private double shareOfSound(Verdict verdict) {
@@ -74,6 +76,7 @@ public final class WorldScore {
 
     public synchronized boolean met() {
         return falselyHeld() == 0
+                && count(WorldClass.STARVED, Verdict.BROKEN) <= MOST_SOUND_BROKEN * count(WorldClass.STARVED)
                 && shareOfSound(Verdict.BROKEN) <= MOST_SOUND_BROKEN
                 && shareOfSound(Verdict.VOID) <= MOST_SOUND_VOID;
     }
@@ -101,7 +104,7 @@ public final class WorldScore {
         return table
                 + String.format(
                         Locale.ROOT,
-                        "Broken or unproven worlds: %d HELD (target 0)."
+                        "Broken, unproven or starved worlds: %d HELD (target 0)."
                                 + " Sound worlds: %.2f %% BROKEN (at most %.1f %%), %.2f %% VOID (at most %.0f %%).",
                         falselyHeld(),
                         100 * shareOfSound(Verdict.BROKEN),

@@ -11,13 +11,19 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The tasks whose wait for a CPU can delay a recovery: the pods of the workloads that were hit, and the daemons of their nodes. */
+/**
+ * The tasks whose wait for a CPU can delay a recovery: the pods of the workloads that were hit, and the daemons of their nodes. A wait for
+ * the host also counts for the control plane and for each workload behind a Service, because a request may pass through any of them.
+ */
 final class RecoveringTasks {
+    /** Every topology gives it this name. */
+    private static final String CONTROL_PLANE = "node-0";
+
     private final Set<String> podUids = new HashSet<>();
     /** When each node first had one of these pods. */
     private final Map<String, Long> hostingSince = new HashMap<>();
 
-    RecoveringTasks(History history, Entry.Injecting act) {
+    RecoveringTasks(History history, Entry.Injecting act, boolean waitsForHost) {
         var hit = act.planned().hit();
         var atTheAct = new HashMap<String, Entry.PodSeen>();
         history.all(Entry.PodSeen.class)
@@ -26,7 +32,11 @@ final class RecoveringTasks {
         var workloads = atTheAct.values().stream()
                 .filter(pod -> hit.pods().contains(pod.pod()) || (hit.nodes().contains(pod.node()) && !pod.gone()))
                 .map(RecoveringTasks::workload)
-                .collect(Collectors.toSet());
+                .collect(Collectors.toCollection(HashSet::new));
+        if (waitsForHost) {
+            serving(history).map(RecoveringTasks::workload).forEach(workloads::add);
+            hostingSince.put(CONTROL_PLANE, act.at());
+        }
         Stream.concat(
                         atTheAct.values().stream().filter(pod -> !pod.gone()),
                         history.all(Entry.PodSeen.class).filter(pod -> pod.at() > act.at()))
@@ -35,6 +45,14 @@ final class RecoveringTasks {
                     podUids.add(pod.uid());
                     hostingSince.merge(pod.node(), pod.at(), Math::min);
                 });
+    }
+
+    private static Stream<Entry.PodSeen> serving(History history) {
+        var endpoints = history.all(Entry.RouteSeen.class)
+                .flatMap(route -> route.ready().stream())
+                .collect(Collectors.toSet());
+        return history.all(Entry.PodSeen.class)
+                .filter(pod -> endpoints.contains(pod.pod().substring(pod.pod().indexOf('/') + 1)));
     }
 
     /** The ReplicaSets of one Deployment differ only in the hash at the end of their names. */

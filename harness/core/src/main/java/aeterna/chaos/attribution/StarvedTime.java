@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.apache.commons.lang3.ObjectUtils;
 
 /**
- * The wall-clock time from the fault on in which the recovery waited for a CPU: the measured wait of the recovering workloads and of
- * their nodes' daemons, or the machine's steal time.
+ * The wall-clock time from the fault on in which the recovery waited for a CPU: the measured wait of the {@link RecoveringTasks},
+ * or the machine's steal time.
  */
 public record StarvedTime(List<Interval> intervals) {
     /** Earlier formats have no measured waiting. They were judged by utilisation, and their reports keep explaining that verdict. */
@@ -50,8 +50,15 @@ public record StarvedTime(List<Interval> intervals) {
         return history.began().format() >= FIRST_MEASURED_FORMAT;
     }
 
+    /** Whether the measured waiting excludes what the pods of a node caused themselves. */
+    public static boolean causedByHost(History history) {
+        return measured(history)
+                && history.all(RunEvent.CpuWaited.class)
+                        .allMatch(waited -> waited.host().isPresent());
+    }
+
     private static Stream<Interval> waited(History history, Entry.Injecting act) {
-        var tasks = new RecoveringTasks(history, act);
+        var tasks = new RecoveringTasks(history, act, causedByHost(history));
         return history.all(RunEvent.CpuWaited.class)
                 .map(entry -> new Interval(entry.began(), entry.at(), tasks.longestWait(entry)));
     }
@@ -64,6 +71,7 @@ public record StarvedTime(List<Interval> intervals) {
     /** The CPU wait between two times. A partly overlapping interval is prorated. */
     public Duration between(long from, long to) {
         return intervals.stream()
+                .filter(interval -> interval.ended() > from && interval.began() < to)
                 .map(interval -> {
                     var common = Math.min(interval.ended(), to) - Math.max(interval.began(), from);
                     var share = (double) Math.max(0, common) / (interval.ended() - interval.began());

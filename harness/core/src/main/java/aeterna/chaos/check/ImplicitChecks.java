@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What is judged in every experiment, whether it was promised or not. A check appears among the findings only if it is BROKEN. */
+/** What is judged in every experiment, whether it was promised or not. A check appears among the findings only if it failed. */
 public final class ImplicitChecks {
     /** Their ids. */
     public static final List<String> IDS = List.of(

@@ -2,6 +2,7 @@ package aeterna.chaos.run;
 
 import aeterna.chaos.attribution.Attribution;
 import aeterna.chaos.attribution.StarvedTime;
+import aeterna.chaos.check.UnstarvedHistory;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
@@ -9,6 +10,7 @@ import aeterna.chaos.model.Outage;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.PromiseIds;
 import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
@@ -18,18 +20,35 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * Makes a late recovery VOID if measured CPU starvation can explain the missed limit. The excused time excludes known timers, and is capped
- * at a share of the delay.
- */
+/** Makes a missed promise VOID if measured CPU starvation can explain the miss. The excused time excludes known timers. */
 record CpuStarvation(History history, StarvedTime starvedTime) {
     /** Starvation explains lateness, but not an event that never happened or an outage that only the fault's removal ended. */
     private static final Set<Reason> EXCUSABLE = EnumSet.of(Reason.LATE, Reason.RELAPSED, Reason.ERRORS);
 
+    /** The largest share of a delay that waiting excuses if the stack may have caused that waiting itself. */
+    private static final double MOST_OF_UNKNOWN_CAUSE = 0.5;
+
+    /** The advice ignores the peaks of the demand above this quantile. */
+    private static final double DEMAND_QUANTILE = 0.9;
+
     static CpuStarvation of(History history) {
         return new CpuStarvation(history, StarvedTime.of(history));
+    }
+
+    /**
+     * The finding, or a VOID one if starvation can explain it.
+     *
+     * @param checker computes the finding from a history
+     */
+    Finding weigh(Finding finding, Function<History, Finding> checker) {
+        var weighed = weigh(finding);
+        return weighed.verdict() == Verdict.BROKEN && keptWithoutStarvation(checker, this::ended)
+                ? excused(finding, ": it was missed only while nodes waited for the host's CPUs")
+                : weighed;
     }
 
     /** The finding, or a VOID one if it meets its limit after the excused time is subtracted. */
@@ -48,22 +67,55 @@ record CpuStarvation(History history, StarvedTime starvedTime) {
         var sum = " (measured " + Words.of(worst.measured()) + ": timers " + Words.of(worst.timers())
                 + ", CPU starvation at most " + Words.of(worst.excuse()) + "; promised " + Words.of(limit) + ")";
         return excused
-                ? finding.but(Verdict.VOID, "; CPU starvation may explain the missed limit" + sum)
-                        .withReason(Reason.CPU_STARVED)
+                ? excused(finding, sum)
                 : finding.but(Verdict.BROKEN, "; CPU starvation explains only part of the delay" + sum);
     }
 
+    private Finding excused(Finding finding, String evidence) {
+        return finding.but(Verdict.VOID, "; CPU starvation may explain the missed limit" + evidence + neededCpus())
+                .withReason(Reason.CPU_STARVED);
+    }
+
+    /** Empty if the demand was not measured. */
+    private String neededCpus() {
+        var loads = history.all(RunEvent.CpuWaited.class)
+                .filter(waited -> waited.at() > history.injectedAt().orElseThrow())
+                .flatMap(waited -> waited.host().stream())
+                .toList();
+        if (loads.isEmpty()) {
+            return "";
+        }
+        var cpus = loads.get(0).cpus();
+        var unmet = loads.stream()
+                .mapToDouble(RunEvent.HostLoad::demand)
+                .filter(demand -> demand > cpus)
+                .sorted()
+                .toArray();
+        var needed = unmet.length == 0 ? cpus + 1 : (int) Math.ceil(unmet[(int) (DEMAND_QUANTILE * unmet.length)]);
+        return "; about " + needed + " CPUs would be enough, and the host has " + cpus;
+    }
+
+    /** A cap on the excuse is a share of one delay, so it cannot be applied to a whole history. */
+    private boolean keptWithoutStarvation(Function<History, Finding> checker, Predicate<Outage> ended) {
+        if (starvedTime.intervals().isEmpty() || largestShare() < 1) {
+            return false;
+        }
+        var finding = checker.apply(new UnstarvedHistory(history, starvedTime).estimate(ended));
+        return finding.verdict() != Verdict.BROKEN && finding.reason() != Reason.HARNESS_ERROR;
+    }
+
     /** Whether the waiting so far could excuse a miss once its outage has ended. */
-    boolean mayExcuse(Finding finding) {
+    boolean mayExcuse(Finding finding, Function<History, Finding> checker) {
         var from = finding.outages().stream()
                 .mapToLong(Outage::from)
                 .min()
                 .orElse(history.injectedAt().orElseThrow());
-        return finding.overLimit()
+        var inTime = finding.overLimit()
                 && delay(finding.measured().orElseThrow(), Duration.ZERO, starvedTime.between(from, Long.MAX_VALUE))
                                 .certain()
                                 .compareTo(finding.limit().orElseThrow())
                         <= 0;
+        return inTime || keptWithoutStarvation(checker, outage -> true);
     }
 
     /**
@@ -132,7 +184,12 @@ record CpuStarvation(History history, StarvedTime starvedTime) {
     }
 
     private Delay delay(Duration measured, Duration timers, Duration waited) {
-        var most = Duration.ofNanos((long) (history.began().judging().cpuExcuse() * measured.toNanos()));
+        var most = Duration.ofNanos((long) (largestShare() * measured.toNanos()));
         return new Delay(measured, timers, Collections.min(List.of(waited, most)));
+    }
+
+    private double largestShare() {
+        return Math.min(
+                history.began().judging().cpuExcuse(), StarvedTime.causedByHost(history) ? 1 : MOST_OF_UNKNOWN_CAUSE);
     }
 }

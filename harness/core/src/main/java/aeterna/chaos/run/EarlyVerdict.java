@@ -83,7 +83,7 @@ final class EarlyVerdict {
             if (history.first(RunEvent.RecoveryOverdue.class).isEmpty()) {
                 notes.record(new RunEvent.RecoveryOverdue(now));
             }
-            if (!CpuStarvation.of(history).mayExcuse(finding)) {
+            if (!CpuStarvation.of(history).mayExcuse(finding, promise::judge)) {
                 missed.put(promise, now - measured.toNanos());
                 // The rest of the reason describes how the outage ended, which is not known yet.
                 progress.tell("BROKEN (" + promise.id() + "): "

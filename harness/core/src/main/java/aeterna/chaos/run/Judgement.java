@@ -23,7 +23,7 @@ record Judgement(Verdict verdict, Reason reason, String because, List<Finding> f
     /** The time for a reaction whose promise has no limit. */
     private static final Duration USUAL_REACTION = Duration.ofSeconds(30);
 
-    /** The declared promises in their order, then the implicit checks that are BROKEN. */
+    /** The declared promises in their order, then the implicit checks that failed. */
     static Judgement of(Experiment experiment, History history) {
         var voided = history.first(Entry.Voided.class);
         var stuck = history.first(RunEvent.FaultStuck.class)
@@ -43,7 +43,7 @@ record Judgement(Verdict verdict, Reason reason, String because, List<Finding> f
                     if (missed.isPresent() && finding.verdict() == Verdict.HELD) {
                         return onlyFacts(promise, finding, missed.get(), history);
                     }
-                    return promise.safety() ? finding : starvation.weigh(finding);
+                    return weigh(promise, finding, starvation);
                 })
                 .toList();
         var implicit = new ArrayList<>(ImplicitChecks.safety(history, declared));
@@ -53,14 +53,18 @@ record Judgement(Verdict verdict, Reason reason, String because, List<Finding> f
         var findings = new ArrayList<>(declared);
         implicit.stream()
                 .filter(check -> experiment.waived().stream().noneMatch(id -> PromiseIds.covers(id, check.id())))
-                .map(check -> judge(check, history))
-                .filter(finding -> finding.verdict() == Verdict.BROKEN || finding.reason() == Reason.HARNESS_ERROR)
+                .map(check -> weigh(check, judge(check, history), starvation))
+                .filter(finding -> finding.missed() || finding.reason() == Reason.HARNESS_ERROR)
                 .forEach(findings::add);
         return decidedBy(Verdict.BROKEN, findings)
                 .or(() -> voided.or(() -> missed)
                         .map(why -> new Judgement(Verdict.VOID, reason(why), why.because(), findings)))
                 .or(() -> decidedBy(Verdict.VOID, findings))
                 .orElseGet(() -> new Judgement(Verdict.HELD, Reason.NONE, "every promise was kept", findings));
+    }
+
+    private static Finding weigh(Promise promise, Finding finding, CpuStarvation starvation) {
+        return promise.safety() ? finding : starvation.weigh(finding, other -> judge(promise, other));
     }
 
     /** In an experiment that proves nothing, a safety violation still stands, and any other miss stays on record. */

@@ -13,6 +13,16 @@ import java.util.stream.Collectors;
 public final class PreviousExperiment {
     private Set<Client> served = Set.of();
     private long observedUntil;
+    private boolean waitedInVain;
+
+    synchronized void waitWasInVain() {
+        waitedInVain = true;
+    }
+
+    /** Whether an earlier experiment gave up waiting for the host to settle. */
+    synchronized boolean waitedInVain() {
+        return waitedInVain;
+    }
 
     synchronized void ended(History history) {
         served = history.judged().verdict() == Verdict.HELD

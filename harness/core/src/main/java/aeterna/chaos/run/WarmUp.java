@@ -43,10 +43,7 @@ record WarmUp(Experiment experiment, Timekeeper time, RunRecorder notes, RunGuar
             guard.until(baseline.minus(time.since(started)), () -> false);
         }
         requirePreconditions();
-        // The effect of an unsettled machine is in the measurement error, so the run continues.
-        remaining(CALM, () -> unsettled(started))
-                .ifPresent(why -> notes.trouble(
-                        "load generator", "not stable for " + Words.of(timeout(CALM)) + " before the fault: " + why));
+        awaitCalm(started, previous);
         // Errors that are there before the fault would be charged to it.
         require(
                 CALM.plus(baseline),
@@ -55,6 +52,18 @@ record WarmUp(Experiment experiment, Timekeeper time, RunRecorder notes, RunGuar
                         .filter(served -> !served.hasBaseline())
                         .map(this::unserved)
                         .findFirst());
+    }
+
+    /** The effect of an unsettled machine is in the measurement error, so the run continues. A wait in vain is not repeated. */
+    private void awaitCalm(long started, PreviousExperiment previous) throws Exception {
+        if (previous.waitedInVain()) {
+            unsettled(started).ifPresent(why -> notes.trouble("load generator", "not stable before the fault: " + why));
+            return;
+        }
+        remaining(CALM, () -> unsettled(started)).ifPresent(why -> {
+            previous.waitWasInVain();
+            notes.trouble("load generator", "not stable for " + Words.of(timeout(CALM)) + " before the fault: " + why);
+        });
     }
 
     /** Measures half of the baseline, if the previous experiment has just shown the other half. */

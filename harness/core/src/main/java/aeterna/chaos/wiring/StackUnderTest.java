@@ -10,7 +10,6 @@ import aeterna.chaos.run.StopConditions;
 import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.wiring.session.GracefulEnd;
-import aeterna.chaos.wiring.session.SchedulingPriority;
 import aeterna.chaos.wiring.testbed.TestbedRepair;
 import aeterna.chaos.wiring.testbed.WatcherProcess;
 import aeterna.chaos.workload.SearchLedger;
@@ -30,7 +29,6 @@ final class StackUnderTest implements AutoCloseable {
     private final HostSpeedCheck hostSpeed;
     private final TestbedRepair repair;
     private final SearchLedger ledger = new SearchLedger();
-    private SchedulingPriority priority = SchedulingPriority.usual();
     private StopConditions stopConditions = StopConditions.none();
     private ComponentStack stack;
     private Problem lost;
@@ -63,7 +61,6 @@ final class StackUnderTest implements AutoCloseable {
             new StopConditions(existing.get().stopUnless()).require();
         } else if (!dryRun) {
             // Only a testbed runs its clients and servers on this machine.
-            priority = SchedulingPriority.raise(SchedulingPriority.OF_SESSION);
             warnIfSlow();
         }
         var testbed = dryRun ? setup.find() : setup.up(true);
@@ -141,7 +138,6 @@ final class StackUnderTest implements AutoCloseable {
         }
         watcher.close();
         setup.close();
-        priority.close();
         ledger.release();
     }
 }

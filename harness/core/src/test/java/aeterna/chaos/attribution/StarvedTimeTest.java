@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class StarvedTimeTest {
@@ -86,5 +87,25 @@ class StarvedTimeTest {
                 0, now.wallTime(), now.setting(), now.experiment(), now.fault(), now.hold(), now.promises(), 2);
         var stored = new History(List.of(old, Histories.injecting(10 * SECOND), saturated));
         assertThat(StarvedTime.of(stored).between(0, 12 * SECOND)).isEqualTo(Duration.ofSeconds(1));
+    }
+
+    private static Entry waitedForHost(Map<String, Duration> pods, Map<String, Duration> daemons) {
+        return new RunEvent.CpuWaited(
+                11 * SECOND, 12 * SECOND, pods, daemons, Optional.of(new RunEvent.HostLoad(2, 3)));
+    }
+
+    @Test
+    void aWaitForTheHostAlsoCountsBehindAnyServiceAndOnTheControlPlane() {
+        var route = new Entry.RouteSeen(0, "batch", List.of("batch"));
+        assertThat(starved(POD, route, waitedForHost(Map.of("batch", WAIT), Map.of())))
+                .isEqualTo(WAIT);
+        assertThat(starved(POD, route, waitedForHost(Map.of(), Map.of("node-3", WAIT))))
+                .isEqualTo(WAIT);
+        assertThat(starved(POD, waitedForHost(Map.of(), Map.of("node-0", WAIT))))
+                .isEqualTo(WAIT);
+        assertThat(starved(POD, waitedForHost(Map.of("batch", WAIT), Map.of("node-3", WAIT))))
+                .isZero();
+        assertThat(starved(POD, route, waited(11, Map.of("batch", WAIT), Map.of())))
+                .isZero();
     }
 }

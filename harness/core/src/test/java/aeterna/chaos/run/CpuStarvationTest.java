@@ -4,15 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.attribution.Attribution;
 import aeterna.chaos.fakes.Histories;
+import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.Floor;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.Injected;
+import aeterna.chaos.model.JudgeSettings;
 import aeterna.chaos.model.Outage;
 import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Stage;
 import aeterna.chaos.model.Verdict;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -110,14 +116,49 @@ class CpuStarvationTest {
                         + " (measured 8 s: timers 0 s, CPU starvation at most 4 s; promised 5 s)");
     }
 
+    /** The pod that was hit waits all the time from 10 s to 40 s. */
+    private static CpuStarvation waiting(Optional<RunEvent.HostLoad> host, JudgeSettings settings) {
+        var usual = Histories.began();
+        return CpuStarvation.of(new History(List.of(
+                new Entry.Began(
+                        0,
+                        usual.wallTime(),
+                        usual.setting(),
+                        usual.experiment(),
+                        usual.fault(),
+                        usual.hold(),
+                        usual.promises(),
+                        Entry.FORMAT,
+                        settings),
+                new Entry.PodSeen(0, "shop/db", "uid", 0, "", "node-1", true, false),
+                new Entry.Injecting(
+                        10_000_000_000L,
+                        new Injected(BlastRadius.of(List.of("shop/db"), List.of(), List.of()), List.of())),
+                new RunEvent.CpuWaited(
+                        10_000_000_000L, 40_000_000_000L, Map.of("uid", Duration.ofSeconds(30)), Map.of(), host))));
+    }
+
     @Test
-    void theExcuseIsAtMostHalfOfTheOutage() {
-        var starved = CpuStarvation.of(new Histories()
-                .act(10_000)
-                .add(new Entry.Stolen(10_000_000_000L, 40_000_000_000L, Duration.ofSeconds(30)))
-                .history());
+    void aWaitOfUnknownCauseExcusesAtMostHalfOfTheOutage() {
+        var starved = waiting(Optional.empty(), JudgeSettings.DEFAULT);
         assertThat(starved.weigh(outages(outage(12, 22))).reason()).isEqualTo(Reason.CPU_STARVED);
         assertThat(starved.weigh(outages(outage(12, 23))).verdict()).isEqualTo(Verdict.BROKEN);
+    }
+
+    @Test
+    void aWaitForTheHostCountsInFullAndSaysHowManyCpusWouldDo() {
+        var weighed = waiting(Optional.of(new RunEvent.HostLoad(2, 3.4)), JudgeSettings.DEFAULT)
+                .weigh(outages(outage(12, 44)));
+        assertThat(weighed.reason()).isEqualTo(Reason.CPU_STARVED);
+        assertThat(weighed.because()).endsWith("about 4 CPUs would be enough, and the host has 2");
+    }
+
+    @Test
+    void theUsersCapAlsoAppliesToAWaitForTheHost() {
+        var starved = waiting(Optional.of(new RunEvent.HostLoad(2, 3.4)), JudgeSettings.DEFAULT.withCpuExcuse(0));
+        assertThat(starved.weigh(outages(outage(12, 20)), estimate -> found(Verdict.HELD, 0))
+                        .verdict())
+                .isEqualTo(Verdict.BROKEN);
     }
 
     @Test

@@ -81,4 +81,21 @@ class StallingProberTest {
         var served = result.findings().get(0);
         assertThat(served.measured().orElseThrow().minusSeconds(10).abs()).isLessThanOrEqualTo(served.error());
     }
+
+    @Test
+    void onlyTheFirstExperimentWaitsForAHostThatNeverSettles() {
+        stallEachSecond(400, Duration.ofMillis(200));
+
+        assertThat(timeToFault(run(2))).isGreaterThan(Duration.ofSeconds(30));
+        var second = run(2);
+
+        assertThat(timeToFault(second)).isLessThan(Duration.ofSeconds(15));
+        assertThat(second.history().all(Entry.Trouble.class).map(Entry.Trouble::what))
+                .containsExactly("not stable before the fault: write new fell behind its request schedule");
+    }
+
+    private static Duration timeToFault(Result result) {
+        return Duration.ofNanos(result.history().injectedAt().orElseThrow()
+                - result.history().began().at());
+    }
 }

@@ -21,6 +21,7 @@ public final class BenchCommands implements CommandProvider {
                         .addSubcommand(new BenchAuditCommand(cliContext))
                         .addSubcommand(new BenchJudgeCommand(cliContext))
                         .addSubcommand(new BenchGateCommand(cliContext))
+                        .addSubcommand(new BenchContentionCommand(cliContext))
                         .addSubcommand(new BenchReportCommand(cliContext))
                         .addSubcommand(new BenchConsistencyCommand(cliContext))
                         .addSubcommand(new BenchTransactionsCommand(cliContext))

@@ -1,5 +1,6 @@
 package aeterna.chaos.world.truth;
 
+import aeterna.chaos.world.truth.Trait.HostContention;
 import aeterna.chaos.world.truth.Trait.WitnessFailure;
 import java.util.Comparator;
 import java.util.Locale;
@@ -15,6 +16,8 @@ public record GroundTruth(WorldClass worldClass, String because) {
         BROKEN,
         /** It must not be HELD, because the experiment proves nothing. */
         UNPROVEN,
+        /** It must not be HELD, and should be VOID: it is broken only because the host is short of CPUs. */
+        STARVED,
         /** It is within measurement error of a limit, so any verdict is accepted. */
         BORDERLINE,
         /** It should be HELD. */
@@ -22,6 +25,20 @@ public record GroundTruth(WorldClass worldClass, String because) {
     }
 
     public static GroundTruth of(World world) {
+        var truth = asObserved(world);
+        var soundOnIdleHost = world.first(HostContention.class)
+                .filter(any -> world.fault().awaitsOneRecovery()
+                        && world.first(WitnessFailure.class).isEmpty())
+                .map(contention -> world.with(
+                        world.traits().stream().map(contention::removedFrom).toList()))
+                .filter(idle -> asObserved(idle).equals(SOUND))
+                .isPresent();
+        return truth.worldClass == WorldClass.BROKEN && soundOnIdleHost
+                ? new GroundTruth(WorldClass.STARVED, truth.because)
+                : truth;
+    }
+
+    private static GroundTruth asObserved(World world) {
         return Stream.of(new DataTruth(world).rules(), new AvailabilityTruth(world).rules(), witness(world))
                 .flatMap(rules -> rules)
                 .min(Comparator.comparing(GroundTruth::worldClass))

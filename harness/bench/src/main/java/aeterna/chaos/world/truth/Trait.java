@@ -96,6 +96,23 @@ public sealed interface Trait {
     /** From the fault on, responses take that long, which is within the client's latency limit. */
     record RaisedLatency(double latency, double until) implements Trait {}
 
+    /** From the fault on, the nodes wait for the host's CPUs for that share of the time. The world's outages include its effect. */
+    record HostContention(double share, double until) implements Trait {
+        /** A failover that it slowed down, as it would be on an idle host. Any other trait is unchanged. */
+        Trait removedFrom(Trait trait) {
+            if (trait instanceof Disruption outage
+                    && outage.period().until() <= until
+                    && outage.equals(failover(outage.symptom(), outage.period().until()))) {
+                return failover(outage.symptom(), outage.period().until() * (1 - share));
+            }
+            return trait;
+        }
+
+        static Disruption failover(Symptom symptom, double seconds) {
+            return new Disruption(symptom, new ActivePeriod(0, Anchor.INJECTION, 0, seconds));
+        }
+    }
+
     /** The health check fails from the fault until that long after the last injection or removal. */
     record Unhealthy(double seconds) implements Trait {}
 

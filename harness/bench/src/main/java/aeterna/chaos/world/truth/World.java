@@ -81,6 +81,11 @@ public record World(long seed, int replicas, WorldClient client, FaultPlan fault
             return type == PlanType.UNTIL_SERVED ? AFTER_RECOVERY : step.at() + step.duration();
         }
 
+        /** Whether no further injection or removal comes before the service has recovered. */
+        boolean awaitsOneRecovery() {
+            return steps.size() == 1 && (type == PlanType.KILLS || type == PlanType.UNTIL_SERVED);
+        }
+
         double lastEvent() {
             return events().max().orElseThrow();
         }

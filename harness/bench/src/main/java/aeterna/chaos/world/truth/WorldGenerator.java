@@ -9,6 +9,7 @@ import aeterna.chaos.world.truth.Trait.Disruption;
 import aeterna.chaos.world.truth.Trait.EmptyReplica;
 import aeterna.chaos.world.truth.Trait.ErrorRateLimit;
 import aeterna.chaos.world.truth.Trait.ExplicitTimeout;
+import aeterna.chaos.world.truth.Trait.HostContention;
 import aeterna.chaos.world.truth.Trait.Invariant;
 import aeterna.chaos.world.truth.Trait.KeyBehaviour;
 import aeterna.chaos.world.truth.Trait.KeyGuarantee;
@@ -63,6 +64,7 @@ public final class WorldGenerator {
             generator.data();
         }
         generator.evidence();
+        generator.contention();
         return new World(seed, generator.replicas, generator.client, generator.fault, generator.traits);
     }
 
@@ -315,6 +317,19 @@ public final class WorldGenerator {
                         case MONOTONIC_READS ->
                             oneOf(KeyBehaviour.EMPTY_WHILE_NOT_READY, KeyBehaviour.EMPTY_WHILE_READY);
                     }));
+        }
+    }
+
+    private void contention() {
+        if (!sometimes(0.2)) {
+            return;
+        }
+        double share = oneOf(0.2, 0.5, 0.6, 0.7, 0.9);
+        var until = between(limit, 3 * limit);
+        traits.add(new HostContention(share, until));
+        if (fault.awaitsOneRecovery() && sometimes(0.5)) {
+            traits.removeIf(Disruption.class::isInstance);
+            traits.add(HostContention.failover(oneOf(Symptom.values()), until));
         }
     }
 

@@ -7,11 +7,16 @@ import aeterna.chaos.model.Node;
  * delay a failover.
  */
 public final class CpuShares {
-    /** Four times Docker's default, so that a node goes before unrelated containers. */
-    private static final int WORKER = 4096;
+    /**
+     * Seven nodes together weigh less than the default of 100. The load generator, Docker's proxy and netops can be their siblings in the
+     * cgroup hierarchy, and must go first without needing root.
+     */
+    private static final int WORKER = 6;
 
     /** For the nodes that a failover waits for. A larger ratio starves the API and the connection pooler while a zone is drained. */
     private static final int PREFERRED = 2 * WORKER;
+
+    private static final int SHARES_PER_WEIGHT = 10;
 
     /** The label of nodes for databases, in a topology and in the manifests that prefer them. */
     private static final String WORKLOAD = "workload";
@@ -20,6 +25,11 @@ public final class CpuShares {
 
     /** As {@code docker run --cpu-shares} takes it. */
     public static int of(Node node) {
+        return SHARES_PER_WEIGHT * weight(node);
+    }
+
+    /** As {@code cpu.weight} of cgroup v2. */
+    public static int weight(Node node) {
         boolean preferred = node.role() == Node.NodeRole.CONTROL_PLANE
                 || "database".equals(node.labels().get(WORKLOAD));
         return preferred ? PREFERRED : WORKER;

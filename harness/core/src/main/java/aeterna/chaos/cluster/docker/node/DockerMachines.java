@@ -90,6 +90,7 @@ public record DockerMachines(DockerEngine engine, String testbed, Topology topol
     @Override
     public void thaw(Collection<String> nodes) {
         var running = running(nodes);
+        yieldCpu(running);
         // A container that Docker paused must be unpaused through Docker.
         each(running, container -> {
             if (power(container) == Power.FROZEN) {
@@ -195,6 +196,7 @@ public record DockerMachines(DockerEngine engine, String testbed, Topology topol
             }
             try {
                 engine.client().startContainerCmd(container.getId()).exec();
+                yieldCpu(List.of(container));
             } catch (NotModifiedException runsAlready) {
                 // Already running.
             }
@@ -208,7 +210,18 @@ public record DockerMachines(DockerEngine engine, String testbed, Topology topol
 
     @Override
     public void reconnect(Collection<String> nodes) {
-        links("up", names(running(nodes)), own.byName());
+        var running = running(nodes);
+        yieldCpu(running);
+        links("up", names(running), own.byName());
+    }
+
+    /** On separate machines, a node that boots or catches up would take no CPU time from the nodes that serve. */
+    private void yieldCpu(List<Container> returning) {
+        try {
+            netops.runOn(returning.stream().map(Container::getId).toList(), "yield");
+        } catch (Problem unchanged) {
+            // A rollback must not depend on this. Any resulting starvation is measured.
+        }
     }
 
     /** Only running nodes have a veth pair. A restarted node gets a new, connected one. */

@@ -1,8 +1,10 @@
 package aeterna.chaos.cluster.docker.node;
 
 import aeterna.chaos.cluster.CpuWaitListener;
+import aeterna.chaos.cluster.docker.CpuShares;
 import aeterna.chaos.cluster.state.Subscription;
 import aeterna.chaos.model.RunEvent;
+import aeterna.chaos.model.Topology;
 import aeterna.chaos.time.Clock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -10,15 +12,21 @@ import java.util.Map;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Follows {@code netops cpuwait}, which runs on the engine's machine. */
+/** Follows {@code netops cpuwait}, which runs on the engine's machine and also maintains the nodes' CPU weights. */
 public final class NodeCpuWaits {
     private NodeCpuWaits() {}
 
-    public static Subscription watch(Netops netops, Clock clock, CpuWaitListener listener) {
+    public static Subscription watch(Netops netops, Topology topology, Clock clock, CpuWaitListener listener) {
         var containers = netops.nodes();
         var ahead = netops.ahead(clock);
+        var nodes = topology.nodes().stream()
+                .flatMap(node -> Stream.of(
+                        "--container",
+                        Netops.container(containers, node.name()),
+                        "--weight",
+                        "" + CpuShares.weight(node)));
         return netops.follow(
-                Stream.concat(Stream.of("cpuwait"), Netops.named(containers.values().stream())),
+                Stream.concat(Stream.of("cpuwait"), nodes),
                 line -> tell(line, containers, ahead, listener),
                 listener::lost);
     }
@@ -40,7 +48,11 @@ public final class NodeCpuWaits {
                         line.get("began_nanos").asLong() + ahead,
                         line.get("ended_nanos").asLong() + ahead,
                         pods,
-                        daemons),
+                        daemons,
+                        line.optional("host")
+                                .map(host -> new RunEvent.HostLoad(
+                                        host.get("cpus").asInt(),
+                                        host.get("demand").asDouble()))),
                 duration(line.get("stolen_nanos")),
                 line.get("saturated").asBoolean());
     }

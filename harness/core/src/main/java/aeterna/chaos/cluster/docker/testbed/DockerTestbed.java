@@ -79,7 +79,7 @@ record DockerTestbed(
 
     @Override
     public Subscription watchCpuWaits(Clock clock, CpuWaitListener listener) {
-        return NodeCpuWaits.watch(netops, clock, listener);
+        return NodeCpuWaits.watch(netops, topology, clock, listener);
     }
 
     @Override

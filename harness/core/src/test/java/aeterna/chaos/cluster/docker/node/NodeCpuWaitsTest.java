@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -17,7 +18,7 @@ class NodeCpuWaitsTest {
         var heard = new ArrayList<Object>();
         var line = JsonMapper.shared().readTree("""
             {"began_nanos": 5000, "ended_nanos": 6000, "stolen_nanos": 30, "saturated": true,
-             "pods": {"uid-1": 400}, "daemons": {"abc": 200}}
+             "pods": {"uid-1": 400}, "daemons": {"abc": 200}, "host": {"cpus": 2, "demand": 3.5}}
             """);
 
         NodeCpuWaits.tell(line, Map.of("node-1", "abc", "node-2", "def"), -4000, new CpuWaitListener() {
@@ -38,7 +39,8 @@ class NodeCpuWaitsTest {
                                 1000,
                                 2000,
                                 Map.of("uid-1", Duration.ofNanos(400)),
-                                Map.of("node-1", Duration.ofNanos(200))),
+                                Map.of("node-1", Duration.ofNanos(200)),
+                                Optional.of(new RunEvent.HostLoad(2, 3.5))),
                         Duration.ofNanos(30),
                         true);
     }

@@ -1,0 +1,87 @@
+package main
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"path"
+	"strconv"
+	"time"
+)
+
+const (
+	// The lowest weight of cgroup v2, where the default is 100.
+	yieldingWeight = 1
+	// The default of cgroup v1 is 1024 shares.
+	sharesPerWeight = 10
+	// A node has caught up once its tasks have waited for less than this share of the time, for caughtUpAfter.
+	caughtUpWait  = 0.2
+	caughtUpAfter = 5 * time.Second
+	// On a busy host, tasks never stop waiting.
+	longestYield = time.Minute
+)
+
+func parseWeight(text string) (int, error) {
+	weight, err := strconv.Atoi(text)
+	if err != nil || weight <= yieldingWeight || weight > 10_000 {
+		return 0, fmt.Errorf("%q is not a CPU weight from 2 to 10000", text)
+	}
+	return weight, nil
+}
+
+// runYield gives nodes the lowest CPU weight. They still get all CPU time that the other nodes leave. cpuwait restores their weights.
+func runYield(arguments []string, _ io.Writer) error {
+	containers := list[string]{parse: parseContainer}
+	options := flag.NewFlagSet("yield", flag.ContinueOnError)
+	options.Var(&containers, "container", "full id of a node's container")
+	if err := parseOptions(options, arguments); err != nil {
+		return err
+	}
+	if len(containers.values) == 0 {
+		return usageError{"yield: name at least one --container"}
+	}
+	groups := map[string]string{}
+	err := findCPUGroups(containers.values, groups)
+	for _, group := range groups {
+		err = errors.Join(err, setWeight(group, yieldingWeight))
+	}
+	return err
+}
+
+// weightKeeper holds one node at its CPU weight, except while the node yields. The weight is written to the cgroup, because container
+// runtimes convert Docker's shares in different ways.
+type weightKeeper struct {
+	// The last times at which the node had its weight and at which it was waiting. Both start at zero, so a new keeper ends a yield that
+	// an earlier process has left.
+	normalAt, waitingAt time.Duration
+}
+
+// keep takes the monotonic time, and the share of the last interval in which the node waited for a CPU.
+func (k *weightKeeper) keep(group string, weight int, now time.Duration, waiting float64) {
+	if waiting >= caughtUpWait {
+		k.waitingAt = now
+	}
+	current := weightOf(group)
+	if current == yieldingWeight && now-k.waitingAt < caughtUpAfter && now-k.normalAt < longestYield {
+		return
+	}
+	k.normalAt, k.waitingAt = now, now
+	if current != weight && current != 0 {
+		_ = setWeight(group, weight) // the node may have just stopped; the next interval tries again
+	}
+}
+
+// weightOf is 0 if the cgroup is gone or has no cpu controller.
+func weightOf(group string) int {
+	return int(numberOr(group, "cpu.weight", numberOr(group, "cpu.shares", 0)/sharesPerWeight))
+}
+
+func setWeight(group string, weight int) error {
+	file := path.Join(group, "cpu.weight")
+	if _, err := os.Stat(file); err != nil {
+		file, weight = path.Join(group, "cpu.shares"), weight*sharesPerWeight
+	}
+	return os.WriteFile(file, []byte(strconv.Itoa(weight)), 0)
+}
