@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -21,6 +22,7 @@ import java.util.TreeMap;
  * @param leftOut the ids of those that were not, because no selected scenario uses them
  * @param experimentsFile the value of {@code --experiments}; empty if there was none
  * @param images the ids of the stack's images by reference; empty if unknown, as in an existing cluster
+ * @param host the speed of the testbed's machine; empty for an existing cluster, and in histories that lack it
  */
 public record ExperimentConditions(
         String nodeTimers,
@@ -34,7 +36,8 @@ public record ExperimentConditions(
         List<String> deployed,
         List<String> leftOut,
         String experimentsFile,
-        Map<String, String> images) {
+        Map<String, String> images,
+        Optional<HostSpeed> host) {
     /** For histories of formats 1 and 2, which record no conditions. */
     public static final ExperimentConditions UNKNOWN =
             new ExperimentConditions("", Duration.ZERO, Duration.ZERO, List.of(), "", "");
@@ -70,7 +73,8 @@ public record ExperimentConditions(
                 List.of(),
                 List.of(),
                 "",
-                Map.of());
+                Map.of(),
+                Optional.empty());
     }
 
     public ExperimentConditions(
@@ -96,7 +100,8 @@ public record ExperimentConditions(
                 present,
                 absent,
                 experimentsFile,
-                images);
+                images,
+                host);
     }
 
     public ExperimentConditions withExperiments(String file) {
@@ -112,7 +117,8 @@ public record ExperimentConditions(
                 deployed,
                 leftOut,
                 file,
-                images);
+                images,
+                host);
     }
 
     public ExperimentConditions withImages(Map<String, String> ids) {
@@ -128,6 +134,24 @@ public record ExperimentConditions(
                 deployed,
                 leftOut,
                 experimentsFile,
-                ids);
+                ids,
+                host);
+    }
+
+    public ExperimentConditions withHost(HostSpeed speed) {
+        return new ExperimentConditions(
+                nodeTimers,
+                laterDetection,
+                laterEviction,
+                substitutes,
+                stackFile,
+                context,
+                probeImage,
+                stopConditions,
+                deployed,
+                leftOut,
+                experimentsFile,
+                images,
+                Optional.of(speed));
     }
 }

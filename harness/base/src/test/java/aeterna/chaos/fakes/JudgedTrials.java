@@ -6,6 +6,7 @@ import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Hold;
+import aeterna.chaos.model.HostSpeed;
 import aeterna.chaos.model.Outage;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Setting;
@@ -32,6 +33,8 @@ public final class JudgedTrials {
     private String profile = "recommended";
     private List<String> substitutes = List.of();
     private Map<String, String> images = Map.of();
+    private Optional<HostSpeed> host = Optional.empty();
+    private String stackFile = "";
 
     public JudgedTrials(String run, String scenario) {
         this.run = run;
@@ -55,6 +58,18 @@ public final class JudgedTrials {
     public JudgedTrials image(String reference, String id) {
         images = Map.of(reference, id);
         return this;
+    }
+
+    /** The next trials run on that host. */
+    public JudgedTrials on(int cpus, double free, long benchmarkMs) {
+        host = Optional.of(new HostSpeed(cpus, Optional.of(free), benchmarkMs));
+        return this;
+    }
+
+    /** The next trials test the custom stack of that name. */
+    public JudgedTrials customStack(String name) {
+        stackFile = name + ".yaml";
+        return profile(name);
     }
 
     /** The next trials have that profile. */
@@ -120,6 +135,8 @@ public final class JudgedTrials {
 
     /** One trial with those findings, and the worst of their verdicts. */
     public JudgedTrials trial(Finding... findings) {
+        var conditions = new ExperimentConditions(timers, Duration.ZERO, Duration.ZERO, substitutes, stackFile, "")
+                .withImages(images);
         var setting = new Setting(
                 run,
                 scenario,
@@ -132,7 +149,7 @@ public final class JudgedTrials {
                 expected,
                 List.of(),
                 "",
-                new ExperimentConditions(timers, Duration.ZERO, Duration.ZERO, substitutes, "", "").withImages(images));
+                host.map(conditions::withHost).orElse(conditions));
         var entries = new ArrayList<Entry>();
         entries.add(new Entry.Began(
                 0,

@@ -59,7 +59,13 @@ final class BaselineCommand implements Callable<Integer> {
         }
         var histories = only.isEmpty() ? report.histories() : selected(report);
         var file = baselineFile.file(cliContext.home()).toAbsolutePath();
-        var before = add ? Baseline.read(file) : Optional.<Baseline>empty();
+        var stored = add ? Baseline.read(file) : Optional.<Baseline>empty();
+        var settings =
+                histories.stream().map(history -> history.began().setting()).toList();
+        // The shipped baseline's times must not become the user's unless they apply to this machine.
+        var before = stored.filter(earlier -> !earlier.shipped()
+                || settings.stream()
+                        .allMatch(setting -> earlier.mismatch(setting).isEmpty()));
         var made = before.isEmpty() ? Baseline.of(histories) : Baseline.proven(histories);
         var baseline = before.map(earlier -> earlier.and(made)).orElse(made);
         try {
@@ -72,10 +78,16 @@ final class BaselineCommand implements Callable<Integer> {
                     unwritable);
         }
         var out = cliContext.out();
+        if (before.isEmpty()
+                && stored.filter(shipped -> shipped.concerns(settings.get(0))).isPresent()) {
+            out.println("replaced the shipped baseline, which does not apply to this run");
+        }
+        baseline.hostCaveat(settings.get(0)).ifPresent(out::println);
         before.ifPresent(earlier -> earlier.disagreements(made)
                 .forEach(line -> out.println("verdicts differ, recorded as a pass rate: " + line)));
         Baseline.unproven(histories).forEach(line -> out.println("not added: " + line));
-        out.println(file + ": " + baseline.scenarios().size() + " scenarios from " + baseline.names());
+        out.println(file + ": " + baseline.scenarios().size() + " scenarios from " + baseline.names()
+                + baseline.host().map(host -> "; host: " + host).orElse(""));
         return ExitCode.OK;
     }
 

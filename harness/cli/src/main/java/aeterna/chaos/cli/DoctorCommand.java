@@ -6,11 +6,9 @@ import aeterna.chaos.cli.options.ContextOption;
 import aeterna.chaos.cli.options.CustomStackOption;
 import aeterna.chaos.cli.options.ExitCode;
 import aeterna.chaos.cli.options.Prerequisites;
+import aeterna.chaos.cli.options.TestbedOptions;
 import aeterna.chaos.doctor.Diagnosis;
-import aeterna.chaos.doctor.EngineProbe;
-import aeterna.chaos.doctor.HostSpeedCheck;
 import aeterna.chaos.image.ImageMode;
-import aeterna.chaos.image.Recipes;
 import aeterna.chaos.model.Problem;
 import java.util.List;
 import java.util.Set;
@@ -18,8 +16,10 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Checks the prerequisites, and installs missing ones where that is allowed. */
 @Command(
@@ -41,7 +41,7 @@ final class DoctorCommand implements Callable<Integer> {
     @Option(
             names = "--speed",
             description =
-                    "Only check whether this machine is fast and idle enough for reliable verdicts. Exits with 1 if it is not.")
+                    "Only measure this machine's speed. Exits with 1 if it is too slow or too busy for reliable verdicts.")
     private boolean speed;
 
     @Mixin
@@ -53,12 +53,18 @@ final class DoctorCommand implements Callable<Integer> {
     @Mixin
     private CustomStackOption own;
 
+    @Mixin
+    private TestbedOptions testbed;
+
+    @Spec
+    private CommandSpec command;
+
     DoctorCommand(CliContext cliContext) {
         this.cliContext = cliContext;
     }
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() {
         if (!faults.isEmpty() && !context.isGiven()) {
             throw new Problem(
                     "fault arguments require --context: " + String.join(", ", faults),
@@ -66,6 +72,9 @@ final class DoctorCommand implements Callable<Integer> {
         }
         if (speed) {
             return checkSpeed();
+        }
+        if (command.commandLine().getParseResult().hasMatchedOption("--name")) {
+            throw new Problem("--name requires --speed", "Add --speed, or omit --name.");
         }
         var diagnoses = context.isGiven() ? conditions() : prerequisites.cured(cliContext);
         var flavours = context.isGiven() ? List.<Diagnosis>of() : flavours(diagnoses);
@@ -76,19 +85,15 @@ final class DoctorCommand implements Callable<Integer> {
     }
 
     /** The check with which every run on a testbed begins. */
-    private int checkSpeed() throws InterruptedException {
+    private int checkSpeed() {
         if (context.isGiven()) {
             throw new Problem(
                     "--speed cannot be combined with --context, because the stack and its clients run in that cluster",
                     "Omit one of the two options.");
         }
-        var objection = new HostSpeedCheck(
-                        cliContext.host(),
-                        new EngineProbe(
-                                cliContext.programs(),
-                                Recipes.read(cliContext.home().resolve("images"))),
-                        cliContext.clock())
-                .objection();
+        var report = testbed.harness(cliContext).measureHost(cliContext.clock());
+        var objection = report.objection();
+        cliContext.out().println("host: " + report.speed());
         cliContext.out().println(objection.orElse("this machine is fast and idle enough for verdicts"));
         return objection.isPresent() ? ExitCode.MISSED : ExitCode.OK;
     }

@@ -381,7 +381,7 @@ class ShardMergeTest {
         // The project's own baseline is of another provider.
         assertThat(merge()).isZero();
         assertThat(said())
-                .contains("cannot compare this run with the baseline", "gate: passed; times were not compared");
+                .contains("with the shipped baseline", "gate: passed; times were not compared");
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Reads the resources of the machine that runs containers, which may be a VM or another host. It pulls and builds nothing.
@@ -45,8 +46,8 @@ public record EngineProbe(Programs programs, Recipes recipes) {
         }
     }
 
-    /** Shares of all CPU time. */
-    record CpuUsage(double idle, double stolen) {}
+    /** The machine that runs containers. */
+    record EngineMachine(int cpus, String hostname, String kernel) {}
 
     /** Empty if the engine has no netops image and reports no totals. */
     public Optional<EngineResources> resources() {
@@ -58,9 +59,52 @@ public record EngineProbe(Programs programs, Recipes recipes) {
                 .or(this::totals);
     }
 
-    /** Empty if the engine has no netops image. */
-    Optional<CpuUsage> cpuUsage(Duration watched) {
-        return measure(watched).map(report -> new CpuUsage(number(report, "idle"), number(report, "stolen")));
+    /** Empty if the daemon does not respond. */
+    Optional<EngineMachine> machine() {
+        return Optional.of(docker("info", "--format", "{{.NCPU}} {{.Name}} {{.KernelVersion}}")
+                        .out()
+                        .strip())
+                .filter(text -> text.matches("[1-9]\\d* \\S+ .+"))
+                .map(text -> text.split(" ", 3))
+                .map(words -> new EngineMachine(Integer.parseInt(words[0]), words[1], words[2]));
+    }
+
+    /** The full ids of the running containers with a label, given as {@code KEY=VALUE}. */
+    List<String> containers(String label) {
+        return docker("ps", "--quiet", "--no-trunc", "--filter", "label=" + label)
+                .out()
+                .lines()
+                .toList();
+    }
+
+    /**
+     * Empty if the engine has no netops image.
+     *
+     * @param containers those whose usage counts as free
+     */
+    Optional<CpuLoad> cpuLoad(Duration watched, List<String> containers) {
+        // Both must cover the same period.
+        var used = CompletableFuture.supplyAsync(() -> usedCpus(containers)).exceptionally(failed -> Optional.empty());
+        return measure(watched)
+                .map(report -> new CpuLoad(
+                        number(report, "idle"),
+                        number(report, "stolen"),
+                        used.join().map(cpus -> number(report, "idle") + cpus / number(report, "cpus"))));
+    }
+
+    private Optional<Double> usedCpus(List<String> containers) {
+        if (containers.isEmpty()) {
+            return Optional.of(0.0);
+        }
+        var stats = programs.capture(Invocation.of("docker", "stats", "--no-stream", "--format", "{{.CPUPerc}}")
+                .and(containers)
+                .atMost(TIMEOUT));
+        return Optional.of(stats)
+                .filter(Output::ok)
+                .map(output -> output.out()
+                        .lines()
+                        .mapToDouble(percent -> Double.parseDouble(percent.replace("%", "")) / 100)
+                        .sum());
     }
 
     /** What Docker reports without a container. */

@@ -1,28 +1,23 @@
 package aeterna.chaos.doctor;
 
-import aeterna.chaos.doctor.EngineProbe.CpuUsage;
+import aeterna.chaos.doctor.EngineProbe.EngineMachine;
+import aeterna.chaos.model.HostSpeed;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.time.CpuTimes;
+import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 
-/** Checks before a run that the host's CPUs are fast and idle enough to measure recovery times. */
+/** Measures the host's speed, and checks that its CPUs are fast and idle enough to measure recovery times. */
 public final class HostSpeedCheck {
-    private static final Duration WATCHED = Duration.ofSeconds(2);
+    private static final Duration WATCHED = Duration.ofMillis(1_800);
 
-    /** These iterations take {@link #USUAL} on the reference machine of {@code docs/measured.md}. */
-    private static final int STEPS = 35_000_000;
-
+    /** The benchmark's time on a CPU of about 4 GHz. */
     private static final Duration USUAL = Duration.ofMillis(50);
-
-    /** The fastest attempt counts: early ones precede JIT compilation, and any may be preempted. */
-    private static final int ATTEMPTS = 5;
 
     /** At half the reference speed, most verdicts can be VOID. */
     private static final int TOO_SLOW = 2;
@@ -34,32 +29,89 @@ public final class HostSpeedCheck {
 
     private final Host host;
     private final EngineProbe engine;
-    private final Timekeeper time;
-    private final LongSupplier work;
+    private final LocalCpuLoad local;
+    private final CpuBenchmark benchmark;
 
-    /** Measures the speed of this process's machine, and the CPU usage of Docker's. */
+    /**
+     * The result of the check.
+     *
+     * @param objection a warning with the measurements and a fix if many verdicts would be VOID on this host
+     */
+    public record SpeedReport(HostSpeed speed, Optional<String> objection) {}
+
+    /** Measures the CPU speed of this process's machine, and the CPU count and load of Docker's. */
     public HostSpeedCheck(Host host, EngineProbe engine, Timekeeper time) {
-        this(host, engine, time, HostSpeedCheck::count);
+        this(host, engine, time, CpuBenchmark::compute);
     }
 
-    HostSpeedCheck(Host host, EngineProbe engine, Timekeeper time, LongSupplier work) {
+    HostSpeedCheck(Host host, EngineProbe engine, Timekeeper time, LongUnaryOperator slice) {
         this.host = host;
         this.engine = engine;
-        this.time = time;
-        this.work = work;
+        local = new LocalCpuLoad(host, time);
+        benchmark = new CpuBenchmark(time, slice);
     }
 
-    /** A warning with the measurements and a fix if many verdicts would be VOID on this host; otherwise empty. */
+    /** Only the warning, which does not depend on whose containers cause the load. */
     public Optional<String> objection() throws InterruptedException {
+        return measure("none").objection();
+    }
+
+    /** @param ownLabel the label of the testbed's containers, as {@code KEY=VALUE}. The CPU time that they use counts as free */
+    public SpeedReport measure(String ownLabel) throws InterruptedException {
+        var machine = fromDocker(engine::machine);
+        var containers = fromDocker(() -> machine.map(any -> engine.containers(ownLabel)))
+                .orElse(List.of());
+        var whose = "its";
+        var load = machine.map(this::isLocal).orElse(true)
+                ? local.measure(WATCHED, containers)
+                : Optional.<CpuLoad>empty();
+        if (load.isEmpty()) {
+            load = fromDocker(() -> engine.cpuLoad(WATCHED, containers));
+            if (load.isPresent()) {
+                whose = "Docker's";
+            } else {
+                // Until netops is built, only the machine that runs the clients can be measured.
+                load = local.measure(WATCHED, List.of())
+                        .map(clients -> new CpuLoad(clients.idle(), clients.stolen(), Optional.empty()));
+            }
+        }
+        int cpus = machine.map(EngineMachine::cpus).orElseGet(Runtime.getRuntime()::availableProcessors);
+        var speed = new HostSpeed(
+                cpus,
+                load.flatMap(CpuLoad::free)
+                        .map(share -> Math.round(Math.max(0, Math.min(1, share)) * cpus * 10) / 10.0),
+                Math.max(1, benchmark.run().toMillis()));
+        return new SpeedReport(speed, warning(speed, load, whose));
+    }
+
+    private boolean isLocal(EngineMachine machine) {
+        return host.read("/proc/sys/kernel/hostname").equals(Optional.of(machine.hostname()))
+                && host.read("/proc/sys/kernel/osrelease").equals(Optional.of(machine.kernel()));
+    }
+
+    private static <T> Optional<T> fromDocker(Supplier<Optional<T>> query) {
+        try {
+            return query.get();
+        } catch (Problem unusable) {
+            // The step that needs the engine reports this, with its fix.
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<String> warning(HostSpeed speed, Optional<CpuLoad> load, String whose) {
         var reasons = new ArrayList<String>();
-        busy(reasons);
-        var fastest = fastest();
-        if (fastest.compareTo(USUAL.multipliedBy(TOO_SLOW)) > 0) {
-            reasons.add(String.format(
-                    Locale.ROOT,
-                    "a CPU benchmark took %d ms instead of the usual %d ms",
-                    fastest.toMillis(),
-                    USUAL.toMillis()));
+        var source = " (/proc/stat, " + Words.of(WATCHED) + ")";
+        load.ifPresent(usage -> {
+            if (usage.idle() < LEAST_IDLE) {
+                reasons.add(percent(usage.idle()) + " of " + whose + " CPU time is idle" + source);
+            }
+            if (usage.stolen() > MOST_STOLEN) {
+                reasons.add(whose + " CPU steal time is " + percent(usage.stolen()) + source);
+            }
+        });
+        if (speed.benchmarkMs() > TOO_SLOW * USUAL.toMillis()) {
+            reasons.add("a CPU benchmark took " + speed.benchmarkMs() + " ms instead of the usual " + USUAL.toMillis()
+                    + " ms");
         }
         return reasons.isEmpty()
                 ? Optional.empty()
@@ -69,69 +121,7 @@ public final class HostSpeedCheck {
                                 + ". Stop other programs, add CPUs, or use fewer nodes (--topology two-zones).");
     }
 
-    private void busy(List<String> reasons) throws InterruptedException {
-        var ofEngine = engineUsage();
-        var whose = ofEngine.isPresent() ? "Docker's" : "its";
-        (ofEngine.isPresent() ? ofEngine : hostUsage()).ifPresent(usage -> {
-            if (usage.idle() < LEAST_IDLE) {
-                reasons.add(percent(usage.idle()) + " of " + whose + " CPU time is idle" + measured());
-            }
-            if (usage.stolen() > MOST_STOLEN) {
-                reasons.add(whose + " CPU steal time is " + percent(usage.stolen()) + measured());
-            }
-        });
-    }
-
-    private Optional<CpuUsage> engineUsage() {
-        try {
-            return engine.cpuUsage(WATCHED);
-        } catch (Problem unusable) {
-            // The step that needs the engine reports this, with its fix.
-            return Optional.empty();
-        }
-    }
-
-    /** Until netops is built, only the machine that runs the clients can be measured. */
-    private Optional<CpuUsage> hostUsage() throws InterruptedException {
-        var statistics = host.file("/proc/stat");
-        try {
-            var before = CpuTimes.read(statistics, time.nanos());
-            time.pause(WATCHED);
-            return Optional.of(CpuTimes.read(statistics, time.nanos()))
-                    .filter(now -> now.all() > before.all())
-                    .map(now -> new CpuUsage(now.share(before, CpuTimes::idle), now.share(before, CpuTimes::stolen)));
-        } catch (IOException none) {
-            return Optional.empty();
-        }
-    }
-
-    private static String measured() {
-        return " (/proc/stat, " + WATCHED.toSeconds() + " s)";
-    }
-
     private static String percent(double share) {
         return Math.round(share * 100) + " %";
-    }
-
-    private Duration fastest() {
-        var fastest = Duration.ofDays(1);
-        for (var attempt = 0; attempt < ATTEMPTS; attempt++) {
-            var began = time.nanos();
-            // The result is never 0. Using it prevents dead code elimination.
-            var took = work.getAsLong() == 0 ? fastest : time.since(began);
-            fastest = took.compareTo(fastest) < 0 ? took : fastest;
-        }
-        return fastest;
-    }
-
-    /** Xorshift, which no compiler can shorten. */
-    private static long count() {
-        var value = 88_172_645_463_325_252L;
-        for (var step = 0; step < STEPS; step++) {
-            value ^= value << 13;
-            value ^= value >>> 7;
-            value ^= value << 17;
-        }
-        return value;
     }
 }

@@ -2,6 +2,7 @@ package aeterna.chaos.gate;
 
 import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.HostSpeed;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Verdict;
@@ -31,6 +32,8 @@ import java.util.stream.Stream;
  * @param nodeTimers the name of the testbeds' node timers; empty if unknown
  * @param scenarios by name
  * @param substitutes the parts written for this project that ran in place of the originals; no list if unknown
+ * @param host the speed of the first run's host, which all later hosts were like; empty if unknown, and for an existing cluster
+ * @param shipped whether it is part of this project. Maintainers set this in the committed file; a recorded baseline is the user's
  */
 public record Baseline(
         List<String> runs,
@@ -40,13 +43,15 @@ public record Baseline(
         SortedMap<String, String> flavours,
         String nodeTimers,
         SortedMap<String, ScenarioBaseline> scenarios,
-        Optional<List<String>> substitutes) {
+        Optional<List<String>> substitutes,
+        Optional<HostSpeed> host,
+        boolean shipped) {
     private static final String OWN_BASELINE =
             "a new baseline: run without --gate, then run ./chaos baseline. Use --baseline FILE to keep the old one.";
 
     public Baseline {
         runs = List.copyOf(runs);
-        Stream.of(provider, topology, profile, nodeTimers).forEach(Objects::requireNonNull);
+        Stream.of(provider, topology, profile, nodeTimers, host).forEach(Objects::requireNonNull);
         Stream.concat(flavours.values().stream(), scenarios.values().stream()).forEach(Objects::requireNonNull);
         flavours = Collections.unmodifiableSortedMap(new TreeMap<>(flavours));
         scenarios = Collections.unmodifiableSortedMap(new TreeMap<>(scenarios));
@@ -59,7 +64,17 @@ public record Baseline(
             String topology,
             String profile,
             SortedMap<String, ScenarioBaseline> scenarios) {
-        this(runs, provider, topology, profile, new TreeMap<>(), "", scenarios, Optional.empty());
+        this(
+                runs,
+                provider,
+                topology,
+                profile,
+                new TreeMap<>(),
+                "",
+                scenarios,
+                Optional.empty(),
+                Optional.empty(),
+                false);
     }
 
     /**
@@ -141,7 +156,7 @@ public record Baseline(
     /**
      * What a run can add to a baseline: every experiment that is not {@linkplain #unproven unproven}.
      *
-     * @throws Problem when parts of the run had different flavours, substitutes or node timers
+     * @throws Problem when parts of the run had different flavours, substitutes or node timers, or unlike hosts
      */
     public static Baseline proven(List<History> histories) {
         var scenarios = new TreeMap<String, ScenarioBaseline>();
@@ -153,7 +168,36 @@ public record Baseline(
                 .map(history -> empty(history.began().setting()))
                 .reduce((earlier, later) -> earlier.with(later, earlier.runs, earlier.scenarios))
                 .orElseThrow();
-        return conditions.with(conditions, conditions.runs, scenarios);
+        return conditions.with(conditions, conditions.runs, scenarios).on(commonHost(histories));
+    }
+
+    /** A resumed or merged run can have several hosts. Empty if one of them is unknown. */
+    private static Optional<HostSpeed> commonHost(List<History> histories) {
+        var settings = histories.stream()
+                .map(history -> history.began().setting())
+                .filter(setting -> setting.conditions().host().isPresent())
+                .toList();
+        for (var setting : settings) {
+            var first = settings.get(0);
+            var firstHost = first.conditions().host().orElseThrow();
+            var otherHost = setting.conditions().host().orElseThrow();
+            if (!firstHost.isLike(otherHost)) {
+                throw new Problem(
+                        "run " + first.run() + " cannot be used as a baseline, because it ran on unlike hosts: "
+                                + first.scenario() + " on '" + firstHost + "', and " + setting.scenario() + " on '"
+                                + otherHost + "'",
+                        "Record a run from one machine, or select one machine's experiments with --only. If your"
+                                + " machines differ, gate with --against REF, which needs no baseline.");
+            }
+        }
+        return settings.size() == histories.size()
+                ? settings.get(0).conditions().host()
+                : Optional.empty();
+    }
+
+    private Baseline on(Optional<HostSpeed> speed) {
+        return new Baseline(
+                runs, provider, topology, profile, flavours, nodeTimers, scenarios, substitutes, speed, shipped);
     }
 
     private static Baseline empty(Setting setting) {
@@ -167,7 +211,9 @@ public record Baseline(
                 new TreeMap<>(),
                 Optional.of(setting.conditions())
                         .filter(known -> !known.equals(ExperimentConditions.UNKNOWN))
-                        .map(ExperimentConditions::substitutes));
+                        .map(ExperimentConditions::substitutes),
+                setting.conditions().host(),
+                false);
     }
 
     /** The experiments of a run that have no judged trial although they should, a line for each with the reason. */
@@ -185,11 +231,17 @@ public record Baseline(
 
     /**
      * Merges the trials of a later baseline into this one. Where their verdicts differ, the pass rate shows how often.
+     * The result is the user's. An unknown host stays unknown, because the earlier times may come from any machine.
      *
-     * @throws Problem when their conditions differ, or they have a run in common
+     * @throws Problem when their conditions or hosts differ, or they have a run in common
      */
     public Baseline and(Baseline other) {
         requireComparable(other);
+        if (host.isPresent() && other.host.isEmpty()) {
+            throw new Problem(
+                    other.names() + " does not record its host's speed, so its times cannot be added to the baseline",
+                    "Add a new run, or omit --add to replace the baseline.");
+        }
         for (var run : other.runs) {
             if (runs.contains(run)) {
                 throw new Problem(
@@ -217,7 +269,9 @@ public record Baseline(
                 allScenarios,
                 Stream.concat(substitutes.stream(), other.substitutes.stream())
                         .reduce((mine, others) ->
-                                Stream.concat(mine.stream(), others.stream()).toList()));
+                                Stream.concat(mine.stream(), others.stream()).toList()),
+                host,
+                false);
     }
 
     /** The scenarios with another verdict in the other one, a line for each. */
@@ -231,7 +285,10 @@ public record Baseline(
                 .toList();
     }
 
-    /** Throws a {@link Problem} unless a run in that setting can be compared with this baseline. Unknown conditions match any. */
+    /**
+     * Throws a {@link Problem} unless a run in that setting can be compared with this baseline. Unknown conditions match any, but the
+     * shipped baseline needs both hosts.
+     */
     public void requireComparable(Setting setting) {
         requireComparable(empty(setting));
     }
@@ -260,6 +317,34 @@ public record Baseline(
         }
         requireSame("profile", profile, other.profile, "Compare it with ");
         requireSameConditions(other);
+        if (host.isPresent() && other.host.isPresent()) {
+            if (!host.get().isLike(other.host.get())) {
+                throw difference(
+                        "host",
+                        host.get().toString(),
+                        other.host.get().toString(),
+                        "Run on a like host under the same load (see ./chaos doctor --speed), or compare it with ");
+            }
+        } else if (shipped) {
+            throw incomparable(unknownHost(), "Compare it with ");
+        }
+    }
+
+    /** A warning if only one of this baseline and a run in that setting records its host. */
+    public Optional<String> hostCaveat(Setting setting) {
+        return host.isPresent() == setting.conditions().host().isPresent()
+                ? Optional.empty()
+                : Optional.of(unknownHost() + ", so a change in a time may be due to the machine"
+                        + (host.isEmpty() ? ". Replace the baseline with ./chaos baseline" : ""));
+    }
+
+    private String unknownHost() {
+        return (host.isEmpty() ? "the baseline" : "this run") + " does not record its host's speed";
+    }
+
+    /** False for the shipped baseline and a custom stack. Such a run is treated as if there were no baseline. */
+    public boolean concerns(Setting setting) {
+        return !shipped || setting.conditions().stackFile().isEmpty();
     }
 
     private void requireSameConditions(Baseline other) {
@@ -304,11 +389,19 @@ public record Baseline(
 
     private void requireSame(String what, String before, String now, String fix) {
         if (!before.equals(now)) {
-            throw new Problem(
-                    "cannot compare this run with the baseline (" + names() + "): the baseline has " + what + " '"
-                            + before + "', but this run has '" + now + "'",
-                    fix + OWN_BASELINE);
+            throw difference(what, before, now, fix);
         }
+    }
+
+    private Problem difference(String what, String before, String now, String fix) {
+        return incomparable("the baseline has " + what + " '" + before + "', but this run has '" + now + "'", fix);
+    }
+
+    private Problem incomparable(String reason, String fix) {
+        return new Problem(
+                "cannot compare this run with the " + (shipped ? "shipped " : "") + "baseline (" + names() + "): "
+                        + reason,
+                fix + OWN_BASELINE);
     }
 
     /** Such as {@code runs a, b}. */

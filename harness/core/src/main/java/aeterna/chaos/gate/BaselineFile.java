@@ -74,6 +74,8 @@ final class BaselineFile {
                         "Use the version that wrote it, or record a new baseline with `./chaos baseline`.");
             }
             tree.putIfAbsent("substitutes", tree.nullNode());
+            tree.putIfAbsent("host", tree.nullNode());
+            tree.putIfAbsent("shipped", tree.booleanNode(false));
             return MAPPER.treeToValue(tree, Baseline.class);
         } catch (IOException | JacksonException | IllegalArgumentException malformed) {
             throw new Problem(

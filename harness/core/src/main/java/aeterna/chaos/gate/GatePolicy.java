@@ -16,11 +16,17 @@ import java.util.Set;
  * The rules of the gate. They depend only on the trials, so {@code run --gate} and a later {@code chaos gate} agree.
  *
  * @param baseline empty to check only the promises
- * @param requested whether the user asked for a comparison. Otherwise, a baseline that does not match the run is left out
+ * @param requested whether the user asked for a comparison. Otherwise, the shipped baseline is skipped if it does not match the run
  */
 public record GatePolicy(Optional<Baseline> baseline, boolean requested, SlowdownTolerance tolerance) {
     /** More experiments than this are counted, not named. */
     private static final int NAMED = 3;
+
+    private static final String HOW_TO_COMPARE =
+            "To compare times, use --against REF, or record a baseline with ./chaos baseline";
+    private static final String ALTERNATIVES =
+            "Alternatively, measure both versions in one run with --against REF, or check only the promises with"
+                    + " --no-baseline.";
 
     /** A requested comparison with the default tolerance. */
     public GatePolicy(Baseline baseline) {
@@ -30,18 +36,24 @@ public record GatePolicy(Optional<Baseline> baseline, boolean requested, Slowdow
     /**
      * Why only the promises of a run in that setting are checked; empty if the baseline applies.
      *
-     * @throws Problem if a requested baseline does not match
+     * @throws Problem if a baseline that the user recorded or requested does not match
      */
     public Optional<String> promisesOnly(Setting setting) {
-        if (baseline.isEmpty()) {
-            return Optional.of("no baseline is in use. To compare times, record one with ./chaos baseline");
+        var known = baseline.filter(any -> any.concerns(setting));
+        if (known.isEmpty()) {
+            if (requested) {
+                throw new Problem(
+                        "there is no baseline for the stack " + setting.profile(),
+                        "Record one with ./chaos baseline after a run with --trials 5. " + ALTERNATIVES);
+            }
+            return Optional.of("no baseline is in use. " + HOW_TO_COMPARE);
         }
-        var mismatch = baseline.get().mismatch(setting);
-        if (requested && mismatch.isPresent()) {
-            throw mismatch.get();
+        var mismatch = known.get().mismatch(setting);
+        // Skipping the user's baseline would switch the comparison off unnoticed.
+        if (mismatch.isPresent() && (requested || !known.get().shipped())) {
+            throw new Problem(mismatch.get().getMessage(), mismatch.get().remedy() + " " + ALTERNATIVES);
         }
-        return mismatch.map(
-                problem -> problem.getMessage() + ". To compare times, record your own with ./chaos baseline");
+        return mismatch.map(problem -> problem.getMessage() + ". " + HOW_TO_COMPARE);
     }
 
     /** Whether an experiment has had enough trials. Without a baseline, one is enough. */
@@ -56,7 +68,7 @@ public record GatePolicy(Optional<Baseline> baseline, boolean requested, Slowdow
      * Applies the gate to a run. Any experiment can fail it, but only required ones can be unproven.
      *
      * @param histories at least one
-     * @throws Problem if a requested baseline does not match
+     * @throws Problem if a baseline that the user recorded or requested does not match
      */
     public GateResult compare(List<History> histories, GateScope scope) {
         var setting = histories.get(0).began().setting();
@@ -66,7 +78,7 @@ public record GatePolicy(Optional<Baseline> baseline, boolean requested, Slowdow
         var names = all.stream().map(Series::scenario).toList();
         var required = scope.required(
                 names,
-                baseline.filter(known -> known.sameStack(setting))
+                baseline.filter(known -> known.concerns(setting) && known.sameStack(setting))
                         .map(known -> known.scenarios().keySet())
                         .orElse(Set.of()));
 
@@ -116,6 +128,7 @@ public record GatePolicy(Optional<Baseline> baseline, boolean requested, Slowdow
         if (used.flavours().isEmpty() && !setting.flavours().isEmpty()) {
             lines.add("the baseline does not record its flavours, substitutes and node timers");
         }
+        used.hostCaveat(setting).ifPresent(lines::add);
         if (used.runs().contains(setting.run())) {
             lines.add("this run is part of the baseline, so the comparison is not independent");
         }

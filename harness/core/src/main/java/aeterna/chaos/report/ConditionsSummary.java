@@ -1,6 +1,7 @@
 package aeterna.chaos.report;
 
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.HostSpeed;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -24,7 +25,15 @@ public record ConditionsSummary(
         List<String> leftOut,
         String stackFile,
         String context,
-        List<String> notes) {
+        List<String> notes,
+        HostSpeedSummary host) {
+    /** The speed of the testbed's machine. */
+    public record HostSpeedSummary(int cpus, Double freeCpus, long benchmarkMs) {
+        static HostSpeedSummary of(HostSpeed speed) {
+            return new HostSpeedSummary(speed.cpus(), speed.freeCpus().orElse(null), speed.benchmarkMs());
+        }
+    }
+
     static ConditionsSummary of(History history) {
         var setting = history.began().setting();
         var conditions = setting.conditions();
@@ -40,6 +49,7 @@ public record ConditionsSummary(
                 conditions.leftOut(),
                 StringUtils.defaultIfEmpty(conditions.stackFile(), null),
                 StringUtils.defaultIfEmpty(conditions.context(), null),
-                VerdictConditions.notes(history));
+                VerdictConditions.notes(history),
+                conditions.host().map(HostSpeedSummary::of).orElse(null));
     }
 }

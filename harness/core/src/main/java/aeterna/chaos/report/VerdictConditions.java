@@ -98,6 +98,7 @@ public final class VerdictConditions {
                         .computeIfAbsent(flavour, any -> new ArrayList<>())
                         .add(component));
         byFlavour.forEach((flavour, components) -> add(parts, flavour + " flavour", String.join(", ", components)));
+        conditions.host().ifPresent(host -> add(parts, "host", host.toString()));
         return String.join("; ", parts);
     }
 

@@ -2,8 +2,12 @@ package aeterna.chaos.wiring;
 
 import aeterna.chaos.cluster.Provider;
 import aeterna.chaos.cluster.TestbedRequest;
+import aeterna.chaos.cluster.docker.Labels;
 import aeterna.chaos.doctor.EngineProbe;
 import aeterna.chaos.doctor.Headroom;
+import aeterna.chaos.doctor.Host;
+import aeterna.chaos.doctor.HostSpeedCheck;
+import aeterna.chaos.doctor.HostSpeedCheck.SpeedReport;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.journal.Journal;
 import aeterna.chaos.journal.Watcher;
@@ -99,6 +103,17 @@ public final class Harness {
                         wanted.topology().nodes().size(),
                         stack.isPresent(),
                         imageOutlook(wanted.provider(), stack).upstreamShare());
+    }
+
+    /** Measures the speed that this machine offers to the testbed, whether or not the testbed is running. */
+    public SpeedReport measureHost(Timekeeper time) {
+        try {
+            return new HostSpeedCheck(Host.ofProcess(programs, environment), engineProbe(), time)
+                    .measure(Labels.TESTBED + "=" + testbed);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw new Problem("interrupted while measuring the host's speed", "Run the command again.", stopped);
+        }
     }
 
     EngineProbe engineProbe() {

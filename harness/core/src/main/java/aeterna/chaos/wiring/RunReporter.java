@@ -103,7 +103,9 @@ public final class RunReporter {
             var baseline = policy.isPresent()
                     ? policy.flatMap(GatePolicy::baseline)
                     : Baseline.read(GateRequest.defaultBaseline(home));
-            return baseline.map(found -> times(found, report))
+            return baseline.filter(found -> report.histories().stream()
+                            .allMatch(history -> found.concerns(history.began().setting())))
+                    .map(found -> times(found, report))
                     .orElseGet(() -> BaselineTimes.none(
                             policy.isPresent() ? "the gate ran without a baseline" : "there is no baseline"));
         } catch (Problem unusable) {

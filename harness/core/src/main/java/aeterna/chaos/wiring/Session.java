@@ -97,6 +97,11 @@ public final class Session {
     }
 
     private void begin() {
+        // An earlier part may have run on a host that the baseline refuses.
+        request.trials()
+                .gate()
+                .ifPresent(gate -> earlier.histories()
+                        .forEach(history -> gate.promisesOnly(history.began().setting())));
         tested.deploy();
         // Read once, because they are also recorded after the testbed is lost.
         conditions = setup.conditions(tested.stack())

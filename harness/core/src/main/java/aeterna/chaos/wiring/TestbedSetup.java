@@ -3,6 +3,7 @@ package aeterna.chaos.wiring;
 import aeterna.chaos.cluster.Provider;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.TestbedRequest;
+import aeterna.chaos.doctor.HostSpeedCheck.SpeedReport;
 import aeterna.chaos.journal.Watcher;
 import aeterna.chaos.model.Activity;
 import aeterna.chaos.model.ExperimentConditions;
@@ -50,6 +51,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
     private Map<String, Image> images;
     private Provider.Reservation reservation;
     private Testbed testbed;
+    private SpeedReport host;
     private Optional<ExistingClusterRun> begun = Optional.empty();
 
     /** @param tell receives notices, such as the rollback of an earlier run's faults */
@@ -166,13 +168,21 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         return stack;
     }
 
+    /** Measures the host's speed once. Call it before {@link #up}, because Docker's work on images counts as another program's. */
+    SpeedReport host() {
+        if (host == null) {
+            host = harness.measureHost(clock);
+        }
+        return host;
+    }
+
     /** The conditions of the verdicts about a deployed stack. */
     ExperimentConditions conditions(ComponentStack stack) {
         var ofStack = plan.conditions(
                 stack.flavours().keySet(), stack.settings().images().keySet(), stack.profile());
         return wanted.existingCluster()
                 .map(cluster -> cluster.conditions(ofStack))
-                .orElseGet(() -> RunConditions.onTestbed(testbed, ofStack))
+                .orElseGet(() -> RunConditions.onTestbed(testbed, ofStack).withHost(host().speed()))
                 .withImages(imageIds);
     }
 

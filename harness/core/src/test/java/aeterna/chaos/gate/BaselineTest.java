@@ -124,6 +124,9 @@ class BaselineTest {
         var baseline = Baseline.read(Path.of("reports/baseline.json")).orElseThrow();
         assertThat(baseline.scenarios().values())
                 .anyMatch(scenario -> scenario.promises().containsKey("recoveryTime"));
+        assertThat(baseline.shipped())
+                .as("after recording it, set the key 'shipped': see docs/baselines.md")
+                .isTrue();
         assertThat(Baseline.read(file(baseline.json()))).contains(baseline);
     }
 

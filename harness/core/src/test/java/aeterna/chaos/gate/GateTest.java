@@ -38,7 +38,7 @@ class GateTest {
         return gateWith(Baseline.of(before.histories()), now.histories());
     }
 
-    /** The gate without options, which uses a baseline only if there is one that matches. */
+    /** The gate without options, which uses a baseline if there is one. */
     private GateResult defaultGate(GateScope scope) {
         var baseline =
                 Optional.of(before.histories()).filter(all -> !all.isEmpty()).map(Baseline::of);
@@ -137,28 +137,6 @@ class GateTest {
         assertThat(defaultGate(GateScope.ALL).exitCode()).isEqualTo(3);
         now.recovered(31_000);
         assertThat(defaultGate(GateScope.ALL).exitCode()).isOne();
-    }
-
-    @Test
-    void aDefaultBaselineOfOtherFlavoursIsLeftOut() {
-        before.recovered(seconds("3 3 3"));
-        now.under("real", "tuned").recovered(29_000);
-        var result = defaultGate(GateScope.ALL);
-        assertThat(result.exitCode()).isZero();
-        assertThat(result.baseline()).isEmpty();
-        assertThat(result.notCompared()).singleElement().asString().contains("postgres=real");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"recommended, 3", "shop, 0"})
-    void aDefaultBaselineRequiresItsExperimentsOnlyOfTheSameStack(String profile, int exitCode) {
-        var baseline =
-                Baseline.of(new JudgedTrials("run-1", "B.b").recovered(3_000).histories());
-        now.profile(profile).under("real", "tuned").recovered(3_000);
-        assertThat(new GatePolicy(Optional.of(baseline), false, SlowdownTolerance.DEFAULT)
-                        .compare(now.histories(), GateScope.ALL)
-                        .exitCode())
-                .isEqualTo(exitCode);
     }
 
     @ParameterizedTest

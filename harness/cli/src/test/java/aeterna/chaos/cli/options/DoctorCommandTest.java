@@ -34,12 +34,18 @@ class DoctorCommandTest {
     @Test
     void aSlowMachineFailsTheSpeedCheck() {
         assertThat(onASlowMachine("doctor", "--speed")).isEqualTo(1);
-        assertThat(said.toString(StandardCharsets.UTF_8)).contains("1000 ms");
+        assertThat(said.toString(StandardCharsets.UTF_8)).contains("host: ", "benchmark 100000 ms");
     }
 
     @Test
     void theSpeedCheckIsRefusedForAnExistingCluster() {
         assertThat(onASlowMachine("doctor", "--speed", "--context=staging")).isEqualTo(2);
         assertThat(said.toString(StandardCharsets.UTF_8)).contains("--speed", "--context");
+    }
+
+    @Test
+    void aTestbedsNameNeedsTheSpeedCheck() {
+        assertThat(onASlowMachine("doctor", "--name=other")).isEqualTo(2);
+        assertThat(said.toString(StandardCharsets.UTF_8)).contains("--name requires --speed");
     }
 }

@@ -25,6 +25,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code ./chaos baseline} and {@code ./chaos gate} on stored runs. */
 class GateCommandTest {
@@ -168,5 +170,24 @@ class GateCommandTest {
         assertThat(GateFile.read(run).map(GateResult::exitCode)).contains(1);
         assertThat(GateFile.read(new Report(run.folder(), run.histories().subList(0, 1), List.of())))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"60, 2", "90, 1"})
+    void addingToTheShippedBaselineKeepsItsTrialsOnlyOnALikeHost(long benchmarkMs, int runs) throws IOException {
+        var file = folder.resolve("baseline.json");
+        store("run-2", new JudgedTrials("run-2", "shop.kill-pod").on(2, 2, 60).recovered(3_000));
+        store(
+                "run-3",
+                new JudgedTrials("run-3", "shop.kill-pod").on(2, 2, benchmarkMs).recovered(3_000));
+        assertThat(chaos("baseline run-2")).isZero();
+        Files.writeString(file, Files.readString(file).replace("\"shipped\" : false", "\"shipped\" : true"));
+
+        assertThat(chaos("baseline run-3 --add")).as(this::said).isZero();
+
+        var baseline = Baseline.read(file).orElseThrow();
+        assertThat(baseline.shipped()).isFalse();
+        assertThat(baseline.runs()).hasSize(runs);
+        assertThat(baseline.host().orElseThrow().benchmarkMs()).isEqualTo(benchmarkMs);
     }
 }

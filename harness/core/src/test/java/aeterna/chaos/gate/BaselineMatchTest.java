@@ -1,0 +1,134 @@
+package aeterna.chaos.gate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import aeterna.chaos.fakes.JudgedTrials;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.results.GateResult;
+import aeterna.chaos.model.results.Series;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which baselines the gate uses, skips and refuses. */
+class BaselineMatchTest {
+    private final JudgedTrials before = new JudgedTrials("run-1", "A.a");
+    private final JudgedTrials now = new JudgedTrials("run-2", "A.a");
+
+    @TempDir
+    private Path folder;
+
+    private static Baseline recorded(JudgedTrials trials) {
+        return Baseline.of(trials.recovered(3_000, 3_100, 2_900, 3_000, 3_000).histories());
+    }
+
+    private Baseline shipped(JudgedTrials trials) throws IOException {
+        var json = recorded(trials).json().replace("\"shipped\" : false", "\"shipped\" : true");
+        return Baseline.read(Files.writeString(folder.resolve("baseline.json"), json))
+                .orElseThrow();
+    }
+
+    private static GatePolicy byDefault(Baseline baseline) {
+        return new GatePolicy(Optional.of(baseline), false, SlowdownTolerance.DEFAULT);
+    }
+
+    private GateResult gateSlowerRun(Baseline baseline) {
+        now.recovered(22_000, 23_000, 21_000, 22_000, 22_000);
+        return byDefault(baseline).compare(now.histories(), GateScope.ALL);
+    }
+
+    private void assertRefused(GatePolicy policy, String cause) {
+        var setting = now.recovered(3_000).histories().get(0).began().setting();
+        assertThatThrownBy(() -> policy.promisesOnly(setting)).isInstanceOfSatisfying(Problem.class, refused -> {
+            assertThat(refused).hasMessageContaining(cause);
+            assertThat(refused.remedy()).contains("--against", "--no-baseline");
+        });
+    }
+
+    @Test
+    void aLikeHostIsCompared() throws IOException {
+        before.on(2, 2, 60);
+        now.on(2, 1.6, 70);
+        assertThat(gateSlowerRun(recorded(before)).exitCode()).isOne();
+        assertThat(gateSlowerRun(shipped(before)).exitCode()).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4, 2, 60", "2, 1, 60", "2, 2, 75", "2, 2, 45"})
+    void anUnlikeHostRefusesTheUsersBaselineAndSkipsTheShippedOne(int cpus, double free, long millis)
+            throws IOException {
+        before.on(2, 2, 60);
+        now.on(cpus, free, millis);
+        var shipped = shipped(before);
+        var result = gateSlowerRun(shipped);
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.baseline()).isEmpty();
+        assertThat(byDefault(shipped).decided(new Series(now.histories().subList(0, 1))))
+                .isTrue();
+        assertRefused(byDefault(recorded(before)), "host '2 CPUs, 2.0 free, benchmark 60 ms'");
+        assertRefused(new GatePolicy(shipped), "shipped baseline");
+    }
+
+    @Test
+    void anotherSettingRefusesTheUsersBaselineAndSkipsTheShippedOne() throws IOException {
+        now.under("real", "tuned");
+        assertThat(gateSlowerRun(shipped(before)).notCompared())
+                .singleElement()
+                .asString()
+                .contains("postgres=real");
+        assertRefused(byDefault(recorded(before)), "postgres=real");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, this run", "false, the baseline"})
+    void withAnUnknownHostOnlyTheUsersBaselineIsCompared(boolean inBaseline, String unknown) throws IOException {
+        (inBaseline ? before : now).on(2, 2, 60);
+        var result = gateSlowerRun(recorded(before));
+        assertThat(result.exitCode()).isOne();
+        assertThat(result.notCompared()).singleElement().asString().startsWith(unknown + " does not record its host");
+        assertThat(gateSlowerRun(shipped(before)).exitCode()).isZero();
+    }
+
+    @Test
+    void aSkippedBaselineStillRequiresItsExperimentsOfTheSameStack() throws IOException {
+        assertThat(gateSlowerRun(shipped(new JudgedTrials("run-1", "B.b"))).exitCode())
+                .isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"shop", "recommended"})
+    void theShippedBaselineDoesNotExistForACustomStack(String name) throws IOException {
+        now.customStack(name);
+        var shipped = shipped(new JudgedTrials("run-1", "B.b"));
+        assertThat(gateSlowerRun(shipped))
+                .isEqualTo(new GatePolicy(Optional.empty(), false, SlowdownTolerance.DEFAULT)
+                        .compare(now.histories(), GateScope.ALL));
+        assertRefused(new GatePolicy(shipped), "there is no baseline for the stack " + name);
+    }
+
+    @Test
+    void everyPartOfAResumedOrMergedRunNeedsALikeHost() {
+        var baseline = recorded(before.on(2, 2, 60));
+        now.on(2, 2, 60).recovered(3_000).on(2, 2, 90);
+        assertThatThrownBy(() -> gateSlowerRun(baseline)).hasMessageContaining("benchmark 90 ms");
+        assertThatThrownBy(() -> recorded(now)).hasMessageContaining("unlike hosts");
+    }
+
+    @Test
+    void addedRunsNeitherChangeNorSupplyTheHost() {
+        var known = recorded(before.on(2, 2, 60));
+        var unknown = recorded(new JudgedTrials("run-0", "A.a"));
+        var both = known.and(recorded(now.on(2, 2, 70)));
+        assertThat(both.host()).isEqualTo(known.host());
+        assertThatThrownBy(() -> both.and(recorded(new JudgedTrials("run-3", "A.a").on(2, 2, 80))))
+                .hasMessageContaining("benchmark 80 ms");
+        assertThatThrownBy(() -> known.and(unknown)).hasMessageContaining("run-0 does not record its host");
+        assertThat(unknown.and(known).host()).isEmpty();
+    }
+}
