@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -171,7 +172,8 @@ public class ComponentStack {
     /** Every deployed component is rolled out, no pod is starting or terminating, and every endpoint answers a request. */
     public final SteadyCheck everythingReady() {
         var checks = new ArrayList<SteadyCheck>();
-        checks.add(SteadyCheck.named("all pods are Ready", () -> readiness().look(components)));
+        var polls = new ReadinessPolls(this::readiness, () -> cluster.recentPods(definition.namespace(), Map.of()));
+        checks.add(SteadyCheck.named("all pods are Ready", () -> polls.next().look(components)));
         installation().flatMap(Installation::ready).ifPresent(checks::add);
         components.forEach(component -> component.endpoints().forEach(one -> checks.add(SteadyChecks.open(one))));
         return SteadyChecks.all("everything is ready", checks);

@@ -120,6 +120,11 @@ public record Readiness(Map<String, Rollout> rollouts, List<PodStatus> pods, Exp
         return pods.stream().filter(Readiness::unready).toList();
     }
 
+    /** The unready pods that no known issue allows. */
+    List<PodStatus> awaited() {
+        return unready().stream().filter(pod -> !isKnown(pod)).toList();
+    }
+
     private static boolean unready(PodStatus pod) {
         return !pod.ready() || pod.terminating();
     }

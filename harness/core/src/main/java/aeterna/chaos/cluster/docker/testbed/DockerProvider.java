@@ -112,6 +112,7 @@ public final class DockerProvider implements Provider {
                 identity,
                 topology,
                 host,
+                BridgeAddress.of(server, testbed),
                 server.getLabels().containsKey(Labels.RECIPE),
                 distribution,
                 new ApiAccess(

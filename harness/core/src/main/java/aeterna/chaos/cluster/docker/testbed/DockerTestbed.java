@@ -36,6 +36,7 @@ record DockerTestbed(
         Optional<Identity> identity,
         Topology topology,
         String host,
+        Optional<String> bridgeAddress,
         boolean substituteNodes,
         Distribution distribution,
         ApiAccess api,
@@ -60,6 +61,13 @@ record DockerTestbed(
     @Override
     public boolean disposable() {
         return true;
+    }
+
+    @Override
+    public String address(int nodePort) {
+        // This also refuses a port that only some engines could reach.
+        var published = Testbed.super.address(nodePort);
+        return bridgeAddress.map(node -> node + ":" + nodePort).orElse(published);
     }
 
     @Override

@@ -28,6 +28,7 @@ class DockerTestbedTest {
                 Optional.empty(),
                 null,
                 "",
+                Optional.empty(),
                 substitute,
                 distribution,
                 null,
