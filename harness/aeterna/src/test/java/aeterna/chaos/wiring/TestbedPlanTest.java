@@ -67,7 +67,7 @@ class TestbedPlanTest {
 
         assertThat(plan("two-zones", true))
                 .contains("needs   3.1 GiB of memory, 5.0 GiB of disk")
-                .anyMatch(line -> line.contains("postgres"));
+                .anyMatch(line -> line.contains("postgres") && line.contains("metrics-server"));
     }
 
     /** With all of them in the engine, no registry is asked. */
@@ -122,7 +122,7 @@ class TestbedPlanTest {
                         TestbedDefaults.request(HOME, custom.profile(), "second", "", "", remark -> {}),
                         Optional.of(custom)))
                 .anyMatch(line -> line.contains("coredns"))
-                .noneMatch(line -> line.contains("qdrant"));
+                .noneMatch(line -> line.contains("qdrant") || line.contains("metrics-server"));
     }
 
     @Test

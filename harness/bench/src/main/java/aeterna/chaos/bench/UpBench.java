@@ -14,16 +14,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
  * Measures the time to create, reuse and remove a testbed, optionally with its stack, and its idle resource usage.
  *
  * @param ways what is measured in turn; the first is compared with the others
+ * @param metrics starts metrics-server, which both a bare cluster and the whole stack have
  * @param stack deploys the stack and returns when it is steady; empty to measure the cluster alone
  */
 public record UpBench(
-        Provider provider, List<Way> ways, Optional<Consumer<Testbed>> stack, Timekeeper clock, PrintStream out) {
+        Provider provider, List<Way> ways, BiConsumer<Testbed, Progress> metrics, Optional<Consumer<Testbed>> stack, Timekeeper clock, PrintStream out) {
     /** Controllers settle for some seconds after the last pod is Ready; before that the testbed is not idle. */
     private static final Duration SETTLE = Duration.ofSeconds(30);
 
@@ -35,7 +37,7 @@ public record UpBench(
             "nodes started, API serving (s)",
             "nodes Ready",
             "nodes Ready (s)",
-            "storage",
+            "metrics-server",
             "add-ons Ready (s)");
 
     /** The prefix of kind's progress steps. */
@@ -83,6 +85,7 @@ public record UpBench(
             }
             long up = clock.nanos();
             try (var testbed = provider.up(request, noting(measured, up))) {
+                metrics.accept(testbed, noting(measured, up));
                 stack.ifPresent(deploy -> {
                     deploy.accept(testbed);
                     measured.put("stack steady (s)", seconds(up));

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tools.jackson.databind.json.JsonMapper;
@@ -23,6 +24,14 @@ public record ManifestTemplates(Path folder) {
     /** The rendered manifests, sorted by file name. Throws a {@link Problem} for a placeholder without a value. */
     public List<String> filled(Map<String, String> values) {
         return List.copyOf(filledFiles(values).values());
+    }
+
+    /** The same for the files whose names are selected. */
+    public List<String> filled(Predicate<String> selected, Map<String, String> values) {
+        return files().stream()
+                .filter(file -> selected.test(file.getFileName().toString()))
+                .map(file -> fill(file.toString(), read(file), values))
+                .toList();
     }
 
     public SortedMap<Path, String> filledFiles(Map<String, String> values) {

@@ -25,9 +25,11 @@ import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.wiring.testbed.ImageOutlook;
 import aeterna.chaos.wiring.testbed.Leftovers;
 import aeterna.chaos.wiring.testbed.LocalTestbeds;
+import aeterna.chaos.wiring.testbed.MetricsAddOn;
 import aeterna.chaos.wiring.testbed.WatcherProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -102,7 +104,7 @@ public final class Harness {
                 .require(
                         wanted.topology().nodes().size(),
                         stack.isPresent(),
-                        imageOutlook(wanted.provider(), stack).upstreamShare());
+                        upstreamShare(wanted.provider(), stack));
     }
 
     /** Measures the speed that this machine offers to the testbed, whether or not the testbed is running. */
@@ -118,6 +120,10 @@ public final class Harness {
 
     EngineProbe engineProbe() {
         return new EngineProbe(programs, testbeds.images().recipes());
+    }
+
+    public MetricsAddOn metrics() {
+        return testbeds.metrics();
     }
 
     /** The host on which a testbed publishes its ports. */
@@ -151,7 +157,17 @@ public final class Harness {
     ImageOutlook imageOutlook(String provider, Optional<StackRequest> stack) {
         return testbeds.imageOutlook(
                 provider,
-                stack.map(one -> plan(one).expectedImages(one.profile())).orElse(List.of()));
+                stack.map(one -> plan(one).needsMetrics(one.profile())).orElse(true),
+                expectedImages(stack));
+    }
+
+    /** It does not depend on the add-ons, so no chart is rendered to find them. */
+    Headroom.UpstreamShare upstreamShare(String provider, Optional<StackRequest> stack) {
+        return testbeds.imageOutlook(provider, false, expectedImages(stack)).upstreamShare();
+    }
+
+    private Collection<Image> expectedImages(Optional<StackRequest> stack) {
+        return stack.map(one -> plan(one).expectedImages(one.profile())).orElse(List.of());
     }
 
     /**

@@ -42,7 +42,7 @@ public final class TestbedPlan {
         images.ifPresent(outlook ->
                 outlook.forEach((state, names) -> lines.add("images  " + state + ": " + String.join(", ", names))));
         var upstream = images.isPresent()
-                ? harness.imageOutlook(request.provider(), stack).upstreamShare()
+                ? harness.upstreamShare(request.provider(), stack)
                 : Headroom.UpstreamShare.NONE;
         lines.add("needs   " + Headroom.needed(topology.nodes().size(), stack.isPresent(), upstream));
         if (!prospect.there()) {

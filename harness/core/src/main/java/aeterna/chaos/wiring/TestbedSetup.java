@@ -105,6 +105,11 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
             }
             times.begin(Activity.TESTBED);
         }
+        if (created.testbedIsOurs() && (!withStack || plan.needsMetrics(wanted.profile()))) {
+            times.begin(Activity.IMAGES);
+            harness.metrics().ensureImage(progress);
+            times.begin(Activity.TESTBED);
+        }
         reservation = provider.reserve(request.name());
         testbed = provider.up(request, progress);
         MovedPorts.line(request.topology(), testbed.topology()).ifPresent(tell);
@@ -114,6 +119,9 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         if (!testbed.disposable()) {
             begun = Optional.of(ExistingClusterRun.begin(journal, testbed));
             tell.accept(ExistingClusterRun.HOW_TO_END);
+        } else if (!withStack) {
+            // Anything may be deployed on a bare cluster.
+            harness.metrics().ensureOn(testbed, progress, clock);
         }
         return testbed;
     }
@@ -159,6 +167,9 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         times.begin(Activity.IMAGES);
         if (!other.disposable()) {
             return redeploy(stackOn(other, wanted.profile()));
+        }
+        if (plan.needsMetrics(wanted.profile())) {
+            harness.metrics().ensureOn(other, progress, clock);
         }
         var onNodes = new TestbedImages(other, plan.namespace(), clock, progress);
         onNodes.beforeDeployment(plan.imageUse(images()), harness::imagesInDocker);

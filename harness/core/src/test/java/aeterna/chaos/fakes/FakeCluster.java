@@ -56,6 +56,7 @@ public final class FakeCluster implements Cluster, PodProcesses {
     /** In order, such as {@code delete aeterna/api-1 PT0S}. */
     public final List<String> acts = new ArrayList<>();
 
+    public final List<String> unavailableApis = new ArrayList<>();
     public final List<Autoscaler> autoscalers = new ArrayList<>();
     public final List<DisruptionBudget> budgets = new ArrayList<>();
     /** As JSON, by kind and name. */
@@ -159,7 +160,7 @@ public final class FakeCluster implements Cluster, PodProcesses {
 
     @Override
     public List<String> unavailableApis() {
-        return List.of();
+        return List.copyOf(unavailableApis);
     }
 
     @Override

@@ -30,7 +30,8 @@ class TestbedSetupTest {
     private static final Path HOME = Path.of("").toAbsolutePath();
 
     private final FakeMachines machines = new FakeMachines("node-1");
-    private final FakeProvider provider = new FakeProvider(new FakeCluster().on(machines));
+    private final FakeCluster warm = new FakeCluster();
+    private final FakeProvider provider = new FakeProvider(warm.on(machines));
     private final List<String> told = new ArrayList<>();
 
     @TempDir
@@ -41,6 +42,7 @@ class TestbedSetupTest {
 
     @BeforeEach
     void prepare() throws IOException {
+        warm.objects.put("APIService/v1beta1.metrics.k8s.io", "{}");
         harness = new Harness(HOME, "fake", new FakePrograms(), Map.of("XDG_CACHE_HOME", state.toString()));
         var file = Files.writeString(state.resolve("shop.yaml"), """
             stack: shop

@@ -142,6 +142,12 @@ public final class AeternaPlan implements StackPlan {
         return flavours.ensure(DEFINITION, context, profile, progress);
     }
 
+    /** Only the API has an autoscaler. */
+    @Override
+    public boolean needsMetrics(Profile profile) {
+        return !profile.leftOut().contains(Api.ID);
+    }
+
     @Override
     public ComponentStack on(Testbed testbed, Profile profile, Map<String, Image> images, Timekeeper time) {
         return new AeternaStack(

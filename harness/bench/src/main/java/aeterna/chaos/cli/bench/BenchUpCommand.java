@@ -79,11 +79,13 @@ final class BenchUpCommand implements Runnable {
         var harness = options.harness(cliContext);
         // Before anything is measured.
         requests.forEach(one -> harness.ensureImages(one.provider(), cliContext.progress()));
+        harness.metrics().ensureImage(cliContext.progress());
         new UpBench(
                         harness.provider(cliContext.progress()),
                         requests.stream()
                                 .map(one -> new UpBench.Way(one, () -> find(one)))
                                 .toList(),
+                        (testbed, progress) -> harness.metrics().ensureOn(testbed, progress, cliContext.clock()),
                         withStack ? Optional.of(deployment(request, stack)) : Optional.empty(),
                         cliContext.clock(),
                         cliContext.out())

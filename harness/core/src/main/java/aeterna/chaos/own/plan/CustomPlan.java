@@ -12,6 +12,7 @@ import aeterna.chaos.own.connect.PodClients;
 import aeterna.chaos.own.deploy.CustomManifests;
 import aeterna.chaos.own.deploy.LocalBuilds;
 import aeterna.chaos.own.deploy.ManifestImages;
+import aeterna.chaos.own.deploy.MetricsUse;
 import aeterna.chaos.plan.PlanContext;
 import aeterna.chaos.plan.StackConditions;
 import aeterna.chaos.plan.StackFaults;
@@ -105,6 +106,11 @@ public final class CustomPlan implements StackPlan {
         var byReference = builds.ensure(manifests(), file.userWork().images(), progress);
         replacedImages = replaced(byReference);
         return byReference;
+    }
+
+    @Override
+    public boolean needsMetrics(Profile profile) {
+        return MetricsUse.isPossible(manifests());
     }
 
     @Override

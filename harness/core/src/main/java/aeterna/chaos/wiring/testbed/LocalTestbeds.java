@@ -41,7 +41,7 @@ public final class LocalTestbeds {
 
     /** The images of the cluster add-ons. */
     private static final List<String> ADD_ONS =
-            List.of("pause", "coredns", "metrics-server", "local-path", "busybox", "base");
+            List.of("pause", "coredns", MetricsAddOn.NAME, "local-path", "busybox", "base");
 
     private final Path home;
     private final Path state;
@@ -88,13 +88,13 @@ public final class LocalTestbeds {
         if (provider.equals(KindNodes.PROVIDER)) {
             kind(progress);
         }
-        return images.ensure(imageNames(provider), progress);
+        return images.ensure(imageNames(provider, false), progress);
     }
 
     /** Where the images of a provider's testbed and of its stack would come from. Nothing is pulled or built. */
-    public ImageOutlook imageOutlook(String provider, Collection<Image> stack) {
+    public ImageOutlook imageOutlook(String provider, boolean withMetrics, Collection<Image> stack) {
         var wanted = new TreeMap<String, Image>();
-        imageNames(provider)
+        imageNames(provider, withMetrics)
                 .forEach(name -> wanted.put(
                         name,
                         new Image(
@@ -143,15 +143,20 @@ public final class LocalTestbeds {
     }
 
     private Blueprint.Materials materials(String node, Map<String, Image> byName) {
-        var inCluster = ADD_ONS.stream().map(byName::get).toList();
+        var inCluster = ADD_ONS.stream().filter(byName::containsKey).map(byName::get).toList();
         var values = inCluster.stream().collect(Collectors.toMap(image -> "image." + image.name(), Image::reference));
         return new Blueprint.Materials(
                 byName.get(node),
                 byName.get("registry"),
                 byName.get("pause"),
                 inCluster,
-                addOns().filled(values),
+                addOns().filled(file -> !file.equals(MetricsAddOn.MANIFEST), values),
                 images.file(byName.get("netops"), "/aeterna-chaos-netops"));
+    }
+
+    public MetricsAddOn metrics() {
+        return new MetricsAddOn(
+                addOns(), progress -> images.ensure(List.of(MetricsAddOn.NAME), progress).get(MetricsAddOn.NAME));
     }
 
     private ManifestTemplates addOns() {
@@ -162,7 +167,7 @@ public final class LocalTestbeds {
         return Stream.concat(Stream.of(NODES.get(provider), "registry"), ADD_ONS.stream());
     }
 
-    private static List<String> imageNames(String provider) {
-        return Stream.concat(HELPERS.stream(), madeOf(provider)).toList();
+    private static List<String> imageNames(String provider, boolean withMetrics) {
+        return Stream.concat(HELPERS.stream(), madeOf(provider)).filter(name -> withMetrics || !name.equals(MetricsAddOn.NAME)).toList();
     }
 }

@@ -33,7 +33,7 @@ public record Blueprint(
      * @param registry serves images to the nodes
      * @param sandbox the pause image
      * @param inCluster the add-ons' images, {@code sandbox} among them
-     * @param addOns manifests of CoreDNS, metrics and storage, rendered
+     * @param addOns manifests of CoreDNS and storage, rendered
      * @param netops the program that mounts the volumes in each node
      */
     public record Materials(

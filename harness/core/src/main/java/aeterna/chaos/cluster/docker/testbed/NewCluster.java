@@ -66,7 +66,7 @@ record NewCluster(Testbed testbed, Blueprint.Materials materials, Progress progr
     }
 
     private void awaitAddOns() {
-        var step = progress.begin("testbed " + testbed.name() + ": DNS, metrics, storage", USUAL_ADD_ONS);
+        var step = progress.begin("testbed " + testbed.name() + ": DNS, storage", USUAL_ADD_ONS);
         var running = time.eventually(ADD_ONS, () -> {
             var pods = testbed.cluster().pods();
             step.at(pods.stream().filter(PodStatus::ready).count(), pods.size(), "");
