@@ -7,11 +7,11 @@ import java.util.function.LongUnaryOperator;
 
 /** Times a fixed computation on one CPU. Baselines store the result, so the computation must not change. */
 final class CpuBenchmark {
-    /** The computation is timed in slices of under a millisecond. Most of them run without preemption, even on a busy host. */
-    static final int SLICES = 100;
+    /** The computation is timed in slices of under 0.1 ms. Many of them run without an interrupt, even on a busy host. */
+    static final int SLICES = 1_000;
 
-    private static final int STEPS_PER_SLICE = 525_000;
-    private static final int SAMPLES = 300;
+    private static final int STEPS_PER_SLICE = 52_500;
+    private static final int SAMPLES = 3_000;
 
     private final Timekeeper time;
     private final LongUnaryOperator slice;
@@ -33,7 +33,7 @@ final class CpuBenchmark {
             nanos[sample] = time.nanos() - began;
         }
         Arrays.sort(nanos);
-        return Duration.ofNanos(nanos[SAMPLES / 10] * SLICES);
+        return Duration.ofNanos(nanos[SAMPLES / 100] * SLICES);
     }
 
     /** Each instruction needs the result of the previous one, and none can be fused. So every JIT tier takes the same time. */

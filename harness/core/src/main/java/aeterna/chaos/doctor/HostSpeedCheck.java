@@ -56,7 +56,11 @@ public final class HostSpeedCheck {
         return measure("none").objection();
     }
 
-    /** @param ownLabel the label of the testbed's containers, as {@code KEY=VALUE}. The CPU time that they use counts as free */
+    /**
+     * Watches the load, and then runs the benchmark.
+     *
+     * @param ownLabel the label of the testbed's containers, as {@code KEY=VALUE}. The CPU time that they use counts as free
+     */
     public SpeedReport measure(String ownLabel) throws InterruptedException {
         var machine = fromDocker(engine::machine);
         var containers = fromDocker(() -> machine.map(any -> engine.containers(ownLabel)))

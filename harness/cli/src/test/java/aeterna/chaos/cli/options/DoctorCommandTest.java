@@ -34,7 +34,7 @@ class DoctorCommandTest {
     @Test
     void aSlowMachineFailsTheSpeedCheck() {
         assertThat(onASlowMachine("doctor", "--speed")).isEqualTo(1);
-        assertThat(said.toString(StandardCharsets.UTF_8)).contains("host: ", "benchmark 100000 ms");
+        assertThat(said.toString(StandardCharsets.UTF_8)).contains("host: ", "benchmark 1000000 ms");
     }
 
     @Test
