@@ -12,7 +12,15 @@ inputs:
     description: Whether to apply the release gate.
     default: "false"
   baseline:
-    description: The baseline file of the gate, relative to the workspace. Empty to check only the promises.
+    description: The baseline file of the gate, relative to the workspace.
+  against:
+    description: A git revision or another stack file. The gate measures it too, and fails if the stack has become slower.
+  images:
+    description: Replacements for the stack's images, as NAME=REFERENCE, separated by white space.
+  against-images:
+    description: The same for the version that the input against names.
+  budget:
+    description: The time for the gate's run, such as 20m. What is undecided then is unproven.
   record-baseline:
     description: Whether to write baseline.json into the report.
     default: "false"
@@ -65,6 +73,10 @@ runs:
         INPUT_TRIALS: ${{ inputs.trials }}
         INPUT_GATE: ${{ inputs.gate }}
         INPUT_BASELINE: ${{ inputs.baseline }}
+        INPUT_AGAINST: ${{ inputs.against }}
+        INPUT_IMAGES: ${{ inputs.images }}
+        INPUT_AGAINST_IMAGES: ${{ inputs.against-images }}
+        INPUT_BUDGET: ${{ inputs.budget }}
         INPUT_RECORD_BASELINE: ${{ inputs.record-baseline }}
         INPUT_SHARD: ${{ inputs.shard }}
         INPUT_MERGE: ${{ inputs.merge }}

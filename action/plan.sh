@@ -22,11 +22,16 @@ require_boolean record-baseline "$INPUT_RECORD_BASELINE"
 require_boolean keep-testbed "$INPUT_KEEP_TESTBED"
 [[ $INPUT_NAME =~ ^[A-Za-z0-9_-]+$ ]] || refuse "The input name must consist of letters, digits, hyphens and underscores."
 [[ -z $INPUT_BASELINE || $INPUT_GATE == true ]] || refuse "Only the gate uses the input baseline. Set gate to true."
+[[ -z $INPUT_AGAINST$INPUT_BUDGET || $INPUT_GATE == true ]] || refuse "Only the gate uses the inputs against and budget. Set gate to true."
+[[ -z $INPUT_AGAINST || -z $INPUT_BASELINE ]] || refuse "The inputs against and baseline exclude each other. Omit one."
+[[ -z $INPUT_AGAINST_IMAGES || -n $INPUT_AGAINST ]] || refuse "The input against-images needs the input against."
 
 name=$INPUT_NAME
 if [ "$INPUT_MERGE" = true ]; then
   [[ -z $INPUT_STACK$INPUT_SELECT$INPUT_TRIALS$INPUT_SHARD$INPUT_TESTBED && $INPUT_KEEP_TESTBED == false ]] ||
     refuse "A merge runs no experiments. Omit the inputs stack, select, trials, shard, testbed and keep-testbed."
+  [ -z "$INPUT_AGAINST$INPUT_IMAGES$INPUT_BUDGET" ] ||
+    refuse "A merge uses what its shards measured. Omit the inputs against, images and budget."
   name+=.merged
   arguments=(report)
 else
@@ -48,7 +53,12 @@ done
 [ -z "$INPUT_TRIALS" ] || arguments+=("--trials=$INPUT_TRIALS")
 [ -z "$INPUT_SHARD" ] || arguments+=("--shard=$INPUT_SHARD")
 [ -z "$INPUT_TESTBED" ] || arguments+=("--name=$INPUT_TESTBED")
-if [ -n "$INPUT_BASELINE" ]; then
+[ -z "$INPUT_BUDGET" ] || arguments+=("--budget=$INPUT_BUDGET")
+for image in $INPUT_IMAGES; do arguments+=("--image=$image"); done
+for image in $INPUT_AGAINST_IMAGES; do arguments+=("--against-image=$image"); done
+if [ -n "$INPUT_AGAINST" ]; then
+  arguments+=(--gate "--against=$INPUT_AGAINST")
+elif [ -n "$INPUT_BASELINE" ]; then
   arguments+=(--gate "--baseline=$INPUT_BASELINE")
 elif [ "$INPUT_GATE" = true ]; then
   # The default baseline is the one in the action's own checkout, which was measured elsewhere.
@@ -56,7 +66,7 @@ elif [ "$INPUT_GATE" = true ]; then
 fi
 while read -r argument; do
   case ${argument%%[= ]*} in
-    --reports | --resume | --into | --shard | --merge | --name | --gate | --baseline)
+    --reports | --resume | --into | --shard | --merge | --name | --gate | --baseline | --against | --budget)
       refuse "The action sets ${argument%%[= ]*} itself. Remove it from the input arguments, and see docs/ci.md for the other inputs."
       ;;
   esac

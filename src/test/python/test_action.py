@@ -88,6 +88,11 @@ class ActionTest(unittest.TestCase):
         self.assertEqual(arguments(self.job(0, {"gate": "true"}))[-3:-1], ["--gate", "--no-baseline"])
         self.assertEqual(arguments(self.job(0, {"gate": "true", "baseline": "b", "name": "b"}))[-3:-1], ["--gate", "--baseline=b"])
 
+    def test_a_reference_replaces_the_baseline(self) -> None:
+        job = self.job(0, {"gate": "true", "against": "$(a) b", "images": "c=d:2\ne=f", "against-images": "c=d:1", "budget": "9m"})
+        expected = ["--budget=9m", "--image=c=d:2", "--image=e=f", "--against-image=c=d:1", "--gate", "--against=$(a) b"]
+        self.assertEqual(arguments(job)[-7:-1], expected)
+
     def test_only_its_own_testbed_is_removed(self) -> None:
         job = self.job(0, {"testbed": "mine"})
         self.assertIn("--name=mine", arguments(job))
@@ -104,6 +109,10 @@ class ActionTest(unittest.TestCase):
         for inputs in (
             {"gate": "yes"},
             {"baseline": "baseline.json"},
+            {"against": "main"},
+            {"budget": "9m"},
+            {"gate": "true", "against": "main", "baseline": "baseline.json"},
+            {"gate": "true", "against-images": "a=b"},
             {"name": "../a"},
             {"shard": "2"},
             {"shard": "1/2", "record-baseline": "true"},

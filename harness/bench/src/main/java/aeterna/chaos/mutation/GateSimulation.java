@@ -2,7 +2,6 @@ package aeterna.chaos.mutation;
 
 import aeterna.chaos.gate.Baseline;
 import aeterna.chaos.gate.GatePolicy;
-import aeterna.chaos.gate.GateScope;
 import aeterna.chaos.gate.PromiseRecord;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
@@ -13,7 +12,9 @@ import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.Verdict;
-import aeterna.chaos.run.Repetition;
+import aeterna.chaos.rounds.RoundRules;
+import aeterna.chaos.rounds.Rounds;
+import aeterna.chaos.rounds.StackVersion;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.commons.statistics.distribution.GammaDistribution;
 
 /**
@@ -68,24 +70,48 @@ public record GateSimulation(Baseline measured, NoiseModel noise, Function<Strin
     /** Simulates whole gates in which the recovery of those experiments takes that much longer. */
     public SimulatedGates run(int runs, long seed, Collection<String> slower, Duration by) {
         var random = new Random(seed);
+        return gates(
+                runs,
+                () -> new GatePolicy(redrawn(random)),
+                (name, version, number, elapsed) ->
+                        trial("release", name, number, slower.contains(name) ? by : Duration.ZERO, 1, random));
+    }
+
+    /**
+     * The same with a reference in place of the baseline.
+     *
+     * @param drift the share by which all times grow in each hour of the run
+     */
+    public SimulatedGates against(int runs, long seed, Collection<String> slower, Duration by, double drift) {
+        var random = new Random(seed);
+        var policy = new GatePolicy(measured).against("reference", List.of());
+        return gates(
+                runs,
+                () -> policy,
+                (name, version, number, elapsed) -> trial(
+                        "release",
+                        name,
+                        number,
+                        version == StackVersion.RELEASE && slower.contains(name) ? by : Duration.ZERO,
+                        1 + drift * elapsed.toSeconds() / 3_600,
+                        random));
+    }
+
+    private SimulatedGates gates(int runs, Supplier<GatePolicy> policies, SimulatedStage.TrialSource source) {
+        var usually = new TreeMap<String, Duration>();
+        measured.scenarios().keySet().forEach(name -> usually.put(name, durations.apply(name)));
         var codes = new ArrayList<Integer>();
         var took = new ArrayList<Duration>();
         for (var run = 0; run < runs; run++) {
-            var policy = new GatePolicy(redrawn(random));
-            var rule = new Repetition.StoppingRule(Duration.ofDays(1), policy::decided);
-            var histories = new ArrayList<History>();
-            var elapsed = Duration.ZERO;
-            for (var name : measured.scenarios().keySet()) {
-                var trials = new ArrayList<History>();
-                while (!Repetition.sequential(trials, rule, true).complete()) {
-                    trials.add(trial(
-                            "release", name, trials.size() + 1, slower.contains(name) ? by : Duration.ZERO, random));
-                    elapsed = elapsed.plus(durations.apply(name));
-                }
-                histories.addAll(trials);
-            }
-            codes.add(policy.compare(histories, GateScope.ALL).exitCode());
-            took.add(elapsed);
+            var policy = policies.get();
+            var stage = new SimulatedStage(usually, source);
+            new Rounds(
+                            new RoundRules(policy, 1, Optional.of(Duration.ofDays(1)), Optional.empty(), true),
+                            stage,
+                            usually)
+                    .run();
+            codes.add(stage.result(policy).exitCode());
+            took.add(stage.elapsed());
         }
         Collections.sort(took);
         return new SimulatedGates(codes, took);
@@ -95,18 +121,18 @@ public record GateSimulation(Baseline measured, NoiseModel noise, Function<Strin
         var histories = new ArrayList<History>();
         measured.scenarios().forEach((name, scenario) -> {
             for (var number = 1; number <= Math.max(1, scenario.trials().of()); number++) {
-                histories.add(trial("baseline", name, number, Duration.ZERO, random));
+                histories.add(trial("baseline", name, number, Duration.ZERO, 1, random));
             }
         });
         return Baseline.of(histories);
     }
 
-    private History trial(String run, String name, int number, Duration delay, Random random) {
+    private History trial(String run, String name, int number, Duration delay, double factor, Random random) {
         var findings = new ArrayList<Finding>();
         var mayBreak = new ArrayList<String>();
         measured.scenarios().get(name).promises().forEach((id, promise) -> {
             if (!promise.measuredMs().isEmpty() && Double.isFinite(promise.limitMillis())) {
-                var time = Duration.ofMillis(Math.round(draw(promise.measuredMs(), random)));
+                var time = Duration.ofMillis(Math.round(factor * draw(promise.measuredMs(), random)));
                 findings.add(finding(id, promise, id.equals(RECOVERY) ? time.plus(delay) : time));
                 if (promise.trials().kept() < promise.trials().of()) {
                     mayBreak.add(id);

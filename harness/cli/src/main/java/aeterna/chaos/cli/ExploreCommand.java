@@ -232,7 +232,9 @@ final class ExploreCommand implements Callable<Integer> {
 
     RunRequest request() {
         var home = cliContext.home();
-        var wanted = own.request(stack, List.of()).orElseGet(() -> stack.request(home, testbed.flavours(home)));
+        var wanted = own.request(stack, List.of())
+                .orElseGet(() -> stack.request(home, testbed.flavours(home)))
+                .withImages(testbed.namedImages());
         wanted.own()
                 .map(CustomRequest::file)
                 .filter(file -> file.source().isPresent() && file.namespace().matches("default|kube-.*"))

@@ -15,12 +15,12 @@ import picocli.CommandLine.Option;
 /** Applies the release gate to a stored run. */
 @Command(
         name = "gate",
-        description = "Check a run's promises, and compare it with the baseline if there is one.",
+        description = "Check a run's promises, and compare it with its reference or the baseline.",
         footer = {
             "",
             "The gate fails on an unexpected verdict, a safety violation, a lower pass rate, or a slowdown beyond the"
                     + " margin. It prints the slowdown that the trials could have missed in each time (docs/gate.md).",
-            "Exit codes: 0 passed, 1 failed, 2 usage or environment error, or a requested baseline is missing or not"
+            "Exit codes: 0 passed, 1 failed, 2 usage or environment error, or your baseline is missing or not"
                     + " comparable, 3 a required experiment is missing or lacks evidence."
         })
 final class GateCommand implements Callable<Integer> {
@@ -46,8 +46,8 @@ final class GateCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var policy = gate.request().policy(cliContext.home());
         var report = run.report(cliContext.reports());
+        var policy = gate.request().policy(cliContext.home(), report.folder());
         var scope = selection.isEmpty()
                 ? GateScope.ALL
                 : GateScope.only(StoredSelection.of(selection, report, policy.baseline()));

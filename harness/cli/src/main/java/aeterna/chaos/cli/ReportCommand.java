@@ -124,7 +124,7 @@ final class ReportCommand implements Callable<Integer> {
         }
         // The shards may have had a baseline or a margin that this command was not given.
         var ofShards = gate.request().isGiven() ? List.<GateResult>of() : found.gateResults();
-        var policy = gate.request().policy(cliContext.home());
+        var policy = gate.request().policy(cliContext.home(), report.folder());
         var described = new RunReporter(cliContext.home())
                 .describe(report, Catalogue.onClassPath().names(), Optional.of(policy));
         var result = new RunGate(policy, console.out()::println)

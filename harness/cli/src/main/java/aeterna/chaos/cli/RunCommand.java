@@ -127,7 +127,10 @@ public final class RunCommand implements Callable<Integer> {
         context.validate();
         var home = cliContext.home();
         return context.applyTo(
-                selection.stack(stack, () -> stack.request(home, testbed.flavours(home))), cliContext.environment());
+                selection
+                        .stack(stack, () -> stack.request(home, testbed.flavours(home)))
+                        .withImages(testbed.namedImages()),
+                cliContext.environment());
     }
 
     /**

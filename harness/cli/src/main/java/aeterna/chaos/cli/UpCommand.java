@@ -54,7 +54,8 @@ final class UpCommand implements Runnable {
         long began = cliContext.clock().nanos();
         var home = cliContext.home();
         var wanted = own.request(stackOptions, List.of())
-                .orElseGet(() -> stackOptions.request(home, options.flavours(home)));
+                .orElseGet(() -> stackOptions.request(home, options.flavours(home)))
+                .withImages(options.namedImages());
         var request = options.request(cliContext, wanted.profile());
         var out = cliContext.out();
         if (dryRun) {

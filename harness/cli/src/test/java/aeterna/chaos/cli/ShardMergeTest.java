@@ -20,6 +20,7 @@ import aeterna.chaos.model.results.Shard;
 import aeterna.chaos.model.results.ShardPlan;
 import aeterna.chaos.report.Report;
 import aeterna.chaos.report.Reports;
+import aeterna.chaos.report.RoundsFile;
 import aeterna.chaos.report.RunDirectory;
 import aeterna.chaos.report.ShardFile;
 import aeterna.chaos.report.shard.ShardSet;
@@ -33,6 +34,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -380,8 +383,7 @@ class ShardMergeTest {
         assertThat(merge(baseline())).as(this::said).isZero();
         // The project's own baseline is of another provider.
         assertThat(merge()).isZero();
-        assertThat(said())
-                .contains("with the shipped baseline", "gate: passed; times were not compared");
+        assertThat(said()).contains("with the shipped baseline", "gate: passed; times were not compared");
     }
 
     @Test
@@ -393,5 +395,20 @@ class ShardMergeTest {
         new RunGate(policy, line -> {}).apply(Report.read(shard(1)), GateScope.only(List.of("A.a")), List.of());
         assertThat(merge("--gate")).isOne();
         assertThat(merge("--no-baseline")).isZero();
+    }
+
+    @Test
+    void theReferencesOfTheShardsAreMergedAndMustBeTheSame() {
+        var rounds = new RoundsFile(Optional.of(new RoundsFile.MeasuredReference("main", "c0ffee")), Map.of());
+        rounds.write(shard(1));
+        store(shard(1).reference(), steady(new JudgedTrials("night", "A.a")).histories());
+        assertThat(merge("--gate")).isEqualTo(2);
+        assertThat(said()).contains("c0ffee and none");
+
+        rounds.write(shard(2));
+        assertThat(merge("--no-baseline")).as(this::said).isEqualTo(3);
+        store(shard(2).reference(), steady(new JudgedTrials("night", "B.b")).histories());
+        assertThat(merge("--no-baseline")).as(this::said).isZero();
+        assertThat(said()).contains("2 of 2 times compared with the reference main");
     }
 }

@@ -51,11 +51,6 @@ public final class HostSpeedCheck {
         benchmark = new CpuBenchmark(time, slice);
     }
 
-    /** Only the warning, which does not depend on whose containers cause the load. */
-    public Optional<String> objection() throws InterruptedException {
-        return measure("none").objection();
-    }
-
     /**
      * Watches the load, and then runs the benchmark.
      *

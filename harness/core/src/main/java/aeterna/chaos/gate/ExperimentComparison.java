@@ -4,6 +4,8 @@ import aeterna.chaos.attribution.Attribution;
 import aeterna.chaos.gate.Baseline.ScenarioBaseline;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Finding;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.model.results.GateResult;
@@ -14,8 +16,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** One experiment of a run, compared with its expectation and then with the baseline. Each list has one line per item. */
+/** One experiment of a run, compared with its expectation and then with the baseline or the reference. Each list has one line per item. */
 final class ExperimentComparison {
+    /** After this many rounds without evidence from the reference, more are not worth their time. */
+    private static final int MOST_LACKING = 3;
+
     final List<String> worse = new ArrayList<>();
     final List<String> unproven = new ArrayList<>();
     final List<String> notCompared = new ArrayList<>();
@@ -23,13 +28,80 @@ final class ExperimentComparison {
 
     private final Series series;
     private final SlowdownTolerance tolerance;
+    private final boolean paired;
+    private final List<History> measured;
     private boolean needsTrials;
+    private boolean exhausted;
 
-    ExperimentComparison(Series series, Optional<ScenarioBaseline> before, SlowdownTolerance tolerance) {
+    private ExperimentComparison(Series series, SlowdownTolerance tolerance, boolean paired) {
         this.series = series;
         this.tolerance = tolerance;
-        var now = ScenarioBaseline.of(series);
+        this.paired = paired;
         checkPromises();
+        // A starved trial measured the testbed. It stays out of every rate and time, and no later trial makes up for
+        // it.
+        measured =
+                series.counted().stream().filter(history -> !starved(history)).toList();
+        exhausted = measured.size() < series.counted().size();
+        if (exhausted && unproven.isEmpty()) {
+            unproven.add(line("a limit was missed while the testbed was short of CPUs"));
+        }
+    }
+
+    static ExperimentComparison withBaseline(
+            Series series, Optional<ScenarioBaseline> before, SlowdownTolerance tolerance) {
+        var comparison = new ExperimentComparison(series, tolerance, false);
+        comparison.compare(comparison.measured, before);
+        return comparison;
+    }
+
+    static ExperimentComparison withReference(Series series, List<History> reference, SlowdownTolerance tolerance) {
+        var comparison = new ExperimentComparison(series, tolerance, true);
+        comparison.comparePairs(reference);
+        return comparison;
+    }
+
+    private static boolean starved(History history) {
+        return history.judged().reason() == Reason.CPU_STARVED
+                || history.all(Finding.class).anyMatch(finding -> finding.reason() == Reason.CPU_STARVED);
+    }
+
+    private void comparePairs(List<History> reference) {
+        if (series.verdict() == Verdict.VOID && series.asExpected()) {
+            compare(measured, Optional.of(ScenarioBaseline.of(new Series(reference))));
+            return;
+        }
+        var pairs = TrialPairs.of(
+                measured.stream().filter(history -> !history.repeatable()).toList(), reference);
+        var count = pairs.release().size();
+        var sound = worse.isEmpty() && unproven.isEmpty();
+        compare(
+                count == 0 ? measured : pairs.release(),
+                Optional.of(ScenarioBaseline.of(new Series(pairs.reference()))).filter(any -> count > 0));
+        var givenUp = pairs.lacking().size() >= MOST_LACKING;
+        if (sound && (count < ReferenceTrials.LEAST_PAIRS || (givenUp && needsTrials))) {
+            needsTrials = true;
+            unproven.add(line("too few trials could be compared with the reference (" + count + ")"
+                    + pairs.lacking().stream()
+                            .findFirst()
+                            .map(why -> ": " + why)
+                            .orElse("")));
+        } else if (count > 0) {
+            pairs.lacking().forEach(why -> notCompared.add(line("one trial, in which " + why)));
+            times.stream()
+                    .filter(time -> time.baselineMs().isEmpty())
+                    .forEach(time -> notCompared.add(line("the reference has no time for " + time.promise())));
+        }
+        exhausted |= givenUp;
+    }
+
+    private String other() {
+        return paired ? "the reference" : "the baseline";
+    }
+
+    private void compare(List<History> trials, Optional<ScenarioBaseline> before) {
+        exhausted |= !tolerance.needsProof() && trials.size() >= Slowdown.MAX_TRIALS;
+        var now = ScenarioBaseline.of(new Series(trials));
         if (worse.isEmpty()) {
             before.ifPresent(was -> compareRates(was, now));
         }
@@ -46,10 +118,7 @@ final class ExperimentComparison {
 
     /** Whether the experiment needs no further trial. No trial undoes a result that is not as expected. */
     boolean decided() {
-        return !needsTrials
-                || !worse.isEmpty()
-                || !series.asExpected()
-                || (!tolerance.needsProof() && series.counted().size() >= Slowdown.MAX_TRIALS);
+        return !needsTrials || !worse.isEmpty() || !series.asExpected() || exhausted;
     }
 
     private void checkPromises() {
@@ -74,7 +143,7 @@ final class ExperimentComparison {
     private void compareRates(ScenarioBaseline before, ScenarioBaseline now) {
         var trials = before.trials().of();
         if (trials > 0 && now.trials().of() == 0 && unproven.isEmpty()) {
-            unproven.add(line("not applicable in this run, but " + before.verdict() + " in the baseline"));
+            unproven.add(line("not applicable in this run, but " + before.verdict() + " in " + other()));
         }
         compareRate("held", before.trials(), now.trials());
         // An implicit check has a finding only when it fails.
@@ -92,15 +161,17 @@ final class ExperimentComparison {
                     ? now.promises().get(id).trials().of()
                     : 0;
             var dropped = judged == 0 && was.trials().kept() > 0;
-            if (judged < now.trials().of() && (dropped || was.trials().of() >= trials)) {
-                unproven.add(line(id + " is in the baseline, but this run evaluated it in only " + judged + " of "
+            // An implicit check that the reference always failed has no finding in a release that fixes it.
+            var fixed = paired && was.trials().kept() == 0;
+            if (!fixed && judged < now.trials().of() && (dropped || was.trials().of() >= trials)) {
+                unproven.add(line(id + " is in " + other() + ", but this run evaluated it in only " + judged + " of "
                         + now.trials().of() + " trials"));
             }
         });
     }
 
     private void compareRate(String what, KeptRate was, KeptRate now) {
-        add(now.comparedWith(was), what + " in " + now + " trials, compared with " + was + " in the baseline");
+        add(now.comparedWith(was), what + " in " + now + " trials, compared with " + was + " in " + other());
     }
 
     private void compareTimes(String id, PromiseRecord promise, Optional<PromiseRecord> before) {
@@ -115,7 +186,7 @@ final class ExperimentComparison {
         var was = before.get();
         // Raising a limit must not widen the margin until a new baseline is recorded.
         var lower = was.limitMillis() < promise.limitMillis() ? Math.min((double) limit, was.limitMillis()) : limit;
-        var slowdown = new Slowdown(was.measuredMs(), now, lower, tolerance);
+        var slowdown = new Slowdown(was.measuredMs(), now, lower, tolerance, paired);
         var state = slowdown.state();
         var slower = state == ComparisonState.WORSE;
         add(
@@ -128,7 +199,7 @@ final class ExperimentComparison {
                     slowdown.outsideTail(was.measuredMs()),
                     slowdown.outsideTail(now));
         }
-        if (slowdown.unseen().isEmpty()) {
+        if (slowdown.unseen().isEmpty() && !paired) {
             notCompared.add(line(id + " has one trial on each side, so its noise is unknown"));
         }
         times.add(new GateResult.GatedTime(
@@ -162,7 +233,7 @@ final class ExperimentComparison {
 
     /** Where the time went in the slowest trial, for promises about outages. */
     private String slowest(String id) {
-        return series.counted().stream()
+        return measured.stream()
                 .filter(history -> history.all(Finding.class)
                         .anyMatch(finding ->
                                 finding.id().equals(id) && !finding.outages().isEmpty()))

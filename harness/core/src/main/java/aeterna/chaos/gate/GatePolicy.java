@@ -17,8 +17,13 @@ import java.util.Set;
  *
  * @param baseline empty to check only the promises
  * @param requested whether the user asked for a comparison. Otherwise, the shipped baseline is skipped if it does not match the run
+ * @param reference the version that takes the place of a baseline
  */
-public record GatePolicy(Optional<Baseline> baseline, boolean requested, SlowdownTolerance tolerance) {
+public record GatePolicy(
+        Optional<Baseline> baseline,
+        boolean requested,
+        SlowdownTolerance tolerance,
+        Optional<ReferenceTrials> reference) {
     /** More experiments than this are counted, not named. */
     private static final int NAMED = 3;
 
@@ -28,9 +33,19 @@ public record GatePolicy(Optional<Baseline> baseline, boolean requested, Slowdow
             "Alternatively, measure both versions in one run with --against REF, or check only the promises with"
                     + " --no-baseline.";
 
+    /** A gate without a reference. */
+    public GatePolicy(Optional<Baseline> baseline, boolean requested, SlowdownTolerance tolerance) {
+        this(baseline, requested, tolerance, Optional.empty());
+    }
+
     /** A requested comparison with the default tolerance. */
     public GatePolicy(Baseline baseline) {
         this(Optional.of(baseline), true, SlowdownTolerance.DEFAULT);
+    }
+
+    /** The same tolerance, applied to those trials of a reference. */
+    public GatePolicy against(String name, List<History> trials) {
+        return new GatePolicy(Optional.empty(), false, tolerance, Optional.of(new ReferenceTrials(name, trials)));
     }
 
     /**
@@ -39,6 +54,9 @@ public record GatePolicy(Optional<Baseline> baseline, boolean requested, Slowdow
      * @throws Problem if a baseline that the user recorded or requested does not match
      */
     public Optional<String> promisesOnly(Setting setting) {
+        if (reference.isPresent()) {
+            return Optional.empty();
+        }
         var known = baseline.filter(any -> any.concerns(setting));
         if (known.isEmpty()) {
             if (requested) {
@@ -58,10 +76,19 @@ public record GatePolicy(Optional<Baseline> baseline, boolean requested, Slowdow
 
     /** Whether an experiment has had enough trials. Without a baseline, one is enough. */
     public boolean decided(Series series) {
-        return comparison(
-                        series,
-                        baseline.filter(any -> leftOut(series.histories()).isEmpty()))
-                .decided();
+        return comparison(series).decided();
+    }
+
+    /** Whether an experiment fails the gate. */
+    public boolean fails(Series series) {
+        return !comparison(series).worse.isEmpty();
+    }
+
+    /** Whether an experiment would pass the gate by itself. */
+    public boolean passes(Series series) {
+        return compare(series.histories(), GateScope.only(List.of(series.scenario())))
+                        .exitCode()
+                == 0;
     }
 
     /**
@@ -114,7 +141,13 @@ public record GatePolicy(Optional<Baseline> baseline, boolean requested, Slowdow
                                 series -> required.contains(series.scenario()) && series.verdict() != Verdict.VOID)) {
             unproven.add("no required experiment was applicable, so nothing is proven");
         }
-        return new GateResult(used.map(Baseline::runs).orElse(List.of()), worse, unproven, notCompared, times);
+        return new GateResult(
+                used.map(Baseline::runs).orElse(List.of()),
+                worse,
+                unproven,
+                notCompared,
+                times,
+                reference.map(ReferenceTrials::name));
     }
 
     private static List<String> caveats(Baseline used, Setting setting, List<String> experiments) {
@@ -141,8 +174,15 @@ public record GatePolicy(Optional<Baseline> baseline, boolean requested, Slowdow
                 .findFirst();
     }
 
+    private ExperimentComparison comparison(Series series) {
+        return comparison(
+                series, baseline.filter(any -> leftOut(series.histories()).isEmpty()));
+    }
+
     private ExperimentComparison comparison(Series series, Optional<Baseline> used) {
-        return new ExperimentComparison(
-                series, used.map(known -> known.scenarios().get(series.scenario())), tolerance);
+        return reference.isPresent()
+                ? ExperimentComparison.withReference(series, reference.get().of(series), tolerance)
+                : ExperimentComparison.withBaseline(
+                        series, used.map(known -> known.scenarios().get(series.scenario())), tolerance);
     }
 }

@@ -2,6 +2,7 @@ package aeterna.chaos.gate;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /** The sequential test of one promise's times, in milliseconds. {@code ./chaos bench gate} measures its error rates. */
@@ -11,6 +12,9 @@ final class Slowdown {
 
     /** With fewer trials on both sides together, a time that is sometimes slow looks like one that became slow. */
     private static final int LEAST_TOTAL = 9;
+
+    /** The same for two versions in turns. Four trials differ from four others by chance about as rarely as three from six. */
+    private static final int LEAST_PAIRED_TOTAL = 8;
 
     private static final int MIN_TRIALS = 3;
     private static final double FINAL_LEVEL = 0.025;
@@ -29,12 +33,18 @@ final class Slowdown {
     private final List<Long> before;
     private final List<Long> now;
     private final boolean needsProof;
+    private final int leastTotal;
+    private final List<Long> differences;
     private final double margin;
     private final double shift;
     private final double tailFrom;
 
-    /** Each side has at least one time. */
-    Slowdown(List<Long> baseline, List<Long> now, double limit, SlowdownTolerance tolerance) {
+    /** Each side has at least one time. Paired times are in the same order on both sides. */
+    Slowdown(List<Long> baseline, List<Long> now, double limit, SlowdownTolerance tolerance, boolean paired) {
+        leastTotal = paired ? LEAST_PAIRED_TOTAL : LEAST_TOTAL;
+        differences = IntStream.range(0, paired && baseline.size() == now.size() ? now.size() : 0)
+                .mapToObj(pair -> now.get(pair) - baseline.get(pair))
+                .toList();
         var sorted = baseline.stream().sorted().toList();
         var kept = sorted.stream().filter(time -> time <= limit).toList();
         // An occasional miss would raise the baseline's mean and noise enough to hide a slowdown. The pass rate covers
@@ -51,7 +61,7 @@ final class Slowdown {
     ComparisonState state() {
         var trials = now.size();
         var last = trials >= MAX_TRIALS;
-        var enough = trials >= MIN_TRIALS && trials + before.size() >= LEAST_TOTAL;
+        var enough = trials >= MIN_TRIALS && trials + before.size() >= leastTotal;
         if (enough
                 && shift > margin
                 && (significant(last ? FINAL_LEVEL : EARLY_LEVEL) || (last && mostlyBeyondBaseline()))) {
@@ -94,7 +104,20 @@ final class Slowdown {
     }
 
     private boolean significant(double level) {
-        return TDistribution.of(degreesOfFreedom()).survivalProbability((shift - DRIFT * margin) / error()) <= level;
+        return TDistribution.of(degreesOfFreedom()).survivalProbability((shift - DRIFT * margin) / error()) <= level
+                || significantInPairs(level);
+    }
+
+    /** A host that drifts spreads the times of both versions, but hardly their differences. */
+    private boolean significantInPairs(double level) {
+        var pairs = differences.size();
+        if (pairs < MIN_TRIALS) {
+            return false;
+        }
+        var deviation = Math.max(Math.sqrt(squares(differences) / (pairs - 1)), LEAST_DEVIATION * margin);
+        return TDistribution.of(pairs - 1)
+                        .survivalProbability((mean(differences) - DRIFT * margin) * Math.sqrt(pairs) / deviation)
+                <= level;
     }
 
     /** One very slow trial adds so much variance that the t-test misses a slowdown of all the others. */

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Documented
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
-@ExtendWith({ShardCondition.class, ScenarioExtension.class})
+@ExtendWith({ShardCondition.class, ScenarioExtension.class, ScenarioRounds.class})
 @API(status = STABLE)
 public @interface ChaosScenario {
     /** The required topology, a file in {@code kind-config/}; one with as many zones also qualifies. Empty for any topology. */

@@ -1,11 +1,18 @@
 package aeterna.chaos.junit;
 
+import aeterna.chaos.model.Problem;
 import aeterna.chaos.plan.AimedFault;
 import aeterna.chaos.plan.FaultSelection;
 import aeterna.chaos.plan.StackFaults;
+import aeterna.chaos.rounds.StackVersion;
 import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.wiring.RunRequest;
 import aeterna.chaos.wiring.Session;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -21,8 +28,10 @@ public final class EveryFault {
     }
 
     static Stream<DynamicTest> tests(Session session, FaultSelection selection, boolean dryRun) {
+        // The rounds of earlier scenarios may have ended on the reference.
+        session.deploy(StackVersion.RELEASE);
         var faults = session.plan().faults();
-        if (!faults.procedure().repairsBetween()) {
+        if (!faults.procedure().repairsBetween() && !session.usesRounds()) {
             session.ready("EveryFault.isSeenAndUndone", StackFaults.USUALLY);
         }
         var selected =
@@ -34,8 +43,37 @@ public final class EveryFault {
         if (!dryRun) {
             session.selfTestFaults(chosen.stream().map(AimedFault::mechanism).toList());
         }
+        if (session.usesRounds()) {
+            return inRounds(session, selection, chosen);
+        }
         return chosen.stream()
                 .map(fault -> DynamicTest.dynamicTest(fault.storedName(), () -> run(session, faults, fault)));
+    }
+
+    private static Stream<DynamicTest> inRounds(Session session, FaultSelection selection, List<AimedFault> chosen) {
+        var faults = session.plan().faults();
+        var estimates = new LinkedHashMap<String, Duration>();
+        chosen.forEach(fault -> estimates.put(faults.experimentName(fault), faults.estimate(fault)));
+        // Each version aims the faults at its own workloads, under the release's names.
+        var aimed = new HashMap<>(Map.of(session.plan(), chosen));
+        var outcomes = RoundOutcomes.of(session, estimates, name -> {
+            session.ready(name, estimates.get(name));
+            var deployed = session.plan().faults();
+            var stack = session.stack(ComponentStack.class);
+            var fault = aimed
+                    .computeIfAbsent(
+                            session.plan(),
+                            any -> deployed.resolve(selection.on(deployed, session.testbed()), () -> stack))
+                    .stream()
+                    .filter(one -> faults.experimentName(one).equals(name))
+                    .findFirst()
+                    .orElseThrow(() -> new Problem(
+                            "it has no target for this experiment", "Run the experiment without --against."));
+            Verdicts.assertHeld(session.runner(name).run(deployed.experiment(fault, stack)));
+        });
+        return chosen.stream()
+                .map(fault -> DynamicTest.dynamicTest(
+                        fault.storedName(), () -> outcomes.report(faults.experimentName(fault))));
     }
 
     private static void run(Session session, StackFaults faults, AimedFault fault) {

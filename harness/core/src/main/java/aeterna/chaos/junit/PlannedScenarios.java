@@ -11,7 +11,13 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.engine.DiscoverySelector;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.engine.discovery.IterationSelector;
+import org.junit.platform.engine.discovery.MethodSelector;
 import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.LauncherDiscoveryListener;
+import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 import org.junit.platform.launcher.TestExecutionListener;
@@ -21,18 +27,54 @@ import org.junit.platform.launcher.TestPlan;
  * Passes the number and duration of the selected scenarios, and the components that they use, from JUnit's test plan to the run. JUnit
  * finds this listener through its service file.
  */
-public final class PlannedScenarios implements LauncherSessionListener, TestExecutionListener {
+public final class PlannedScenarios
+        implements LauncherSessionListener, LauncherDiscoveryListener, TestExecutionListener {
+    private List<IterationSelector> cases = List.of();
     private Consumer<TestPlan> tell = plan -> {};
 
     @Override
     public void launcherSessionOpened(LauncherSession junit) {
-        tell = plan -> ScenarioRun.plan(junit, planned(plan), experiments(plan), UsedComponents.of(plan));
+        tell = plan ->
+                ScenarioRun.plan(junit, planned(plan), experiments(plan), selection(plan), UsedComponents.of(plan));
+        junit.getLauncher().registerLauncherDiscoveryListeners(this);
         junit.getLauncher().registerTestExecutionListeners(this, new ShardAbort(junit));
     }
 
     @Override
     public void testPlanExecutionStarted(TestPlan plan) {
         tell.accept(plan);
+    }
+
+    /** A test plan does not show which cases of a method are selected. */
+    @Override
+    public void launcherDiscoveryStarted(LauncherDiscoveryRequest request) {
+        cases = request.getSelectorsByType(IterationSelector.class);
+    }
+
+    /** One experiment, and the selector that runs it alone. */
+    record SelectedScenario(Duration usually, DiscoverySelector selector) {}
+
+    private Map<String, SelectedScenario> selection(TestPlan plan) {
+        var selection = new LinkedHashMap<String, SelectedScenario>();
+        methods(plan).forEach(source -> {
+            var method = source.getJavaMethod();
+            var whole = DiscoverySelectors.selectMethod(source.getJavaClass(), method);
+            var names = names(source.getJavaClass(), method);
+            var chosen = cases.stream()
+                    .filter(some -> some.getParentSelector() instanceof MethodSelector parent
+                            && parent.getJavaMethod().equals(method))
+                    .flatMap(some -> some.getIterationIndices().stream())
+                    .toList();
+            usually(source).forEach((name, time) -> {
+                var index = names.indexOf(name);
+                if (Catalogue.cases(method).isEmpty()) {
+                    selection.put(name, new SelectedScenario(time, whole));
+                } else if (chosen.isEmpty() || chosen.contains(index)) {
+                    selection.put(name, new SelectedScenario(time, DiscoverySelectors.selectIteration(whole, index)));
+                }
+            });
+        });
+        return selection;
     }
 
     /** How long each of the plan's scenarios usually takes; empty when there are none. */

@@ -10,6 +10,7 @@ import aeterna.chaos.process.Environment;
 import aeterna.chaos.time.DurationText;
 import aeterna.chaos.wiring.GateRequest;
 import aeterna.chaos.wiring.Home;
+import aeterna.chaos.wiring.ReferenceRequest;
 import aeterna.chaos.wiring.ReportRequest;
 import aeterna.chaos.wiring.RunRequest;
 import aeterna.chaos.wiring.ShardRequest;
@@ -58,13 +59,15 @@ record RunProperties(Properties properties) {
         var home = Home.of(properties, Environment.ofProcess());
         var stack = stack(home);
         var profile = stack.profile();
+        var reference = ReferenceRequest.of(null, Map.of(), properties);
+        var budget = Optional.ofNullable(text("budget", null)).map(DurationText::parse);
         var gate = new GateRequest(
                         Optional.of(text("baseline", ""))
                                 .filter(name -> !name.isEmpty())
                                 .map(Path::of),
                         SlowdownTolerance.parse(text("margin", ""), text("maxSlowdown", "")),
                         GateRequest.switchedOn(properties, "chaos.noBaseline"))
-                .policyIf(GateRequest.switchedOn(properties, "chaos.gate"), home);
+                .policyIf(GateRequest.switchedOn(properties, "chaos.gate") || budget.isPresent(), reference, home);
         var trials = TrialRequest.trialsOrDefault(text("trials", null), gate.isPresent());
         return new RunRequest(
                 home,
@@ -85,7 +88,9 @@ record RunProperties(Properties properties) {
                         TrialRequest.healAfter(text("healAfter", "")),
                         flag("dryRun"),
                         TrialRequest.budget(trials, text("trialBudget", "")),
-                        gate),
+                        gate,
+                        budget,
+                        reference),
                 ReportRequest.of(
                         ReportRequest.reports(home, properties),
                         text("resume", text("into", "")),
@@ -102,7 +107,8 @@ record RunProperties(Properties properties) {
                         FlavourChoice.of(properties),
                         steady,
                         flag("keep"))
-                : StackRequest.own(Path.of(text("stack", "")), faultNames(), steady, flag("keep"));
+                : StackRequest.own(Path.of(text("stack", "")), faultNames(), steady, flag("keep"))
+                        .withImages(FlavourChoice.of(properties).images());
     }
 
     /** A custom stack has faults that are not in the catalogue, so its plan checks the names. */

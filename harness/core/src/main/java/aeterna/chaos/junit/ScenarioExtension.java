@@ -15,6 +15,7 @@ import aeterna.chaos.wiring.Harness;
 import aeterna.chaos.wiring.RunRequest;
 import aeterna.chaos.wiring.Session;
 import aeterna.chaos.wiring.Stacks;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
@@ -40,12 +41,8 @@ public final class ScenarioExtension implements ParameterResolver {
         var scenario = context.getRequiredTestClass();
         var request = ScenarioRun.request(context);
         var about = scenario.getAnnotation(ChaosScenario.class);
-        requireTopology(scenario, about.topology(), request);
-        var session = context.getRoot()
-                .getStore(STORE)
-                .getOrComputeIfAbsent(OpenSession.class, key -> open(request, context), OpenSession.class)
-                .session();
-        if (!about.usually().isEmpty()) {
+        var session = session(context);
+        if (!about.usually().isEmpty() && ScenarioRounds.finished(context).isEmpty()) {
             session.ready(name(context), DurationText.parse(about.usually()));
         }
         var type = parameter.getParameter().getType();
@@ -69,6 +66,18 @@ public final class ScenarioExtension implements ParameterResolver {
         return type.equals(Timekeeper.class)
                 ? session.time()
                 : session.runner(name(context), Catalogue.sources(scenario).toArray(String[]::new));
+    }
+
+    /** The session of the run. The first call opens it, unless the topology does not suit the scenario. */
+    static Session session(ExtensionContext context) {
+        var scenario = context.getRequiredTestClass();
+        var request = ScenarioRun.request(context);
+        requireTopology(scenario, scenario.getAnnotation(ChaosScenario.class).topology(), request);
+        return Optional.ofNullable(ScenarioRun.store(context).get(Session.class, Session.class))
+                .orElseGet(() -> context.getRoot()
+                        .getStore(STORE)
+                        .getOrComputeIfAbsent(OpenSession.class, key -> open(request, context), OpenSession.class)
+                        .session());
     }
 
     /** Rejects a topology that is not equivalent to the scenario's. */

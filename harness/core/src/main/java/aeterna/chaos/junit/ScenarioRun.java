@@ -3,6 +3,7 @@ package aeterna.chaos.junit;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.wiring.RunRequest;
 import aeterna.chaos.wiring.RunResult;
+import aeterna.chaos.wiring.Session;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,8 +19,10 @@ import org.junit.platform.engine.support.store.Namespace;
 import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /**
  * Runs scenarios through JUnit. The request and the result are passed through the store of JUnit's session, which
@@ -58,6 +61,34 @@ public final class ScenarioRun {
         }
     }
 
+    /** Runs one scenario in an open session, and throws its failure. No listener sees it, so reports do not count it as a test. */
+    static void trial(RunRequest request, Session session, DiscoverySelector scenario) throws Throwable {
+        var summary = new SummaryGeneratingListener();
+        var config = LauncherConfig.builder()
+                .enableLauncherSessionListenerAutoRegistration(false)
+                .enableTestExecutionListenerAutoRegistration(false)
+                .build();
+        try (var junit = LauncherFactory.openSession(config)) {
+            junit.getStore().put(Namespace.create(STORE), RunRequest.class, request);
+            junit.getStore().put(Namespace.create(STORE), Session.class, session);
+            junit.getLauncher()
+                    .execute(
+                            LauncherDiscoveryRequestBuilder.request()
+                                    .selectors(scenario)
+                                    .build(),
+                            summary);
+        }
+        var failures = summary.getSummary().getFailures();
+        if (!failures.isEmpty()) {
+            throw failures.get(0).getException();
+        }
+    }
+
+    /** The selected scenarios by name; none within a {@link #trial}. */
+    static Map<String, PlannedScenarios.SelectedScenario> selection(ExtensionContext context) {
+        return selected(store(context)).selection();
+    }
+
     /** The run's result; empty before it ends, and if no scenario started. */
     static Optional<RunResult> result(LauncherSession junit) {
         return Optional.ofNullable(junit.getStore().get(Namespace.create(STORE), RunResult.class, RunResult.class));
@@ -93,7 +124,7 @@ public final class ScenarioRun {
     }
 
     private static SelectedTests selected(Store store) {
-        return store.getOrDefault(PLANNED, SelectedTests.class, new SelectedTests(List.of(), Map.of()));
+        return store.getOrDefault(PLANNED, SelectedTests.class, new SelectedTests(List.of(), Map.of(), Map.of()));
     }
 
     static UsedComponents used(ExtensionContext context) {
@@ -102,12 +133,19 @@ public final class ScenarioRun {
 
     /** Stores the usual durations and the components of the scenarios that JUnit is about to run. */
     static void plan(
-            LauncherSession junit, List<Duration> planned, Map<String, Duration> experiments, UsedComponents used) {
+            LauncherSession junit,
+            List<Duration> planned,
+            Map<String, Duration> experiments,
+            Map<String, PlannedScenarios.SelectedScenario> selection,
+            UsedComponents used) {
         junit.getStore().put(Namespace.create(STORE), UsedComponents.class, used);
-        junit.getStore().put(Namespace.create(STORE), PLANNED, new SelectedTests(planned, experiments));
+        junit.getStore().put(Namespace.create(STORE), PLANNED, new SelectedTests(planned, experiments, selection));
     }
 
-    private record SelectedTests(List<Duration> planned, Map<String, Duration> experiments) {}
+    private record SelectedTests(
+            List<Duration> planned,
+            Map<String, Duration> experiments,
+            Map<String, PlannedScenarios.SelectedScenario> selection) {}
 
     /** Collects the errors that prevented scenarios from running. */
     static class Obstacles implements TestExecutionListener {
@@ -119,7 +157,7 @@ public final class ScenarioRun {
         }
 
         /** A VOID verdict may have a {@link Problem} as its cause, but it must not abort the report. */
-        private static boolean isVerdict(Throwable thrown) {
+        static boolean isVerdict(Throwable thrown) {
             return thrown instanceof Verdicts.NothingProven
                     || thrown instanceof AssertionError
                     // JUnit wraps what is thrown when the session closes.
@@ -127,7 +165,7 @@ public final class ScenarioRun {
         }
 
         /** The {@link Problem} among the causes, or else the root cause. */
-        private static RuntimeException reason(Throwable thrown) {
+        static RuntimeException reason(Throwable thrown) {
             var problem = ExceptionUtils.throwableOfType(thrown, Problem.class);
             var root = problem != null ? problem : ExceptionUtils.getRootCause(thrown);
             return root instanceof RuntimeException defect ? defect : new IllegalStateException(root.toString(), root);

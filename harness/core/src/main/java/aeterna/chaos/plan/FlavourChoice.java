@@ -49,7 +49,8 @@ public record FlavourChoice(Map<String, String> flavours, Map<String, String> im
                 under(OPERATOR, properties));
     }
 
-    private static Map<String, String> under(String prefix, Properties properties) {
+    /** The properties with that prefix, by the rest of their names. */
+    public static Map<String, String> under(String prefix, Properties properties) {
         return properties.stringPropertyNames().stream()
                 .filter(name -> name.startsWith(prefix))
                 .collect(Collectors.toMap(name -> name.substring(prefix.length()), properties::getProperty));

@@ -2,6 +2,8 @@ package aeterna.chaos.plan;
 
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.spec.FaultSpec;
+import aeterna.chaos.fault.spec.TargetSpec;
+import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.stack.ComponentStack;
@@ -69,6 +71,18 @@ public interface StackFaults {
     /** The usual duration of each fault's experiment, by the experiment's name. */
     default Map<String, Duration> durations(List<AimedFault> faults) {
         return faults.stream().collect(Collectors.toMap(this::experimentName, fault -> USUALLY, (one, same) -> one));
+    }
+
+    /** How long the fault stays in place, if its experiment says so. */
+    default Optional<Hold> hold(AimedFault fault) {
+        return Optional.empty();
+    }
+
+    /** A closer estimate than {@link #USUALLY}, for the order of a gate's trials. Nodes take longer to return than pods. */
+    default Duration estimate(AimedFault fault) {
+        var podsOnly = fault.spec().allTargets().allMatch(target -> target.level() == TargetSpec.TargetLevel.POD);
+        return Duration.ofSeconds(podsOnly ? 45 : 90)
+                .plus(hold(fault).map(Hold::minimum).orElse(Duration.ZERO));
     }
 
     /** For each client, one line on what a safety-only schedule checks of its data, and why not more. */

@@ -61,6 +61,9 @@ public interface StackPlan {
         return new ImageUse(images.values(), Set.of(), true);
     }
 
+    /** What is deployed with the images from {@link #ensureImages}. */
+    StackContents contents(Profile profile, Map<String, Image> images);
+
     /** The stack on a testbed, with images from {@link #ensureImages}. This call does not deploy it. */
     ComponentStack on(Testbed testbed, Profile profile, Map<String, Image> images, Timekeeper time);
 

@@ -61,7 +61,7 @@ public record ReportContext(
                     details.flatMap(lines -> lines).toList(),
                     result.times().stream()
                             .filter(time -> time.baselineMs().isPresent())
-                            .map(GateResult.GatedTime::toString)
+                            .map(time -> time.experiment() + ": " + time.text(result.other()))
                             .toList());
         }
     }

@@ -38,6 +38,11 @@ public record RunDirectory(Path path) {
         return path.resolve("merge.json");
     }
 
+    /** The history and the evidence of the version that {@code --against} named. */
+    public RunDirectory reference() {
+        return new RunDirectory(path.resolve("reference"));
+    }
+
     public Path summary() {
         return path.resolve("summary.json");
     }

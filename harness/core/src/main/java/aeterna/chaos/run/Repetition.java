@@ -55,6 +55,14 @@ public record Repetition(List<Trial> trials, boolean repeatVoid, List<History> e
                 Optional.of(rule));
     }
 
+    /** One trial of a series; empty if it has a result that no attempt may replace. */
+    public static Optional<Repetition> single(List<History> earlier, int number, int of, boolean repeatVoid) {
+        return missing(earlier, number, of).stream()
+                .filter(trial -> trial.number() == number)
+                .findFirst()
+                .map(trial -> new Repetition(List.of(trial), repeatVoid, earlier, Optional.empty()));
+    }
+
     /** Whether the earlier attempts are enough, so that nothing is carried out. */
     public boolean complete() {
         return next(0, List.of(), Duration.ZERO).isEmpty();
@@ -84,7 +92,8 @@ public record Repetition(List<Trial> trials, boolean repeatVoid, List<History> e
                 .orElse(0);
     }
 
-    private static boolean replaceable(History history) {
+    /** Whether the attempt is an unexpected VOID that another may replace. */
+    public static boolean replaceable(History history) {
         return history.repeatable() && !history.began().setting().expected().metBy(history);
     }
 
@@ -118,6 +127,7 @@ public record Repetition(List<Trial> trials, boolean repeatVoid, List<History> e
 
     /** Whether that attempt is repeated, after that many repeats of its trial in this process. */
     boolean repeats(History attempt, int repeats) {
-        return repeatVoid && replaceable(attempt) && repeats < (until.isPresent() ? SEQUENTIAL_REPEATS : 1);
+        var sequential = until.isPresent() || trials.stream().anyMatch(trial -> trial.of() == Trial.OPEN_ENDED);
+        return repeatVoid && replaceable(attempt) && repeats < (sequential ? SEQUENTIAL_REPEATS : 1);
     }
 }

@@ -44,6 +44,8 @@ public final class Runner {
     /** Held while an experiment runs, and permanently after {@link #end}. */
     private final Semaphore turn = new Semaphore(1);
 
+    private final List<History> recorded = new ArrayList<>();
+
     private volatile Thread worker;
 
     /**
@@ -153,6 +155,12 @@ public final class Runner {
         }
     }
 
+    /** The attempts that this runner has carried out. */
+    @API(status = INTERNAL)
+    public List<History> attempts() {
+        return List.copyOf(recorded);
+    }
+
     private Result everyTrial(Experiment experiment) {
         var results = new ArrayList<Result>();
         repetition.earlier().forEach(history -> results.add(told(history)));
@@ -177,6 +185,7 @@ public final class Runner {
         for (var trial = first; ; trial = trial.again()) {
             var result = once(experiment, trial);
             attempts.add(result);
+            recorded.add(result.history());
             if (ended() || !repetition.repeats(result.history(), trial.attempt() - first.attempt())) {
                 return attempts;
             }
@@ -188,7 +197,8 @@ public final class Runner {
     }
 
     /** The result of an attempt by an earlier process. Its exception is not stored. */
-    private static Result told(History history) {
+    @API(status = INTERNAL)
+    public static Result told(History history) {
         var judged = history.judged();
         return new Result(
                 judged.verdict(), judged.because(), history.all(Finding.class).toList(), history, Optional.empty());

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Records on a testbed which objects an {@link Installation} has created, and which of its one-time steps are complete. The record is a
@@ -148,15 +149,19 @@ public final class Inventory {
      * finalizers.
      */
     public void removeStack() {
+        removeStack(List.of());
+    }
+
+    /** The same with further objects. A deployment from a single source records none. */
+    public void removeStack(List<ObjectId> further) {
         testbed.requireDisposable();
-        delete(objects.stream()
+        var all = Stream.concat(objects.stream(), further.stream()).distinct().toList();
+        delete(all.stream()
                 .filter(id -> id.isCustom() || API_EXTENSIONS.contains(id.kind()))
                 .toList());
         cluster.deleteNamespace(namespace);
+        delete(all.stream().filter(id -> !id.namespace().equals(namespace)).toList());
         if (exists()) {
-            delete(objects.stream()
-                    .filter(id -> !id.namespace().equals(namespace))
-                    .toList());
             cluster.delete(record.manifest());
         }
         objects = List.of();

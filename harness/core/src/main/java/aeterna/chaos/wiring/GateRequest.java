@@ -4,7 +4,10 @@ import aeterna.chaos.gate.Baseline;
 import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.gate.SlowdownTolerance;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.report.RoundsFile;
+import aeterna.chaos.report.RunDirectory;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 
@@ -40,8 +43,28 @@ public record GateRequest(Optional<Path> baseline, SlowdownTolerance tolerance, 
     }
 
     /** The policy of a run; empty unless the gate is switched on or implied. */
-    public Optional<GatePolicy> policyIf(boolean gated, Path home) {
+    public Optional<GatePolicy> policyIf(boolean gated, Optional<ReferenceRequest> against, Path home) {
+        if (against.isPresent()) {
+            return Optional.of(against(against.get().source()));
+        }
         return gated || isGiven() ? Optional.of(policy(home)) : Optional.empty();
+    }
+
+    /** The policy for a stored run, which may have its own reference. */
+    public GatePolicy policy(Path home, RunDirectory run) {
+        return RoundsFile.read(run)
+                .reference()
+                .map(reference -> against(reference.name()))
+                .orElseGet(() -> policy(home));
+    }
+
+    private GatePolicy against(String reference) {
+        if (baseline.isPresent()) {
+            throw new Problem(
+                    "--baseline cannot be used for a run that is measured against " + reference,
+                    "Omit --baseline. The reference takes its place.");
+        }
+        return new GatePolicy(Optional.empty(), false, tolerance).against(reference, List.of());
     }
 
     /** Reads the baseline, and throws a {@link Problem} if it is invalid, or requested and missing. */

@@ -6,8 +6,10 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.testbed.ImageIds;
 import aeterna.chaos.model.testbed.TopologyNames;
+import aeterna.chaos.report.RoundsFile;
 import aeterna.chaos.report.RunDirectory;
 import aeterna.chaos.run.Repetition;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -74,6 +76,22 @@ record ResumedRun(RunDirectory folder, List<History> histories) {
         }
     }
 
+    /** The earlier trials of the reference. Refuses another reference than the run began with. */
+    ResumedRun reference(Optional<RoundsFile.MeasuredReference> now) {
+        var before = RoundsFile.read(folder).reference().map(RoundsFile.MeasuredReference::id);
+        if (!histories.isEmpty() && !before.equals(now.map(RoundsFile.MeasuredReference::id))) {
+            throw new Problem(
+                    "the run " + folder.name() + " was measured against " + before.orElse("no reference")
+                            + ", so it cannot be resumed "
+                            + now.map(other -> "against " + other.name()).orElse("without it"),
+                    before.map(id -> "Use --against " + id).orElse("Omit --against")
+                            + ", or omit --resume to start a new run.");
+        }
+        return Files.exists(folder.reference().history())
+                ? read(folder.reference())
+                : new ResumedRun(folder.reference(), List.of());
+    }
+
     /** @throws Problem if an earlier part tested another build */
     void requireSameImages(ImageIds now) {
         for (var history : histories) {
@@ -99,8 +117,12 @@ record ResumedRun(RunDirectory folder, List<History> histories) {
 
     /** The trials of a scenario that no earlier part has proven. */
     Repetition missing(String scenario, TrialRequest trials) {
-        return trials.after(histories.stream()
+        return trials.after(attempts(scenario));
+    }
+
+    List<History> attempts(String scenario) {
+        return histories.stream()
                 .filter(history -> history.began().setting().scenario().equals(scenario))
-                .toList());
+                .toList();
     }
 }

@@ -2,14 +2,16 @@ package aeterna.chaos.wiring;
 
 import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.gate.GateScope;
-import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.results.GateResult;
+import aeterna.chaos.model.results.Series;
 import aeterna.chaos.report.GateFile;
 import aeterna.chaos.report.Report;
+import aeterna.chaos.report.RoundsFile;
 import aeterna.chaos.report.ShardFile;
 import aeterna.chaos.report.output.ConsoleSummary;
 import aeterna.chaos.report.output.ReportFiles;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +36,7 @@ public record RunGate(GatePolicy policy, Consumer<String> out) {
             return Optional.empty();
         }
         var names = new TreeSet<>(selected);
+        names.addAll(RoundsFile.read(result.folder()).pending().keySet());
         result.histories()
                 .forEach(history -> names.add(history.began().setting().scenario()));
         var scope = ShardFile.read(result.folder())
@@ -44,18 +47,12 @@ public record RunGate(GatePolicy policy, Consumer<String> out) {
 
     /** Gates a stored run without changing it: a narrower or looser gate must not replace the result in its report. */
     public GateResult inspect(Report run, GateScope scope) {
-        var result = compare(run, scope);
-        print(result, run);
-        return result;
+        return decide(run, scope, List.of());
     }
 
     /** Gates a run, keeps the objections of its shards' gates, and adds the result to its report. */
     public GateResult apply(Report run, GateScope scope, List<GateResult> shards) {
-        var result = compare(run, scope);
-        for (var shard : shards) {
-            result = result.and(shard.worse(), shard.unproven());
-        }
-        print(result, run);
+        var result = decide(run, scope, shards);
         var gated = run.with(run.context().gated(result));
         out.accept("\n" + ConsoleSummary.of(gated).stripTrailing());
         GateFile.write(gated, result);
@@ -63,13 +60,39 @@ public record RunGate(GatePolicy policy, Consumer<String> out) {
         return result;
     }
 
-    private GateResult compare(Report run, GateScope scope) {
-        var lacking =
-                Stream.concat(run.incomplete().stream(), run.damage().stream().map(Problem::getMessage));
-        return policy.compare(run.histories(), scope).and(List.of(), lacking.toList());
+    private GateResult decide(Report run, GateScope scope, List<GateResult> shards) {
+        var rounds = RoundsFile.read(run.folder());
+        var reference = RoundsFile.referenceTrials(run.folder());
+        var rules = rounds.reference()
+                .map(named -> policy.against(named.name(), reference.histories()))
+                .orElse(policy);
+        var unfinished = rounds.unfinished(run.histories());
+        var lacking = new ArrayList<>(run.incomplete());
+        Stream.concat(run.damage().stream(), reference.damage().stream())
+                .forEach(damage -> lacking.add(damage.getMessage()));
+        unfinished.forEach((name, why) -> {
+            if (!scope.narrowed() || scope.selected().contains(name)) {
+                lacking.add(name + ": " + why);
+            }
+        });
+        var result = rules.compare(run.histories(), scope).and(List.of(), lacking);
+        for (var shard : shards) {
+            result = result.and(shard.worse(), shard.unproven());
+        }
+        print(
+                result,
+                run,
+                run.series().stream()
+                        .filter(series -> !unfinished.isEmpty()
+                                && !unfinished.containsKey(series.scenario())
+                                && rules.passes(series))
+                        .map(Series::scenario)
+                        .toList());
+        return result;
     }
 
-    private void print(GateResult result, Report run) {
+    /** @param proven the experiments that pass, in a run that left others unfinished */
+    private void print(GateResult result, Report run, List<String> proven) {
         var experiment = "";
         for (var time : result.times()) {
             if (time.baselineMs().isPresent()) {
@@ -77,10 +100,11 @@ public record RunGate(GatePolicy policy, Consumer<String> out) {
                     experiment = time.experiment();
                     out.accept("gate: " + experiment);
                 }
-                out.accept("gate:   " + time.text());
+                out.accept("gate:   " + time.text(result.other()));
             }
         }
         result.notCompared().forEach(line -> out.accept("gate: not compared: " + line));
+        proven.forEach(name -> out.accept("gate: proven: " + name));
         result.unproven().forEach(line -> out.accept("gate: unproven: " + line));
         result.worse().forEach(line -> out.accept("gate: REGRESSION: " + line));
         if (result.worse().isEmpty() && !result.unproven().isEmpty()) {

@@ -4,6 +4,7 @@ import aeterna.chaos.console.Console;
 import aeterna.chaos.expect.Expectations;
 import aeterna.chaos.gate.Baseline;
 import aeterna.chaos.gate.GatePolicy;
+import aeterna.chaos.gate.ReferenceTrials;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.report.BaselineTimes;
@@ -11,6 +12,7 @@ import aeterna.chaos.report.CatalogueNames;
 import aeterna.chaos.report.GateFile;
 import aeterna.chaos.report.Report;
 import aeterna.chaos.report.ReportContext;
+import aeterna.chaos.report.RoundsFile;
 import aeterna.chaos.report.RunDirectory;
 import aeterna.chaos.report.StackRequirement;
 import aeterna.chaos.report.output.ConsoleSummary;
@@ -100,6 +102,15 @@ public final class RunReporter {
     /** An unusable baseline fails only the gate. The report says why it compares nothing. */
     private BaselineTimes baseline(Report report, Optional<GatePolicy> policy) {
         try {
+            var reference = RoundsFile.read(report.folder()).reference();
+            if (reference.isPresent()) {
+                var trials = RoundsFile.referenceTrials(report.folder()).histories();
+                return trials.isEmpty()
+                        ? BaselineTimes.none("the reference was not measured")
+                        : times(
+                                new ReferenceTrials(reference.get().name(), trials).scenarios(),
+                                reference.get().name() + ", measured in this run");
+            }
             var baseline = policy.isPresent()
                     ? policy.flatMap(GatePolicy::baseline)
                     : Baseline.read(GateRequest.defaultBaseline(home));
@@ -120,8 +131,13 @@ public final class RunReporter {
         if (baseline.runs().equals(List.of(run))) {
             return BaselineTimes.none("this run is the baseline");
         }
+        return times(
+                baseline.scenarios(), baseline.names() + (baseline.runs().contains(run) ? ", including this run" : ""));
+    }
+
+    private static BaselineTimes times(Map<String, Baseline.ScenarioBaseline> scenarios, String source) {
         var experiments = new TreeMap<String, Map<String, BaselineTimes.PromiseTimes>>();
-        baseline.scenarios().forEach((name, scenario) -> {
+        scenarios.forEach((name, scenario) -> {
             // Formats 1 and 2 did not record which promises broke.
             if (scenario.missesKnown()) {
                 var promises = new TreeMap<String, BaselineTimes.PromiseTimes>();
@@ -136,8 +152,7 @@ public final class RunReporter {
             }
         });
         return new BaselineTimes(
-                "Baseline: " + baseline.names() + (baseline.runs().contains(run) ? ", including this run" : "")
-                        + ". Changes compare means of the same experiment, and may be noise.",
+                "Baseline: " + source + ". Changes compare means of the same experiment, and may be noise.",
                 experiments);
     }
 }

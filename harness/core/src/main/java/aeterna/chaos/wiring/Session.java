@@ -9,6 +9,7 @@ import aeterna.chaos.model.Activity;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.ExperimentConditions;
+import aeterna.chaos.model.History;
 import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
@@ -21,8 +22,12 @@ import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.plan.StackPlan;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.report.CatalogueNames;
+import aeterna.chaos.report.RoundsFile;
 import aeterna.chaos.report.RunDirectory;
+import aeterna.chaos.rounds.Rounds;
+import aeterna.chaos.rounds.StackVersion;
 import aeterna.chaos.run.PreviousExperiment;
+import aeterna.chaos.run.Repetition;
 import aeterna.chaos.run.RunContext;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.stack.ComponentStack;
@@ -36,8 +41,12 @@ import aeterna.chaos.workload.SearchLedger;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /** One run. It gives each scenario a steady stack and a runner, and writes one history and one report for all of them. */
@@ -47,6 +56,7 @@ public final class Session {
 
     private final Console console = Console.ofSystem();
     private final Timekeeper time = Timekeeper.system();
+    private final long began = time.nanos();
     private final Progress progress;
     private final RunRequest request;
     private final RunExpectations expectations;
@@ -57,7 +67,14 @@ public final class Session {
     private final RunProgress runProgress;
     private final TestbedSetup setup;
     private final StackUnderTest tested;
-    private final PreviousExperiment previous = new PreviousExperiment();
+    private final Optional<ReferenceStack> reference;
+    private final List<Runner> runnersOfTrial = new ArrayList<>();
+    private PreviousExperiment previous = new PreviousExperiment();
+    private ResumedRun earlierReference;
+    private ComparedVersions versions;
+    private StackVersion deployed = StackVersion.RELEASE;
+    private Optional<Repetition> trialOfRound = Optional.empty();
+    private boolean justDeployed = true;
     private ExperimentConditions conditions = ExperimentConditions.UNKNOWN;
     private HistoryFile histories;
     private GracefulEnd end;
@@ -82,6 +99,7 @@ public final class Session {
                 request.planned(),
                 request.trials().budget().isPresent() ? 0 : request.trials().number());
         RememberedKeys.install();
+        reference = request.trials().against().map(any -> ReferenceStack.read(request, plan(), programs, environment));
     }
 
     /** Finds or creates the testbed, and deploys the stack on it. */
@@ -91,6 +109,7 @@ public final class Session {
             session.begin();
         } catch (RuntimeException failed) {
             session.tested.close();
+            session.reference.ifPresent(ReferenceStack::close);
             throw failed;
         }
         return session;
@@ -102,19 +121,101 @@ public final class Session {
                 .gate()
                 .ifPresent(gate -> earlier.histories()
                         .forEach(history -> gate.promisesOnly(history.began().setting())));
+        var identity = reference.map(ReferenceStack::identity);
+        earlierReference = earlier.reference(identity);
+        if (reference.isPresent()) {
+            versions = new ComparedVersions(tested, request.stack(), reference.get(), time, progress);
+            versions.announce(console);
+            setup.clearWith(versions::clear);
+        }
         tested.deploy();
-        // Read once, because they are also recorded after the testbed is lost.
+        readConditions();
+        request.trials().gate().ifPresent(gate -> new RunGate(gate, console.out()::println).announce(setting("")));
+        shard.begin();
+        if (reference.isPresent()) {
+            new RoundsFile(identity, RoundsFile.read(folder()).pending()).write(folder());
+        }
+        histories = HistoryFile.open(earlier.folder().history(), setup.times()::take);
+        request.report().reports().markLatest(earlier.folder());
+        end = GracefulEnd.onSignal(console.err());
+    }
+
+    /** Read once for each deployment, because they are also recorded after the testbed is lost. */
+    private void readConditions() {
         conditions = setup.conditions(tested.stack())
                 .withExperiments(request.stack()
                         .experiments()
                         .map(added -> added.file().section().file())
                         .orElse(""));
-        earlier.requireSameImages(new ImageIds(conditions.images()));
-        request.trials().gate().ifPresent(gate -> new RunGate(gate, console.out()::println).announce(setting("")));
-        shard.begin();
-        histories = HistoryFile.open(earlier.folder().history(), setup.times()::take);
-        request.report().reports().markLatest(earlier.folder());
-        end = GracefulEnd.onSignal(console.err());
+        earlier(deployed).requireSameImages(new ImageIds(conditions.images()));
+    }
+
+    /** Whether the experiments must be run by {@link #runRounds}. */
+    public boolean usesRounds() {
+        return request.trials().usesRounds();
+    }
+
+    /**
+     * Runs all trials of a gate.
+     *
+     * @param experiments how long each usually takes, by name
+     * @param scenario runs the named experiment, with {@link #ready} and a new {@link #runner}
+     */
+    public void runRounds(Map<String, Duration> experiments, BiConsumer<String, StackVersion> scenario) {
+        new Rounds(request.trials().roundRules(), new SessionStage(this, scenario), experiments).run();
+    }
+
+    /** Limits a scenario's runners to one trial, and returns their attempts. */
+    List<History> runTrial(Repetition trial, Runnable scenario) {
+        end.refuseWhenEnding();
+        trialOfRound = Optional.of(trial);
+        current = "";
+        try {
+            scenario.run();
+            return runnersOfTrial.stream()
+                    .flatMap(runner -> runner.attempts().stream())
+                    .toList();
+        } finally {
+            trialOfRound = Optional.empty();
+            runnersOfTrial.clear();
+        }
+    }
+
+    /** Replaces the deployed version, unless it is that one. Each version has its own history. */
+    public void deploy(StackVersion version) {
+        if (version == deployed) {
+            return;
+        }
+        end.refuseWhenEnding();
+        deployed = version;
+        console.out().println("gate: changing to the " + versionName());
+        versions.deploy(version, end);
+        readConditions();
+        histories.close();
+        histories = HistoryFile.open(earlier(version).folder().history(), setup.times()::take);
+        previous = new PreviousExperiment();
+        justDeployed = true;
+    }
+
+    StackVersion deployed() {
+        return deployed;
+    }
+
+    private String versionName() {
+        return deployed.name().toLowerCase(Locale.ROOT);
+    }
+
+    Duration elapsed() {
+        return time.since(began);
+    }
+
+    /** The release's attempts at an experiment from before the run was resumed. */
+    public List<History> earlier(String experiment) {
+        return earlier.attempts(experiment);
+    }
+
+    ResumedRun earlier(StackVersion version) {
+        return version == StackVersion.RELEASE ? earlier : earlierReference;
     }
 
     /**
@@ -128,10 +229,17 @@ public final class Session {
             return;
         }
         end.refuseWhenEnding();
-        var first = current.isEmpty();
+        if (trialOfRound.isEmpty()) {
+            deploy(StackVersion.RELEASE);
+        }
+        var first = justDeployed;
+        justDeployed = false;
         current = scenario;
         setup.times().begin(first ? Activity.DEPLOY : Activity.REPAIR);
-        var line = runProgress.next(scenario, usually);
+        var line = trialOfRound
+                .map(trial ->
+                        runProgress.nextInRound(scenario, trial.trials().get(0).number(), versionName()))
+                .orElseGet(() -> runProgress.next(scenario, usually));
         if (request.trials().dryRun()) {
             return;
         }
@@ -142,7 +250,10 @@ public final class Session {
         }
         var lost = tested.repair(first);
         if (lost.isPresent()) {
-            recordNotStarted(setting(scenario), lost.get().getMessage());
+            var trial = trialOfRound.map(one -> one.trials().get(0)).orElse(Trial.ONLY);
+            recordNotStarted(
+                    setting(scenario).with(trial, seed + trial.number() - 1),
+                    lost.get().getMessage());
             throw lost.get();
         }
     }
@@ -251,7 +362,7 @@ public final class Session {
         shard.requireOwn(scenario);
         var setting = setting(scenario, sources);
         var trials = request.trials();
-        var missing = earlier.missing(scenario, trials);
+        var missing = trialOfRound.orElseGet(() -> earlier.missing(scenario, trials));
         if (missing.complete()) {
             runProgress.skip();
         }
@@ -265,14 +376,18 @@ public final class Session {
                         missing)
                 .stoppedBy(tested.stopConditions());
         var checked = runner.changing(experiment -> {
-            expectations
-                    .check(setting.expected(), experiment.promises())
-                    .ifPresent(warning -> console.err().println("chaos: warning: " + warning));
+            // The expectation is the release's, and may name a promise that the reference does not have.
+            if (deployed == StackVersion.RELEASE) {
+                expectations
+                        .check(setting.expected(), experiment.promises())
+                        .ifPresent(warning -> console.err().println("chaos: warning: " + warning));
+            }
             return trials.healAfter()
                     .map(experiment::healAfter)
                     .orElse(experiment)
                     .continuing(tested.ledger(), scenario);
         });
+        trialOfRound.ifPresent(any -> runnersOfTrial.add(checked));
         return end.running(trials.dryRun() ? checked.dry() : checked);
     }
 
@@ -310,7 +425,7 @@ public final class Session {
                 stack.waits(time),
                 testbed().disposable() ? stack::help : List::of,
                 watch.evidence(),
-                folder().evidence(setting),
+                earlier(deployed).folder().evidence(setting),
                 previous);
     }
 
@@ -324,6 +439,12 @@ public final class Session {
         // An interrupted thread cannot write files, but the report is still needed.
         var interrupted = Thread.interrupted();
         try {
+            if (deployed == StackVersion.REFERENCE
+                    && !interrupted
+                    && !end.ending()
+                    && !request.stack().keep()) {
+                versions.removeReference(console);
+            }
             histories.close();
             var result = shard.idle()
                     ? new RunResult(folder(), List.of())
@@ -334,6 +455,7 @@ public final class Session {
             return result;
         } finally {
             tested.close();
+            reference.ifPresent(ReferenceStack::close);
             end.close();
             if (interrupted) {
                 Thread.currentThread().interrupt();

@@ -7,6 +7,7 @@ import aeterna.chaos.stackfile.StackFile;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -58,6 +59,17 @@ public record StackRequest(
 
     StackRequest with(Profile other) {
         return new StackRequest(other, flavours, steadyWithin, keep, own, experiments);
+    }
+
+    /** A copy with these image replacements in place of its own. */
+    public StackRequest withImages(Map<String, String> images) {
+        return new StackRequest(
+                profile,
+                new FlavourChoice(flavours.flavours(), images, flavours.operators()),
+                steadyWithin,
+                keep,
+                own,
+                experiments);
     }
 
     public StackRequest running(ExperimentsRequest declared) {

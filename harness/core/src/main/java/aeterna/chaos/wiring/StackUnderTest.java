@@ -1,7 +1,5 @@
 package aeterna.chaos.wiring;
 
-import aeterna.chaos.doctor.Host;
-import aeterna.chaos.doctor.HostSpeedCheck;
 import aeterna.chaos.journal.Journal;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
@@ -26,7 +24,6 @@ final class StackUnderTest implements AutoCloseable {
     private final TestbedSetup setup;
     private final WatcherProcess watcher;
     private final Journal journal;
-    private final HostSpeedCheck hostSpeed;
     private final TestbedRepair repair;
     private final SearchLedger ledger = new SearchLedger();
     private StopConditions stopConditions = StopConditions.none();
@@ -49,7 +46,6 @@ final class StackUnderTest implements AutoCloseable {
         setup = new TestbedSetup(harness, request.testbed(), request.stack(), time, progress, output);
         watcher = harness.watcher(time);
         journal = harness.journal(time, watcher);
-        hostSpeed = new HostSpeedCheck(Host.ofProcess(programs, environment), harness.engineProbe(), time);
         repair = new TestbedRepair(setup, harness.leftovers(journal), time, output);
     }
 
@@ -61,7 +57,7 @@ final class StackUnderTest implements AutoCloseable {
             new StopConditions(existing.get().stopUnless()).require();
         } else if (!dryRun) {
             // Only a testbed runs its clients and servers on this machine.
-            warnIfSlow();
+            setup.host().objection().ifPresent(output);
         }
         var testbed = dryRun ? setup.find() : setup.up(true);
         existing.ifPresent(cluster -> stopConditions = cluster.stopConditions(testbed));
@@ -72,16 +68,6 @@ final class StackUnderTest implements AutoCloseable {
         stack = dryRun
                 ? setup.stack(request.stack().profile())
                 : setup.deploy(steady -> setup.plan().requireKnownIssues(steady, progress, time, line -> {}));
-    }
-
-    /** Warns at the start, because a slow host makes experiments VOID. */
-    private void warnIfSlow() {
-        try {
-            hostSpeed.objection().ifPresent(output);
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-            throw new Problem("interrupted before anything was created", "Run the command again.", stopped);
-        }
     }
 
     /**
@@ -108,6 +94,12 @@ final class StackUnderTest implements AutoCloseable {
     void reinstall(GracefulEnd end) {
         ledger.clear();
         stack = end.interruptibly(() -> setup.reinstall(stack));
+    }
+
+    /** Deploys the version that the setup has selected. A signal interrupts this. */
+    void install(GracefulEnd end) {
+        ledger.clear();
+        stack = end.interruptibly(() -> setup.deployOn(setup.testbed()));
     }
 
     TestbedSetup setup() {

@@ -1,6 +1,7 @@
 package aeterna.chaos.wiring;
 
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.own.deploy.ImageOverrides;
 import aeterna.chaos.own.deploy.LocalBuilds;
 import aeterna.chaos.own.plan.CustomPlan;
 import aeterna.chaos.plan.BuiltInStack;
@@ -58,7 +59,8 @@ public final class Stacks {
                         context,
                         new LocalBuilds(context.images(), context.mode(), localBuilds(context.home())),
                         custom.file(),
-                        custom.there().map(CustomRequest.There::probeImage)))
+                        custom.there().map(CustomRequest.There::probeImage),
+                        new ImageOverrides(flavours.images())))
                 .orElseGet(() -> requireBuiltIn().plan(context, flavours, experiments));
     }
 

@@ -43,10 +43,12 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
     private final Progress progress;
     private final Consumer<String> tell;
     private final Provider provider;
-    private final StackPlan plan;
+
     private final PreparationTimes times;
     private final Map<String, String> imageIds = new TreeMap<>();
     private StackRequest wanted;
+    private StackPlan plan;
+    private Consumer<Testbed> clearing = any -> {};
     private CreatedResources created;
     private Map<String, Image> images;
     private Provider.Reservation reservation;
@@ -115,6 +117,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         MovedPorts.line(request.topology(), testbed.topology()).ifPresent(tell);
         var journal = harness.journal(clock, Watcher.none());
         harness.leftovers(journal).undo(testbed, tell);
+        clearing.accept(testbed);
         keepDeployed();
         if (!testbed.disposable()) {
             begun = Optional.of(ExistingClusterRun.begin(journal, testbed));
@@ -124,6 +127,19 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
             harness.metrics().ensureOn(testbed, progress, clock);
         }
         return testbed;
+    }
+
+    /** Sets what {@link #up} removes from the testbed before it looks at what is deployed there. */
+    void clearWith(Consumer<Testbed> removal) {
+        clearing = removal;
+    }
+
+    /** Makes later deployments use another version of the stack. */
+    void select(StackRequest version, StackPlan itsPlan, Map<String, Image> itsImages) {
+        wanted = version;
+        plan = itsPlan;
+        images = itsImages;
+        imageIds.clear();
     }
 
     private void keepDeployed() {

@@ -1,9 +1,11 @@
 package aeterna.chaos.wiring;
 
 import aeterna.chaos.gate.GatePolicy;
+import aeterna.chaos.gate.ReferenceTrials;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.results.Series;
+import aeterna.chaos.rounds.RoundRules;
 import aeterna.chaos.run.Repetition;
 import aeterna.chaos.time.DurationText;
 import java.security.SecureRandom;
@@ -23,6 +25,8 @@ import java.util.function.Predicate;
  * @param dryRun true to print the targets without injecting any fault
  * @param budget how long each experiment may add trials until a sequential test decides; empty for a fixed number of trials
  * @param gate the rules of the gate; empty if the run is not gated
+ * @param runBudget the time for a whole gated run; empty for no limit
+ * @param against the version that a gated run also measures
  */
 public record TrialRequest(
         OptionalLong seed,
@@ -31,7 +35,9 @@ public record TrialRequest(
         Optional<Duration> healAfter,
         boolean dryRun,
         Optional<Duration> budget,
-        Optional<GatePolicy> gate) {
+        Optional<GatePolicy> gate,
+        Optional<Duration> runBudget,
+        Optional<ReferenceRequest> against) {
     private static final String AUTO = "auto";
 
     /** Enough for 30 trials of an experiment that takes 90 s. */
@@ -39,6 +45,26 @@ public record TrialRequest(
 
     /** Twice the usual promise of 30 s, and the time allowed for rescheduling. Removing a fault earlier could hide a missed promise. */
     private static final Duration EARLIEST = Duration.ofSeconds(60);
+
+    public TrialRequest {
+        if (against.isPresent() && budget.isEmpty() && number < ReferenceTrials.LEAST_PAIRS) {
+            throw new Problem(
+                    "--against needs at least " + ReferenceTrials.LEAST_PAIRS + " trials of each version",
+                    "Omit --trials, or specify more.");
+        }
+    }
+
+    /** Trials without a reference, and without a limit for the whole run. */
+    public TrialRequest(
+            OptionalLong seed,
+            int number,
+            boolean repeatVoid,
+            Optional<Duration> healAfter,
+            boolean dryRun,
+            Optional<Duration> budget,
+            Optional<GatePolicy> gate) {
+        this(seed, number, repeatVoid, healAfter, dryRun, budget, gate, Optional.empty(), Optional.empty());
+    }
 
     /** A fixed number of trials, without a gate. */
     public TrialRequest(
@@ -88,6 +114,15 @@ public record TrialRequest(
                     "Add --trials auto (Maven: -Dchaos.trials=auto), or omit the budget.");
         }
         return Optional.empty();
+    }
+
+    /** Whether the experiments take turns, instead of running all their trials at once. */
+    public boolean usesRounds() {
+        return gate.isPresent() && !dryRun;
+    }
+
+    RoundRules roundRules() {
+        return new RoundRules(gate.orElseThrow(), number, budget, runBudget, repeatVoid);
     }
 
     /** The trials that an experiment still needs after those earlier attempts. */

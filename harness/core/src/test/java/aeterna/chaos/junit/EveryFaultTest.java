@@ -8,12 +8,16 @@ import aeterna.chaos.fakes.FakeApiServer;
 import aeterna.chaos.fakes.FakePrograms;
 import aeterna.chaos.gate.Baseline;
 import aeterna.chaos.gate.GatePolicy;
+import aeterna.chaos.gate.SlowdownTolerance;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.results.Shard;
+import aeterna.chaos.plan.FaultSelection;
 import aeterna.chaos.report.Reports;
+import aeterna.chaos.run.Result;
+import aeterna.chaos.run.Runner;
 import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.stack.StackDefinition;
 import aeterna.chaos.stack.StackSettings;
@@ -44,6 +48,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.engine.support.store.Namespace;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /** Dry runs of a custom stack in an existing cluster. */
 class EveryFaultTest {
@@ -262,6 +271,77 @@ class EveryFaultTest {
                         .asString()
                         .startsWith("shop/web-"));
         assertThat(server.acts).isEmpty();
+    }
+
+    private RunRequest gated(boolean dry) {
+        var usual = request(dry, new There("staging", ""));
+        var gate = new GatePolicy(Optional.empty(), false, SlowdownTolerance.DEFAULT);
+        var trials = new TrialRequest(
+                OptionalLong.of(7), 2, false, Optional.empty(), dry, Optional.empty(), Optional.of(gate));
+        return new RunRequest(
+                usual.home(),
+                usual.testbed(),
+                usual.images(),
+                usual.stack(),
+                trials,
+                usual.report(),
+                List.of(),
+                List.of());
+    }
+
+    /** JUnit sees a real gated run, and the session only previews the faults. */
+    @Test
+    void gatedScenariosTakeTurnsAndEachIsReportedOnce() throws NoSuchMethodException {
+        var session = open(gated(true));
+        var summary = new SummaryGeneratingListener();
+        var second = new Catalogue.Case(
+                Brief.class.getDeclaredMethod("fails", String.class, Session.class, Runner.class), "b");
+        try (var junit = LauncherFactory.openSession()) {
+            var store = Namespace.create(ScenarioRun.class.getName());
+            junit.getStore().put(store, RunRequest.class, gated(false));
+            junit.getStore().put(store, Session.class, session);
+            junit.getLauncher()
+                    .execute(
+                            LauncherDiscoveryRequestBuilder.request()
+                                    .selectors(DiscoverySelectors.selectClass(Lengthy.class), second.selector())
+                                    .build(),
+                            summary);
+        }
+
+        assertThat(session.finish().histories())
+                .extracting(history -> history.began().setting().scenario())
+                .hasSize(4)
+                .startsWith("Brief.fails[b]", "Lengthy.passes");
+        assertThat(summary.getSummary().getTestsSucceededCount()).isOne();
+        assertThat(summary.getSummary().getFailures())
+                .singleElement()
+                .satisfies(failure -> assertThat(failure.getException()).isInstanceOf(Verdicts.NothingProven.class));
+    }
+
+    private static Result preview(Session session, Runner runner) {
+        var faults = session.plan().faults();
+        return runner.run(faults.experiment(
+                new FaultSelection(List.of(), false)
+                        .on(faults, session.testbed())
+                        .get(0),
+                session.ownStack()));
+    }
+
+    @ChaosScenario(usually = "5m")
+    static final class Lengthy {
+        @Test
+        void passes(Session session, Runner runner) {
+            assertThat(Runner.previewed(preview(session, runner).because())).isTrue();
+        }
+    }
+
+    @ChaosScenario(usually = "5s")
+    static final class Brief {
+        @EachOf({"a", "b"})
+        void fails(String name, Session session, Runner runner) {
+            assertThat(name).isEqualTo("b");
+            Verdicts.assertHeld(preview(session, runner));
+        }
     }
 
     abstract static class OtherStack extends ComponentStack {

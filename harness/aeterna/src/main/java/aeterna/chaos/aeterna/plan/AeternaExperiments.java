@@ -12,6 +12,7 @@ import aeterna.chaos.check.Promises;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.spec.FaultSpec;
+import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Topology;
@@ -167,5 +168,10 @@ record AeternaExperiments(List<ExperimentSpec> specs, String location) implement
                 "data of the pooler and Qdrant: new and old writes, overwrites and deletes",
                 "data of the API: new and old writes; its clients cannot overwrite or delete",
                 "data of the cache and OPAL: not checked, because they replicate asynchronously");
+    }
+
+    @Override
+    public Optional<Hold> hold(AimedFault fault) {
+        return declarations().entry(fault).flatMap(ExperimentSpec::hold);
     }
 }

@@ -20,6 +20,7 @@ import aeterna.chaos.own.deploy.LocalBuilds;
 import aeterna.chaos.plan.FlavourChoice;
 import aeterna.chaos.plan.PlanContext;
 import aeterna.chaos.plan.StackConditions;
+import aeterna.chaos.plan.StackContents;
 import aeterna.chaos.plan.StackFaults;
 import aeterna.chaos.plan.StackPlan;
 import aeterna.chaos.stack.ComponentSpec;
@@ -146,6 +147,12 @@ public final class AeternaPlan implements StackPlan {
     @Override
     public boolean needsMetrics(Profile profile) {
         return !profile.leftOut().contains(Api.ID);
+    }
+
+    @Override
+    public StackContents contents(Profile profile, Map<String, Image> images) {
+        return new StackContents(
+                StackManifests.of(DEFINITION, directory, profile, images).objects(), List.of());
     }
 
     @Override

@@ -3,6 +3,7 @@ package aeterna.chaos.model.results;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -14,19 +15,23 @@ import java.util.stream.Stream;
  * @param unproven the evidence that is required and missing
  * @param notCompared what was not compared with a baseline, and why
  * @param times every measured time
+ * @param reference the version that was measured in place of a baseline
  */
 public record GateResult(
         List<String> baseline,
         List<String> worse,
         List<String> unproven,
         List<String> notCompared,
-        List<GatedTime> times) {
+        List<GatedTime> times,
+        Optional<String> reference) {
     public GateResult {
         baseline = List.copyOf(baseline);
         worse = List.copyOf(worse);
         unproven = List.copyOf(unproven);
         notCompared = List.copyOf(notCompared);
         times = List.copyOf(times);
+        // Earlier releases did not store it.
+        reference = Objects.requireNonNullElse(reference, Optional.empty());
     }
 
     /**
@@ -44,22 +49,22 @@ public record GateResult(
             int trials,
             Optional<Long> baselineMs,
             Optional<Long> unseenMs) {
-        /** The line without the experiment's name. */
-        public String text() {
+        /** The line without the experiment's name. {@code other} is what it was compared with. */
+        public String text(String other) {
             return promise + " " + words(meanMs) + " of " + words(limitMs)
                     + (trials == 1 ? "" : " (mean of " + trials + ")")
-                    + baselineMs.map(was -> ", baseline " + words(was)).orElse(", not compared")
+                    + baselineMs.map(was -> ", " + other + " " + words(was)).orElse(", not compared")
                     + unseenMs.map(most -> "; could miss +" + words(most)).orElse("");
         }
 
         private static String words(long millis) {
             return Words.of(Duration.ofMillis(millis < 1_000 ? millis : Math.round(millis / 100.0) * 100));
         }
+    }
 
-        @Override
-        public String toString() {
-            return experiment + ": " + text();
-        }
+    /** What the times were compared with. */
+    public String other() {
+        return reference.isPresent() ? "reference" : "baseline";
     }
 
     /** A copy with more failures and more missing evidence. */
@@ -69,7 +74,8 @@ public record GateResult(
                 Stream.concat(worse.stream(), failures.stream()).distinct().toList(),
                 Stream.concat(lacking.stream(), unproven.stream()).distinct().toList(),
                 notCompared,
-                times);
+                times,
+                reference);
     }
 
     /** 1 if something failed, otherwise 3 if evidence is missing, otherwise 0. */
@@ -94,6 +100,7 @@ public record GateResult(
         return outcome
                 + (compared == 0
                         ? "; times were not compared, so a slowdown within the limits would go unseen"
-                        : "; " + compared + " of " + times.size() + " times compared with the baseline");
+                        : "; " + compared + " of " + times.size() + " times compared with the " + other()
+                                + reference.map(name -> " " + name).orElse(""));
     }
 }

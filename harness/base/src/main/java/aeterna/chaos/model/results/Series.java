@@ -37,7 +37,14 @@ public record Series(List<History> histories) {
         Map<String, List<History>> open = new HashMap<>();
         for (var history : histories) {
             var setting = history.began().setting();
-            var of = open.get(setting.scenario());
+            // Rounds interleave the trials of experiments that share a scenario.
+            var titled = series.stream()
+                    .filter(one -> one.get(0).began().setting().scenario().equals(setting.scenario())
+                            && one.get(0)
+                                    .began()
+                                    .experiment()
+                                    .equals(history.began().experiment()));
+            var of = titled.reduce((earlier, later) -> later).orElse(open.get(setting.scenario()));
             // A duplicate trial and attempt number means a second experiment with the same name.
             if (of == null || of.stream().anyMatch(earlier -> trial(earlier).equals(setting.trial()))) {
                 of = new ArrayList<>();

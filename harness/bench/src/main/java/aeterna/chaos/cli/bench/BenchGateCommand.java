@@ -51,6 +51,9 @@ final class BenchGateCommand implements Callable<Integer> {
             description = "The seed of the drawn times (default: ${DEFAULT-VALUE}).")
     private long seed;
 
+    @Option(names = "--paired", description = "Simulate --against: both versions are measured in each run.")
+    private boolean paired;
+
     BenchGateCommand(CliContext cliContext) {
         this.cliContext = cliContext;
     }
@@ -88,7 +91,8 @@ final class BenchGateCommand implements Callable<Integer> {
 
     private GateSimulation.SimulatedGates row(
             GateSimulation simulation, List<String> slower, int seconds, String change) {
-        var gates = simulation.run(runs, seed, slower, Duration.ofSeconds(seconds));
+        var by = Duration.ofSeconds(seconds);
+        var gates = paired ? simulation.against(runs, seed, slower, by, 0) : simulation.run(runs, seed, slower, by);
         cliContext
                 .out()
                 .printf(

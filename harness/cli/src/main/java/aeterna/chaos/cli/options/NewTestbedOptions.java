@@ -61,7 +61,10 @@ public final class NewTestbedOptions {
     @Option(names = "--flavour", paramLabel = "COMPONENT=FLAVOUR", hidden = true)
     private Map<String, String> releasedSpelling = Map.of();
 
-    @Option(names = "--image", paramLabel = "NAME=REFERENCE", description = "Override a pinned upstream image.")
+    @Option(
+            names = "--image",
+            paramLabel = "NAME=REFERENCE",
+            description = "Replace a pinned upstream image, or the image NAME in the manifests of a custom stack.")
     private Map<String, String> upstreamImages = Map.of();
 
     @Option(
@@ -73,6 +76,13 @@ public final class NewTestbedOptions {
     /** Where images come from. */
     public ImageMode mode() {
         return images.mode();
+    }
+
+    /** The replacements for the stack's images. Options override system properties. */
+    public Map<String, String> namedImages() {
+        return FlavourChoice.of(System.getProperties())
+                .with(new FlavourChoice(Map.of(), upstreamImages, Map.of()))
+                .images();
     }
 
     /** The flavours of the components. Options override system properties, and {@code --flavor} overrides {@code --flavour}. */

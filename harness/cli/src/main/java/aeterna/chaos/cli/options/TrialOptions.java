@@ -1,8 +1,12 @@
 package aeterna.chaos.cli.options;
 
+import aeterna.chaos.time.DurationText;
 import aeterna.chaos.wiring.GateRequest;
+import aeterna.chaos.wiring.ReferenceRequest;
 import aeterna.chaos.wiring.TrialRequest;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -51,15 +55,42 @@ public final class TrialOptions {
     @Option(
             names = "--gate",
             description = "Apply the release gate: check the promises, and compare times with the baseline if one"
-                    + " matches. Implied by --baseline, --margin and --max-slowdown.")
+                    + " matches. Implied by --against, --budget, --baseline, --margin and --max-slowdown.")
     private boolean gated;
+
+    @Option(
+            names = "--against",
+            paramLabel = "REF",
+            description =
+                    "Also measure this git revision or stack file, in turns on the same testbed, and fail the gate if"
+                            + " the stack has become slower (docs/gate.md).")
+    private String against;
+
+    @Option(
+            names = "--against-image",
+            paramLabel = "NAME=REFERENCE",
+            description = "Like --image, for the version that --against names.")
+    private Map<String, String> againstImages = Map.of();
+
+    @Option(
+            names = "--budget",
+            paramLabel = "TIME",
+            description = "Start no trial of the gate that would end more than TIME after the run began. What is"
+                    + " undecided then is unproven.")
+    private String budget;
 
     @Mixin
     private GateOptions gate;
 
     public TrialRequest request(Path home, boolean dryRun) {
-        var policy =
-                gate.request().policyIf(gated || GateRequest.switchedOn(System.getProperties(), "chaos.gate"), home);
+        var reference = ReferenceRequest.of(against, againstImages, System.getProperties());
+        var limit = Optional.ofNullable(budget == null ? System.getProperty("chaos.budget") : budget)
+                .map(DurationText::parse);
+        var policy = gate.request()
+                .policyIf(
+                        gated || limit.isPresent() || GateRequest.switchedOn(System.getProperties(), "chaos.gate"),
+                        reference,
+                        home);
         var count = TrialRequest.trialsOrDefault(
                 trials == null ? System.getProperty("chaos.trials") : trials, policy.isPresent());
         return new TrialRequest(
@@ -69,6 +100,8 @@ public final class TrialOptions {
                 TrialRequest.healAfter(healAfter),
                 dryRun,
                 TrialRequest.budget(count, trialBudget),
-                policy);
+                policy,
+                limit,
+                reference);
     }
 }

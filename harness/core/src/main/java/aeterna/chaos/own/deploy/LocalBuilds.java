@@ -59,8 +59,10 @@ public record LocalBuilds(Images images, ImageMode mode, Function<String, Option
      * gives access to are left out.
      *
      * @param containers the images that Docker itself runs
+     * @param named the user's replacements, by the reference as written
      */
-    public Map<String, Image> ensure(CustomManifests manifests, Collection<String> containers, Progress progress) {
+    public Map<String, Image> ensure(
+            CustomManifests manifests, Collection<String> containers, Map<String, String> named, Progress progress) {
         var resolver = images.resolver();
         var usage = new ManifestImages(manifests.includingChanges());
         var withSecret = usage.withPullSecret();
@@ -68,6 +70,7 @@ public record LocalBuilds(Images images, ImageMode mode, Function<String, Option
         // Istio's webhook replaces this placeholder when a pod is created.
         references.remove("auto");
         references.addAll(containers);
+        references.removeAll(named.keySet());
         var recipes = new TreeMap<String, String>();
         var local = new ArrayList<String>();
         for (var reference : references) {
@@ -92,6 +95,10 @@ public record LocalBuilds(Images images, ImageMode mode, Function<String, Option
         var byReference = new TreeMap<String, Image>();
         local.forEach(reference -> byReference.put(reference, new Image(reference, Image.Flavour.REAL, reference)));
         recipes.forEach((reference, recipe) -> byReference.put(reference, built(recipe, progress)));
+        named.forEach((written, reference) -> {
+            resolver.obtain(reference, false, progress);
+            byReference.put(written, new Image(written, Image.Flavour.REAL, reference));
+        });
         return resolver.resolve(byReference);
     }
 

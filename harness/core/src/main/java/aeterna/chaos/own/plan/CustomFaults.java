@@ -3,6 +3,7 @@ package aeterna.chaos.own.plan;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.catalog.FaultCatalog;
 import aeterna.chaos.fault.spec.FaultSpec;
+import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Topology;
@@ -162,5 +163,10 @@ public final class CustomFaults implements StackFaults {
     @Override
     public List<String> dataCoverage() {
         return new SafetyWorkloads(file, file.objectives().consistency()).coverage();
+    }
+
+    @Override
+    public Optional<Hold> hold(AimedFault fault) {
+        return declared.entry(fault).flatMap(ExperimentSpec::hold);
     }
 }

@@ -10,11 +10,14 @@ import aeterna.chaos.model.testbed.Image;
 import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.own.connect.PodClients;
 import aeterna.chaos.own.deploy.CustomManifests;
+import aeterna.chaos.own.deploy.ImageOverrides;
 import aeterna.chaos.own.deploy.LocalBuilds;
 import aeterna.chaos.own.deploy.ManifestImages;
 import aeterna.chaos.own.deploy.MetricsUse;
+import aeterna.chaos.own.deploy.SetupCommand;
 import aeterna.chaos.plan.PlanContext;
 import aeterna.chaos.plan.StackConditions;
+import aeterna.chaos.plan.StackContents;
 import aeterna.chaos.plan.StackFaults;
 import aeterna.chaos.plan.StackPlan;
 import aeterna.chaos.probe.Probes;
@@ -36,11 +39,18 @@ public final class CustomPlan implements StackPlan {
     private final LocalBuilds builds;
     private final StackFile file;
     private final Optional<String> probeImage;
+    private final ImageOverrides overrides;
     private CustomManifests manifests;
     private List<String> replacedImages = List.of();
 
     /** @param probeImage the image of the client pods in an existing cluster; empty on a testbed */
-    public CustomPlan(PlanContext context, LocalBuilds builds, StackFile file, Optional<String> probeImage) {
+    public CustomPlan(
+            PlanContext context,
+            LocalBuilds builds,
+            StackFile file,
+            Optional<String> probeImage,
+            ImageOverrides overrides) {
+        this.overrides = overrides;
         this.context = context;
         this.builds = builds;
         this.file = file;
@@ -65,7 +75,7 @@ public final class CustomPlan implements StackPlan {
 
     @Override
     public void validate() {
-        manifests();
+        overrides.in(manifests());
     }
 
     @Override
@@ -103,7 +113,7 @@ public final class CustomPlan implements StackPlan {
     /** The keys are the manifests' references. */
     @Override
     public Map<String, Image> ensureImages(Profile profile, Progress progress) {
-        var byReference = builds.ensure(manifests(), file.userWork().images(), progress);
+        var byReference = builds.ensure(manifests(), file.userWork().images(), overrides.in(manifests()), progress);
         replacedImages = replaced(byReference);
         return byReference;
     }
@@ -127,6 +137,16 @@ public final class CustomPlan implements StackPlan {
                         + image.getValue().name() + ")")
                 .sorted()
                 .toList();
+    }
+
+    @Override
+    public StackContents contents(Profile profile, Map<String, Image> images) {
+        return new StackContents(
+                manifests().objects(),
+                manifests().steps().stream()
+                        .filter(SetupCommand.class::isInstance)
+                        .flatMap(step -> step.fingerprint().stream())
+                        .toList());
     }
 
     @Override

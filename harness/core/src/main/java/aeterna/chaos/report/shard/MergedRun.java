@@ -9,6 +9,7 @@ import aeterna.chaos.report.MergeFile;
 import aeterna.chaos.report.RecordFile;
 import aeterna.chaos.report.Report;
 import aeterna.chaos.report.Reports;
+import aeterna.chaos.report.RoundsFile;
 import aeterna.chaos.report.RunDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -18,6 +19,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /** Writes the histories and the evidence of shards into the directory of one run. */
 final class MergedRun {
@@ -34,6 +37,7 @@ final class MergedRun {
             // If this process dies, what it has written must not pass for a complete run.
             RecordFile.write(folder.merge(), new MergeFile(merge.count(), List.of("the merge did not finish")));
             store(histories, folder);
+            mergeRounds(shards, folder);
             for (var shard : shards) {
                 copy(shard.folder().path().resolve("findings"), SearchShard.findingsIn(folder, shard.shard()));
                 copy(shard.folder().path().resolve("schedules"), folder.path().resolve("schedules"));
@@ -50,6 +54,30 @@ final class MergedRun {
         RecordFile.write(folder.merge(), merge);
         reports.markLatest(folder);
         return Report.read(folder);
+    }
+
+    /** Each experiment ran in one shard, so both of its versions were measured on one host. */
+    private static void mergeRounds(List<StoredShard> shards, RunDirectory folder) throws IOException {
+        var pending = new TreeMap<String, RoundsFile.PendingTrials>();
+        var reference = Optional.<RoundsFile.MeasuredReference>empty();
+        for (var shard : shards) {
+            var rounds = RoundsFile.read(shard.folder());
+            pending.putAll(rounds.pending());
+            if (rounds.reference().isPresent()) {
+                reference = rounds.reference();
+                var trials = RoundsFile.referenceTrials(shard.folder());
+                if (!trials.damage().isEmpty()) {
+                    throw trials.damage().get(0);
+                }
+                store(trials.histories(), folder.reference());
+                copy(
+                        shard.folder().reference().path().resolve("evidence"),
+                        folder.reference().path().resolve("evidence"));
+            }
+        }
+        if (reference.isPresent() || !pending.isEmpty()) {
+            new RoundsFile(reference, pending).write(folder);
+        }
     }
 
     /** The same shards always get the same name, so that a baseline does not count their trials twice. */

@@ -9,6 +9,7 @@ import aeterna.chaos.report.GateFile;
 import aeterna.chaos.report.MergeFile;
 import aeterna.chaos.report.Report;
 import aeterna.chaos.report.Reports;
+import aeterna.chaos.report.RoundsFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -57,6 +58,7 @@ public final class ShardSet {
             for (var earlier : shards.subList(0, i)) {
                 requireSameSplit(earlier, shards.get(i));
                 requireSameSearch(earlier, shards.get(i));
+                requireSameReference(earlier, shards.get(i));
                 requireSameConditions(earlier, shards.get(i));
             }
         }
@@ -115,6 +117,20 @@ public final class ShardSet {
         if (mine.seed() == others.seed()) {
             throw new Problem(
                     one + " and " + other + " ran the same schedules, with the seed " + mine.seed(), SAME_COMMAND);
+        }
+    }
+
+    private static void requireSameReference(StoredShard one, StoredShard other) {
+        var references = Stream.of(one, other)
+                .filter(shard -> !shard.histories().isEmpty())
+                .map(shard -> RoundsFile.read(shard.folder())
+                        .reference()
+                        .map(RoundsFile.MeasuredReference::id)
+                        .orElse("none"))
+                .distinct()
+                .toList();
+        if (references.size() > 1) {
+            throw differ(one, other, "the reference of --against: " + String.join(" and ", references));
         }
     }
 

@@ -15,6 +15,7 @@ public final class RunProgress implements Progress {
     private final int trials;
     private long began;
     private int number;
+    private String label = "";
     private Duration past = Duration.ZERO;
     private Duration skipped = Duration.ZERO;
     private Duration current = Duration.ZERO;
@@ -38,10 +39,18 @@ public final class RunProgress implements Progress {
             began = clock.nanos();
         }
         number++;
+        label = "";
         past = past.plus(current);
         current = usually;
         where = number() + " ";
         return "scenario " + number() + ": " + scenario + remaining();
+    }
+
+    /** Starts a trial of a gated run, and returns its progress line. How many will follow is not known. */
+    public String nextInRound(String scenario, int round, String version) {
+        label = version;
+        where = "";
+        return "round " + round + ", " + version + ": " + scenario;
     }
 
     /** Excludes a scenario that a resumed run skips from the estimate. */
@@ -69,7 +78,8 @@ public final class RunProgress implements Progress {
 
     /** Starts a trial. */
     public void at(Setting setting) {
-        where = number() + (setting.trial().toString().isEmpty() ? " " : ", " + setting.trial() + ": ");
+        where = (label.isEmpty() ? number() : label)
+                + (setting.trial().toString().isEmpty() ? " " : ", " + setting.trial() + ": ");
     }
 
     @Override

@@ -24,6 +24,7 @@ import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.model.Ledger;
 import aeterna.chaos.model.Op;
+import aeterna.chaos.own.deploy.ImageOverrides;
 import aeterna.chaos.own.plan.CustomPlan;
 import aeterna.chaos.stackfile.ClientSection;
 import aeterna.chaos.stackfile.StackFile;
@@ -264,9 +265,9 @@ class CustomProtocolTest {
                         "{stack: a, clients: {db: {store: db}}, promises: {recoveryTime: 30s, redundancyTime: 3m, noDataLoss: db}}"),
                 directory);
 
-        assertThat(new CustomPlan(null, null, file, Optional.empty()).namespace())
+        assertThat(new CustomPlan(null, null, file, Optional.empty(), new ImageOverrides(Map.of())).namespace())
                 .isEqualTo("a");
-        assertThatThrownBy(() -> new CustomPlan(null, null, file, Optional.of("probe")))
+        assertThatThrownBy(() -> new CustomPlan(null, null, file, Optional.of("probe"), new ImageOverrides(Map.of())))
                 .hasMessageContaining("stack.yaml:1: the protocol 'store' is an extension");
     }
 }

@@ -52,7 +52,7 @@ class LocalBuildsTest {
     private Map<String, Image> ensure(CustomManifests manifests, String... containers) {
         var images = Images.of(home, ImageMode.AUTO, programs, Map.of("XDG_CACHE_HOME", home.toString()));
         return new LocalBuilds(images, ImageMode.AUTO, upstream -> Optional.empty())
-                .ensure(manifests, List.of(containers), Progress.none());
+                .ensure(manifests, List.of(containers), Map.of(), Progress.none());
     }
 
     private static CustomManifests workload(String kind, String image, String secrets) {
@@ -137,5 +137,21 @@ class LocalBuildsTest {
         var manifests = workload("Job", "r.example/app:1", "{name: login}");
         assertThat(ensure(manifests)).isEmpty();
         assertThatThrownBy(() -> ensure(manifests, "r.example/app:1")).hasMessageContaining("needs a login");
+    }
+
+    @Test
+    void aNamedImageRunsInPlaceOfTheOneInTheManifests() {
+        docker.put("app:old", "sha256:old linux/amd64");
+        var manifests = workload("Deployment", "app:dev", "");
+        var images = Images.of(home, ImageMode.AUTO, programs, Map.of("XDG_CACHE_HOME", home.toString()));
+        var named = new ImageOverrides(Map.of("app", "app:old")).in(manifests);
+
+        var resolved = new LocalBuilds(images, ImageMode.AUTO, upstream -> Optional.empty())
+                .ensure(manifests, List.of(), named, Progress.none());
+
+        assertThat(resolved.get("app:dev"))
+                .extracting(Image::reference, Image::id)
+                .containsExactly("app:old", "sha256:old");
+        assertThat(programs.commands("docker pull")).isEmpty();
     }
 }

@@ -1,0 +1,174 @@
+package aeterna.chaos.mutation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import aeterna.chaos.fakes.JudgedTrials;
+import aeterna.chaos.gate.Baseline;
+import aeterna.chaos.gate.GatePolicy;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.Verdict;
+import aeterna.chaos.model.results.GateResult;
+import aeterna.chaos.rounds.RoundRules;
+import aeterna.chaos.rounds.Rounds;
+import aeterna.chaos.rounds.StackVersion;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Which trials a gate runs, and in which order. Trials of the reference are written in upper case. */
+class RoundsTest {
+    private static final long STARVED = -1;
+    private static final long NEVER = -2;
+    private static final Map<String, Duration> BOTH =
+            Map.of("long", Duration.ofMinutes(3), "short", Duration.ofMinutes(1));
+    private static final Map<String, Duration> SHORT = Map.of("short", Duration.ofMinutes(1));
+
+    private final Map<String, Long> seconds = new HashMap<>();
+    private final List<String> order = new ArrayList<>();
+    private final SimulatedStage stage =
+            new SimulatedStage(BOTH, (name, version, number, elapsed) -> trial(name, version, number));
+    private final GatePolicy baseline = new GatePolicy(Baseline.of(BOTH.keySet().stream()
+            .flatMap(name -> new JudgedTrials("before", name)
+                    .recovered(10_000, 10_100, 9_900, 10_000, 10_000, 10_000).histories().stream())
+            .toList()));
+    private final GatePolicy paired = baseline.against("main", List.of());
+
+    private History trial(String name, StackVersion version, int number) {
+        var label = version == StackVersion.RELEASE ? name : name.toUpperCase(Locale.ROOT);
+        order.add(label);
+        long time = seconds.getOrDefault(label + number, seconds.getOrDefault(label, 10L));
+        var trials = new JudgedTrials("now", name).recovered(new long[number - 1]);
+        if (time == STARVED) {
+            trials.trial(trials.recovery(Verdict.VOID, Optional.of(Duration.ofSeconds(60)))
+                    .withReason(Reason.CPU_STARVED));
+        } else if (time == NEVER) {
+            trials.trial(trials.recovery(Verdict.BROKEN, Optional.empty()));
+        } else {
+            trials.recovered(time * 1_000);
+        }
+        return trials.histories().get(number - 1);
+    }
+
+    private GateResult run(GatePolicy policy, Map<String, Duration> experiments, int minutes) {
+        new Rounds(
+                        new RoundRules(
+                                policy,
+                                1,
+                                Optional.of(Duration.ofDays(1)),
+                                Optional.of(Duration.ofMinutes(minutes)),
+                                true),
+                        stage,
+                        experiments)
+                .run();
+        return stage.result(policy);
+    }
+
+    private String order() {
+        return String.join(" ", order);
+    }
+
+    @Test
+    void everyExperimentRunsOnceBeforeADoubtGetsMoreTrials() {
+        seconds.put("short1", 13L);
+        assertThat(run(baseline, BOTH, 99).exitCode()).isZero();
+        assertThat(order()).isEqualTo("short long short");
+    }
+
+    @Test
+    void aFailedGateFinishesOnlyTheFirstRound() {
+        seconds.putAll(Map.of("short", 40L, "long", 18L));
+        assertThat(run(baseline, BOTH, 99).exitCode()).isOne();
+        assertThat(order()).isEqualTo("short long");
+    }
+
+    @Test
+    void aRegressionEndsTheOtherDoubts() {
+        seconds.putAll(Map.of("short", 18L, "long", 18L));
+        assertThat(run(baseline, BOTH, 99).exitCode()).isOne();
+        assertThat(order()).isEqualTo("short long short long short");
+    }
+
+    @Test
+    void aStarvedMissGetsNoMoreTrials() {
+        seconds.put("short1", STARVED);
+        assertThat(run(baseline, BOTH, 99).exitCode()).isEqualTo(3);
+        assertThat(order()).isEqualTo("short long");
+    }
+
+    @Test
+    void aFixedNumberRunsInFullAndStarvedMissesNeverFailTheGate() {
+        seconds.put("short", STARVED);
+        new Rounds(new RoundRules(baseline, 8, Optional.empty(), Optional.empty(), true), stage, BOTH).run();
+        assertThat(order()).isEqualTo("short long ".repeat(8).strip());
+        assertThat(stage.result(baseline).exitCode()).isEqualTo(3);
+    }
+
+    @Test
+    void theBudgetLeavesAnExperimentUnprovenUntilTheRunIsResumed() {
+        assertThat(run(baseline, BOTH, 3).unproven())
+                .contains("long: the budget of 3 min left no time for its first trial");
+        assertThat(run(baseline, BOTH, 3).exitCode()).isZero();
+        assertThat(order()).isEqualTo("short long");
+    }
+
+    @Test
+    void aDoubtThatTheBudgetCutsShortDoesNotPass() {
+        seconds.put("short", 12L);
+        assertThat(run(baseline, BOTH, 4).unproven())
+                .containsExactly("short: the budget of 4 min left no time for its remaining trials");
+    }
+
+    @Test
+    void anUnchangedStackPassesAfterOnePairInEachOrder() {
+        assertThat(run(paired, BOTH, 99).exitCode()).isZero();
+        assertThat(order()).isEqualTo("short long SHORT LONG SHORT LONG short long");
+    }
+
+    @Test
+    void aSlowerReleaseFailsAfterFourPairs() {
+        seconds.put("short", 18L);
+        assertThat(run(paired, SHORT, 99).exitCode()).isOne();
+        assertThat(order()).isEqualTo("short SHORT SHORT short short SHORT SHORT short");
+    }
+
+    @Test
+    void aPairThatDoesNotFitIsNotBegun() {
+        assertThat(run(paired, SHORT, 3).exitCode()).isEqualTo(3);
+        assertThat(order()).isEqualTo("short SHORT");
+    }
+
+    @Test
+    void aBrokenReleaseNeedsNoReference() {
+        seconds.put("short", 40L);
+        assertThat(run(paired, BOTH, 99).exitCode()).isOne();
+        assertThat(order()).isEqualTo("short long");
+    }
+
+    @Test
+    void aBrokenReferenceDoesNotStopTheRelease() {
+        seconds.putAll(Map.of("SHORT", 40L, "LONG", NEVER));
+        var result = run(paired, BOTH, 99);
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.notCompared()).containsExactly("long: the reference has no time for recoveryTime");
+    }
+
+    @Test
+    void aReferenceWithoutEvidenceLeavesTheGateUndecided() {
+        seconds.put("SHORT", STARVED);
+        assertThat(run(paired, SHORT, 99).unproven()).singleElement().asString().contains("the reference was VOID");
+        assertThat(order).hasSize(6);
+    }
+
+    @Test
+    void aStarvedTrialOfTheReferenceHidesNoSlowdown() {
+        seconds.putAll(Map.of("SHORT1", STARVED, "short", 18L));
+        assertThat(run(paired, SHORT, 99).exitCode()).isOne();
+        assertThat(order).hasSize(10);
+    }
+}

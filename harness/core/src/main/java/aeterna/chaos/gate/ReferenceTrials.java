@@ -1,0 +1,43 @@
+package aeterna.chaos.gate;
+
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.Verdict;
+import aeterna.chaos.model.results.Series;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The trials of the version that a run measured in turns with the release. Their verdicts never fail the gate. */
+public record ReferenceTrials(String name, List<History> histories) {
+    /** One pair in each order. A single pair shows neither noise nor drift. */
+    public static final int LEAST_PAIRS = 2;
+
+    public ReferenceTrials {
+        histories = List.copyOf(histories);
+    }
+
+    /** What the trials with a verdict showed, by experiment. */
+    public Map<String, Baseline.ScenarioBaseline> scenarios() {
+        return histories.stream()
+                .filter(history -> history.judged().verdict() != Verdict.VOID)
+                .collect(Collectors.groupingBy(
+                        history -> history.began().setting().scenario(),
+                        Collectors.collectingAndThen(
+                                Collectors.toList(), trials -> Baseline.ScenarioBaseline.of(new Series(trials)))));
+    }
+
+    /** The counted attempts at one experiment. */
+    List<History> of(Series release) {
+        var named = Series.of(histories.stream()
+                .filter(history -> history.began().setting().scenario().equals(release.scenario()))
+                .toList());
+        return named.stream()
+                .filter(series -> named.size() == 1 || title(series).equals(title(release)))
+                .flatMap(series -> series.counted().stream())
+                .toList();
+    }
+
+    private static String title(Series series) {
+        return series.histories().get(0).began().experiment();
+    }
+}

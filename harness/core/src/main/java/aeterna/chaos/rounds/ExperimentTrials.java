@@ -1,0 +1,131 @@
+package aeterna.chaos.rounds;
+
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.Trial;
+import aeterna.chaos.model.results.Series;
+import aeterna.chaos.run.Repetition;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** The trials of one experiment on each version, and which of them are still needed. */
+final class ExperimentTrials {
+    private final String name;
+    private final RoundRules rules;
+    private final Map<StackVersion, List<History>> attempts = new EnumMap<>(StackVersion.class);
+    private final Map<StackVersion, Integer> lastRound = new EnumMap<>(StackVersion.class);
+    private Duration cost;
+    private Duration spent = Duration.ZERO;
+    private boolean stuck;
+    private boolean decided;
+    private boolean failed;
+
+    ExperimentTrials(String name, Duration usually, RoundRules rules, RoundStage stage) {
+        this.name = name;
+        this.rules = rules;
+        cost = usually;
+        for (var version : StackVersion.values()) {
+            attempts.put(version, new ArrayList<>(stage.earlier(name, version)));
+            lastRound.put(version, 0);
+        }
+        judge();
+    }
+
+    String name() {
+        return name;
+    }
+
+    /** The duration of its last attempt, or else its usual duration. */
+    Duration cost() {
+        return cost;
+    }
+
+    /** Whether it fails the gate. */
+    boolean failed() {
+        return failed;
+    }
+
+    List<History> ofRelease() {
+        return attempts.get(StackVersion.RELEASE);
+    }
+
+    /** The trial of that round, unless it has a result or cannot change the gate's decision. */
+    Optional<Repetition> due(int round, StackVersion version, boolean gateFailed) {
+        if (stuck || round <= lastRound.get(version) || !useful(round, version, gateFailed)) {
+            return Optional.empty();
+        }
+        return Repetition.single(
+                attempts.get(version),
+                round,
+                rules.sequential() ? Trial.OPEN_ENDED : rules.fixed(),
+                rules.repeatVoid());
+    }
+
+    /** Whether any round has a trial for it. */
+    boolean open(boolean gateFailed) {
+        return IntStream.rangeClosed(1, begun() + 1)
+                .anyMatch(round -> rules.versions(round).stream()
+                        .anyMatch(version -> due(round, version, gateFailed).isPresent()));
+    }
+
+    private boolean useful(int round, StackVersion version, boolean gateFailed) {
+        if (!rules.sequential()) {
+            return round <= rules.fixed();
+        }
+        if (round == 1 && version == StackVersion.RELEASE) {
+            return true;
+        }
+        if (gateFailed || cannotPass()) {
+            return false;
+        }
+        // A pair is always completed, so that neither version's result decides whether the other one counts.
+        return round <= begun()
+                || (!decided
+                        && round <= Trial.MOST
+                        && spent.compareTo(rules.trialBudget().orElseThrow()) < 0);
+    }
+
+    /** No trial replaces an unexpected result that depends on the outcome, such as a miss that CPU starvation excuses. */
+    private boolean cannotPass() {
+        return Series.of(ofRelease()).stream()
+                .anyMatch(series -> series.counted().stream()
+                        .anyMatch(attempt ->
+                                !attempt.repeatable() && !series.expected().metBy(attempt)));
+    }
+
+    private int begun() {
+        return attempts.values().stream()
+                .flatMap(List::stream)
+                .mapToInt(attempt -> attempt.began().setting().trial().number())
+                .max()
+                .orElse(0);
+    }
+
+    void record(int round, StackVersion version, List<History> results, Duration took) {
+        lastRound.put(version, round);
+        attempts.get(version).addAll(results);
+        spent = spent.plus(took);
+        if (results.isEmpty()) {
+            stuck = true;
+            return;
+        }
+        cost = took.dividedBy(results.size());
+        // A trial that proved nothing even when repeated would only use up the budget again.
+        stuck = rules.sequential() && Repetition.replaceable(results.get(results.size() - 1));
+        judge();
+    }
+
+    private void judge() {
+        var policy = rules.policy()
+                .reference()
+                .map(reference -> rules.policy().against(reference.name(), attempts.get(StackVersion.REFERENCE)))
+                .orElse(rules.policy());
+        var all = Series.of(ofRelease());
+        decided = all.stream().allMatch(policy::decided);
+        failed = all.stream().anyMatch(policy::fails);
+    }
+}

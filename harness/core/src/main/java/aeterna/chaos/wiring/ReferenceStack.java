@@ -1,0 +1,175 @@
+package aeterna.chaos.wiring;
+
+import aeterna.chaos.image.BuildCache;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.plan.PlanContext;
+import aeterna.chaos.plan.StackPlan;
+import aeterna.chaos.process.Programs;
+import aeterna.chaos.report.RoundsFile;
+import aeterna.chaos.stackfile.StackFile;
+import aeterna.chaos.wiring.session.GitRevision;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The version that {@code --against} names, read and checked without Docker.
+ *
+ * @param revision the copy that it was read from; empty for a stack file
+ */
+record ReferenceStack(
+        RoundsFile.MeasuredReference identity, StackRequest request, StackPlan plan, Optional<GitRevision> revision)
+        implements AutoCloseable {
+    /** @throws Problem if it is unknown or invalid, or cannot be compared with the release */
+    static ReferenceStack read(RunRequest run, StackPlan release, Programs programs, Map<String, String> environment) {
+        var wanted = run.trials().against().orElseThrow();
+        requireDeployable(run.stack());
+        var own = run.stack()
+                .own()
+                .map(custom -> Path.of(custom.file().location()).toAbsolutePath());
+        var isFile = new File(wanted.source()).isFile();
+        if (isFile && own.isEmpty()) {
+            throw new Problem(
+                    "--against names the file " + wanted.source() + ", but this run tests the built-in stack",
+                    "Add --stack FILE, or specify a git revision.");
+        }
+        var revision = isFile
+                ? Optional.<GitRevision>empty()
+                : Optional.of(GitRevision.export(
+                        wanted.source(),
+                        own.map(Path::getParent).orElse(run.home()),
+                        BuildCache.of(environment).folder(),
+                        programs));
+        var identity = identity(wanted.source(), revision);
+        try {
+            var home = own.isPresent()
+                    ? run.home()
+                    : revision.orElseThrow().copyOf(run.home().resolve("stack")).getParent();
+            var request = own.map(file -> custom(
+                            run.stack(),
+                            revision.map(copy -> copy.copyOf(file)).orElseGet(() -> Path.of(wanted.source()))))
+                    .orElseGet(() -> builtIn(run.stack(), home))
+                    .withImages(wanted.images());
+            var context = Harness.of(run, programs, environment).planContext();
+            var plan = Stacks.plan(
+                    new PlanContext(home, context.images(), context.mode(), programs),
+                    request.flavours(),
+                    request.own(),
+                    request.experiments().map(ExperimentsRequest::file));
+            var reference = new ReferenceStack(identity, request, plan, revision);
+            reference.requireComparable(run, release);
+            return reference;
+        } catch (Problem invalid) {
+            revision.ifPresent(GitRevision::close);
+            throw named(invalid, identity, revision);
+        }
+    }
+
+    private static RoundsFile.MeasuredReference identity(String source, Optional<GitRevision> revision) {
+        return revision.map(GitRevision::commit)
+                .map(commit -> new RoundsFile.MeasuredReference(
+                        commit.startsWith(source)
+                                ? commit.substring(0, 8)
+                                : source + " (" + commit.substring(0, 8) + ")",
+                        commit))
+                .orElseGet(() -> new RoundsFile.MeasuredReference(
+                        source, Path.of(source).normalize().toString()));
+    }
+
+    private static StackRequest custom(StackRequest release, Path file) {
+        return StackRequest.own(
+                StackFile.read(file, release.experiments().map(ExperimentsRequest::file)),
+                release.own().orElseThrow().losses(),
+                release.steadyWithin(),
+                release.keep());
+    }
+
+    private static StackRequest builtIn(StackRequest release, Path home) {
+        return release.with(Stacks.requireBuiltIn()
+                .profile(home, Optional.of(release.profile().name()))
+                .without(release.profile().leftOut()));
+    }
+
+    private static void requireDeployable(StackRequest stack) {
+        stack.own().filter(own -> own.file().source().isEmpty()).ifPresent(own -> {
+            throw new Problem(
+                    "--against deploys both versions on a testbed, but "
+                            + own.file().location() + " has no 'deploy' key",
+                    "Add 'deploy', or compare with a baseline (docs/baselines.md).");
+        });
+    }
+
+    private void requireComparable(RunRequest run, StackPlan release) {
+        requireDeployable(request);
+        plan.validate();
+        Map.of("timers", TestbedDefaults.TIMERS, "topology", TestbedDefaults.TOPOLOGY)
+                .forEach((key, usual) -> {
+                    var mine = request.profile().testbed().getOrDefault(key, usual);
+                    var other = run.stack().profile().testbed().getOrDefault(key, usual);
+                    if (!mine.equals(other)) {
+                        throw new Problem(
+                                "it asks for the " + key + " '" + mine + "', and the release for '" + other + "'",
+                                "Both versions run on one testbed. Give them the same " + key + ".");
+                    }
+                });
+        // Java scenarios are the same code for both versions.
+        if (run.planned().isEmpty()) {
+            requireSameExperiments(experiments(run, release), experiments(run, plan));
+        }
+    }
+
+    private static Map<String, String> experiments(RunRequest run, StackPlan plan) {
+        var faults = plan.faults();
+        var byName = new TreeMap<String, String>();
+        run.faultSelection()
+                .planned(faults, run.testbed().topology())
+                .forEach(fault -> byName.put(
+                        fault.name(),
+                        fault.spec()
+                                + faults.hold(fault).map(hold -> ", " + hold).orElse("")));
+        return byName;
+    }
+
+    private static void requireSameExperiments(Map<String, String> release, Map<String, String> reference) {
+        var differences = new ArrayList<String>();
+        release.forEach((name, fault) -> {
+            if (!reference.containsKey(name)) {
+                differences.add("only the release has " + name);
+            } else if (!reference.get(name).equals(fault)) {
+                differences.add(
+                        name + " is " + fault + " in the release, and " + reference.get(name) + " in the reference");
+            }
+        });
+        reference.keySet().stream()
+                .filter(name -> !release.containsKey(name))
+                .forEach(name -> differences.add("only the reference has " + name));
+        if (!differences.isEmpty()) {
+            throw new Problem(
+                    "the two versions have different experiments:\n  " + String.join("\n  ", differences),
+                    "Select by name the experiments that are the same in both, and run the others without --against.");
+        }
+    }
+
+    /** The same problem, attributed to the reference. */
+    Problem named(Problem problem) {
+        return named(problem, identity, revision);
+    }
+
+    private static Problem named(
+            Problem problem, RoundsFile.MeasuredReference identity, Optional<GitRevision> revision) {
+        return new Problem(
+                "the reference " + identity.name() + " cannot be used: "
+                        + revision.map(copy -> copy.withoutCopy(problem.getMessage()))
+                                .orElse(problem.getMessage()),
+                problem.remedy(),
+                problem);
+    }
+
+    @Override
+    public void close() {
+        revision.ifPresent(GitRevision::close);
+    }
+}
