@@ -25,7 +25,12 @@ import java.util.function.Consumer;
  * @param stack deploys the stack and returns when it is steady; empty to measure the cluster alone
  */
 public record UpBench(
-        Provider provider, List<Way> ways, BiConsumer<Testbed, Progress> metrics, Optional<Consumer<Testbed>> stack, Timekeeper clock, PrintStream out) {
+        Provider provider,
+        List<Way> ways,
+        BiConsumer<Testbed, Progress> metrics,
+        Optional<Consumer<Testbed>> stack,
+        Timekeeper clock,
+        PrintStream out) {
     /** Controllers settle for some seconds after the last pod is Ready; before that the testbed is not idle. */
     private static final Duration SETTLE = Duration.ofSeconds(30);
 

@@ -101,10 +101,7 @@ public final class Harness {
     void requireRoom(TestbedRequest wanted, Optional<StackRequest> stack, Optional<Progress> building) {
         stack.ifPresent(one -> plan(one).requireSchedulable(one.profile().without(Set.of()), wanted.topology()));
         new Headroom(engineProbe(), building.map(progress -> () -> ensureImages(List.of(EngineProbe.RECIPE), progress)))
-                .require(
-                        wanted.topology().nodes().size(),
-                        stack.isPresent(),
-                        upstreamShare(wanted.provider(), stack));
+                .require(wanted.topology().nodes().size(), stack.isPresent(), upstreamShare(wanted.provider(), stack));
     }
 
     /** Measures the speed that this machine offers to the testbed, whether or not the testbed is running. */

@@ -41,9 +41,8 @@ public final class TestbedPlan {
                 lines, () -> harness.imageOutlook(request.provider(), stack).names());
         images.ifPresent(outlook ->
                 outlook.forEach((state, names) -> lines.add("images  " + state + ": " + String.join(", ", names))));
-        var upstream = images.isPresent()
-                ? harness.upstreamShare(request.provider(), stack)
-                : Headroom.UpstreamShare.NONE;
+        var upstream =
+                images.isPresent() ? harness.upstreamShare(request.provider(), stack) : Headroom.UpstreamShare.NONE;
         lines.add("needs   " + Headroom.needed(topology.nodes().size(), stack.isPresent(), upstream));
         if (!prospect.there()) {
             try {

@@ -143,7 +143,8 @@ public final class LocalTestbeds {
     }
 
     private Blueprint.Materials materials(String node, Map<String, Image> byName) {
-        var inCluster = ADD_ONS.stream().filter(byName::containsKey).map(byName::get).toList();
+        var inCluster =
+                ADD_ONS.stream().filter(byName::containsKey).map(byName::get).toList();
         var values = inCluster.stream().collect(Collectors.toMap(image -> "image." + image.name(), Image::reference));
         return new Blueprint.Materials(
                 byName.get(node),
@@ -156,7 +157,8 @@ public final class LocalTestbeds {
 
     public MetricsAddOn metrics() {
         return new MetricsAddOn(
-                addOns(), progress -> images.ensure(List.of(MetricsAddOn.NAME), progress).get(MetricsAddOn.NAME));
+                addOns(),
+                progress -> images.ensure(List.of(MetricsAddOn.NAME), progress).get(MetricsAddOn.NAME));
     }
 
     private ManifestTemplates addOns() {
@@ -168,6 +170,8 @@ public final class LocalTestbeds {
     }
 
     private static List<String> imageNames(String provider, boolean withMetrics) {
-        return Stream.concat(HELPERS.stream(), madeOf(provider)).filter(name -> withMetrics || !name.equals(MetricsAddOn.NAME)).toList();
+        return Stream.concat(HELPERS.stream(), madeOf(provider))
+                .filter(name -> withMetrics || !name.equals(MetricsAddOn.NAME))
+                .toList();
     }
 }

@@ -28,7 +28,8 @@ class MetricsUseTest {
         """)
     void autoscalersPermissionsAndUnknownOperatorsCount(boolean possible, String object) {
         var definition = "{kind: CustomResourceDefinition, spec: {group: db.example}}\n---\n";
-        assertThat(MetricsUse.isPossible(CustomManifests.parse("test", definition + object))).isEqualTo(possible);
+        assertThat(MetricsUse.isPossible(CustomManifests.parse("test", definition + object)))
+                .isEqualTo(possible);
     }
 
     @ParameterizedTest

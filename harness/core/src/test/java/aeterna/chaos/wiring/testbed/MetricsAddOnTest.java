@@ -22,10 +22,11 @@ class MetricsAddOnTest {
 
     private final FakeCluster cluster = new FakeCluster();
     private final FakeTime time = new FakeTime();
-    private final MetricsAddOn addOn = new MetricsAddOn(new ManifestTemplates(Path.of("kind-config/addons")), progress -> {
-        cluster.acts.add("pull");
-        return new Image(MetricsAddOn.NAME, Image.Flavour.REAL, "upstream/metrics:1");
-    });
+    private final MetricsAddOn addOn =
+            new MetricsAddOn(new ManifestTemplates(Path.of("kind-config/addons")), progress -> {
+                cluster.acts.add("pull");
+                return new Image(MetricsAddOn.NAME, Image.Flavour.REAL, "upstream/metrics:1");
+            });
 
     private void ensure() {
         addOn.ensureOn(cluster.on(new FakeMachines("node-1")), Progress.none(), time);
