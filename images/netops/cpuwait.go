@@ -74,7 +74,7 @@ func runCPUWait(ctx context.Context, arguments []string, out io.Writer) error {
 		}
 		for i, container := range containers.values {
 			if group := sampler.nodes[container]; group != "" {
-				keepers[i].keep(group, weights.values[i], time.Duration(sampler.at), sampler.waiting[container])
+				keepers[i].keep(group, weights.values[i], time.Duration(sampler.at))
 			}
 		}
 		select {
@@ -122,12 +122,10 @@ type waitSampler struct {
 	counters, before map[string]int64
 	at, elapsed      int64
 	ticks            cpuTicks
-	// The share of the last interval in which each node's tasks waited, for any reason.
-	waiting map[string]float64
 }
 
 func newWaitSampler(proc string) *waitSampler {
-	return &waitSampler{proc: proc, nodes: map[string]string{}, waiting: map[string]float64{}, threads: newThreadDelays(proc)}
+	return &waitSampler{proc: proc, nodes: map[string]string{}, threads: newThreadDelays(proc)}
 }
 
 // sample reports on the time since the last call. The first call only reads the counters, and its report means nothing.
@@ -149,7 +147,6 @@ func (s *waitSampler) sample(now int64) waitReport {
 		node.daemons = s.waitOutsidePods(folder, 0, node.pods)
 		node.used, node.counted = s.usedCPUs(folder)
 		node.most = s.unusedLimit(folder)
-		s.waiting[container] = float64(node.longest()) / float64(s.elapsed)
 		nodes = append(nodes, node)
 	}
 	s.addHostWaits(&report, nodes, ticks.cpus, 1-shares.Idle)

@@ -54,11 +54,11 @@ func eachProcess(show func(pid int, groups string) bool) error {
 		if err != nil {
 			continue
 		}
-		text, err := os.ReadFile(fmt.Sprintf("/proc/%d/cgroup", pid))
+		text, err := readSmall(fmt.Sprintf("/proc/%d/cgroup", pid))
 		if err != nil {
 			continue // it has ended meanwhile
 		}
-		if !show(pid, string(text)) {
+		if !show(pid, text) {
 			return nil
 		}
 	}

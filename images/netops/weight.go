@@ -16,11 +16,8 @@ const (
 	yieldingWeight = 1
 	// The default of cgroup v1 is 1024 shares.
 	sharesPerWeight = 10
-	// A node has caught up once its tasks have waited for less than this share of the time, for caughtUpAfter.
-	caughtUpWait  = 0.2
-	caughtUpAfter = 5 * time.Second
-	// On a busy host, tasks never stop waiting.
-	longestYield = time.Minute
+	// A yielding node's weight grows back over this time, because its pods begin to serve one after another.
+	catchUpTime = 40 * time.Second
 )
 
 func parseWeight(text string) (int, error) {
@@ -53,23 +50,24 @@ func runYield(arguments []string, _ io.Writer) error {
 // weightKeeper holds one node at its CPU weight, except while the node yields. The weight is written to the cgroup, because container
 // runtimes convert Docker's shares in different ways.
 type weightKeeper struct {
-	// The last times at which the node had its weight and at which it was waiting. Both start at zero, so a new keeper ends a yield that
-	// an earlier process has left.
-	normalAt, waitingAt time.Duration
+	// last is the weight that the keeper has left the node with. A new keeper has none, and ends a yield at once.
+	last       int
+	caughtUpAt time.Duration
 }
 
-// keep takes the monotonic time, and the share of the last interval in which the node waited for a CPU.
-func (k *weightKeeper) keep(group string, weight int, now time.Duration, waiting float64) {
-	if waiting >= caughtUpWait {
-		k.waitingAt = now
-	}
+// keep takes the monotonic time.
+func (k *weightKeeper) keep(group string, weight int, now time.Duration) {
 	current := weightOf(group)
-	if current == yieldingWeight && now-k.waitingAt < caughtUpAfter && now-k.normalAt < longestYield {
+	if current == 0 {
 		return
 	}
-	k.normalAt, k.waitingAt = now, now
-	if current != weight && current != 0 {
-		_ = setWeight(group, weight) // the node may have just stopped; the next interval tries again
+	if current == yieldingWeight && k.last > yieldingWeight {
+		k.caughtUpAt = now + catchUpTime
+	}
+	left := max(0, k.caughtUpAt-now)
+	k.last = yieldingWeight + int(time.Duration(weight-yieldingWeight)*(catchUpTime-left)/catchUpTime)
+	if current != k.last {
+		_ = setWeight(group, k.last) // the node may have just stopped; the next interval tries again
 	}
 }
 

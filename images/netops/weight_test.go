@@ -6,31 +6,21 @@ import (
 	"time"
 )
 
-func TestANodeYieldsUntilItHasCaughtUp(t *testing.T) {
-	for file, want := range map[string]int64{"cpu.weight": 6, "cpu.shares": 60} {
-		for busySeconds, yieldSeconds := range map[int]int{0: 5, 20: 25, 500: 60} {
-			k := newFakeKernel(t)
-			k.write("node/"+file, "4096\n")
-			group := path.Join(k.root, "node")
-			var keeper weightKeeper
-			keeper.keep(group, 6, time.Hour, 0)
-			if got := numberOr(group, file, 0); got != want {
-				t.Fatalf("%s is %d, want %d", file, got, want)
-			}
-			if err := setWeight(group, yieldingWeight); err != nil {
-				t.Fatal(err)
-			}
-			second := 0
-			for weightOf(group) != 6 && second < 1000 {
-				second++
-				waiting := 0.1
-				if second <= busySeconds {
-					waiting = 0.8
+func TestAYieldingNodeRegainsItsWeightGradually(t *testing.T) {
+	for file, unit := range map[string]int64{"cpu.weight": 1, "cpu.shares": 10} {
+		k := newFakeKernel(t)
+		k.write("node/"+file, "4096\n")
+		group := path.Join(k.root, "node")
+		var keeper weightKeeper
+		for step, want := range []int64{6, 1, 1, 2, 2, 3, 4, 4, 5, 6, 6} {
+			if step == 1 {
+				if err := setWeight(group, yieldingWeight); err != nil {
+					t.Fatal(err)
 				}
-				keeper.keep(group, 6, time.Hour+time.Duration(second)*time.Second, waiting)
 			}
-			if second != yieldSeconds {
-				t.Errorf("%s, busy for %d s: yielded for %d s, want %d s", file, busySeconds, second, yieldSeconds)
+			keeper.keep(group, 6, time.Duration(step)*5*time.Second)
+			if got := numberOr(group, file, 0); got != want*unit {
+				t.Errorf("%s is %d at step %d, want %d", file, got, step, want*unit)
 			}
 		}
 	}
@@ -40,7 +30,7 @@ func TestANewKeeperEndsALeftoverYield(t *testing.T) {
 	k := newFakeKernel(t)
 	k.write("node/cpu.weight", "1\n")
 	group := path.Join(k.root, "node")
-	new(weightKeeper).keep(group, 12, time.Hour, 1)
+	new(weightKeeper).keep(group, 12, time.Hour)
 	if got := weightOf(group); got != 12 {
 		t.Errorf("the weight is %d", got)
 	}

@@ -69,6 +69,9 @@ public class Postgres
 
     private static final int REPLICAS_PORT = 30434;
 
+    /** Reachability is tested on this port, because PostgreSQL starts a process for each connection to its own. */
+    private static final int METRICS_PORT = 9187;
+
     static final ComponentSpec SPEC = ComponentSpec.of(ID, Postgres::new).nodePorts(PRIMARY_PORT, REPLICAS_PORT);
 
     /** Must match {@code stack/postgres/secrets.yaml}. */
@@ -146,7 +149,7 @@ public class Postgres
     @Override
     @API(status = INTERNAL)
     public List<ProbedService> probedFromZones() {
-        return List.of(new ProbedService(ID, "cnpg.io/podRole", "instance", 5432));
+        return List.of(new ProbedService(ID, "cnpg.io/podRole", "instance", METRICS_PORT));
     }
 
     @Override

@@ -48,9 +48,16 @@ final class HostShortageMutants {
                         broken("recoveryTime", Reason.NEVER_RECOVERED),
                         s -> s.starvedByHost(0, 300, 0.9).store().refuses(after(0))),
                 defect(
-                        "flaps for ever on a starved host",
+                        "flaps for ever on a busy host",
                         broken("recoveryTime", Reason.RELAPSED),
-                        s -> s.starvedByHost(0, 300, 0.9).store().refuses(cycling(3, 4))),
+                        s -> s.starvedByHost(0, 300, 0.4).store().refuses(cycling(3, 4))),
+                defect(
+                        "recovers, and then fails until the end on an overloaded host",
+                        unproven(Reason.CPU_STARVED),
+                        s -> s.starvedByHost(10, 300, 0.9)
+                                .unhealthy(after(20))
+                                .store()
+                                .hangs(between(0, 5).or(after(20)))),
                 defect(
                         "never fails over on a starved host",
                         broken("recoveryTime", Reason.ENDED_BY_HEALING),

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 
 /**
@@ -40,20 +39,23 @@ public final class UnstarvedHistory {
         }
     }
 
-    /** @param ended whether an outage is known to have ended; the others stay as they are */
+    /** @param ended whether an outage is known to have ended; the others are not shortened */
     public History estimate(Predicate<Outage> ended) {
-        var outages = new HashMap<String, List<ShortenedOutage>>();
-        Outages.of(history)
-                .forEach((client, each) -> outages.put(
-                        client.name(),
-                        each.stream()
-                                .map(outage ->
-                                        new ShortenedOutage(outage, ended.test(outage) ? end(outage) : outage.to()))
-                                .toList()));
+        var outages = new HashMap<String, List<Outage>>();
+        Outages.of(history).forEach((client, each) -> outages.put(client.name(), each));
+        var shortened = new HashMap<String, List<ShortenedOutage>>();
+        for (var requests : Outages.each(history)) {
+            var name = requests.client().name();
+            shortened.put(
+                    name,
+                    outages.get(name).stream()
+                            .map(outage -> new ShortenedOutage(outage, end(outage, requests, ended)))
+                            .toList());
+        }
         var entries = new ArrayList<Entry>();
         for (var entry : history.entries()) {
             if (entry instanceof Op op) {
-                entries.add(unstarved(op, outages));
+                entries.add(unstarved(op, shortened.getOrDefault(op.client(), List.of())));
             } else if (!starvedProbe(entry)) {
                 entries.add(entry);
             }
@@ -61,34 +63,65 @@ public final class UnstarvedHistory {
         return new History(entries);
     }
 
-    private long end(Outage outage) {
-        var dueToFault = events.stream()
+    /** Starvation lengthens the outage of a fault. It also causes outages of its own, after the client was served again. */
+    private long end(Outage outage, Outages requests, Predicate<Outage> ended) {
+        var gaps = requests.unbroken().stream()
+                .filter(gap -> gap.from() >= outage.from() && gap.to() <= outage.to())
+                .toList();
+        var ofFault = gaps.stream().filter(this::beganWithFault).reduce((earlier, later) -> later);
+        var later = gaps.subList(ofFault.map(gap -> gaps.indexOf(gap) + 1).orElse(0), gaps.size());
+        if (causedByHost(later)) {
+            return ofFault.map(this::shortenedEnd).orElse(Long.MIN_VALUE);
+        }
+        return ended.test(outage) ? shortenedEnd(outage) : outage.to();
+    }
+
+    private boolean beganWithFault(Outage outage) {
+        return events.stream()
                 .anyMatch(event -> !event.removal() && outage.from() < event.at() + ONSET && event.at() < outage.to());
+    }
+
+    /** Whether these gaps in service were mostly waiting, and none has a long rest. */
+    private boolean causedByHost(List<Outage> gaps) {
+        var waited = 0L;
+        var rest = 0L;
+        for (var gap : gaps) {
+            var starved = starved(gap.from(), gap.to());
+            var unexplained = gap.to() - gap.from() - starved;
+            if (unexplained > Math.max(window, starved / 2)) {
+                return false;
+            }
+            waited += starved;
+            rest += unexplained;
+        }
+        return waited > rest;
+    }
+
+    private long shortenedEnd(Outage outage) {
         var removal = events.stream()
                 .filter(FaultEvent::removal)
                 .mapToLong(FaultEvent::at)
-                .filter(at -> outage.from() < (dueToFault ? at : at - window) && at - window < outage.to())
+                .filter(at -> outage.from() < at && at - window < outage.to())
                 .max();
         if (removal.isPresent()) {
             // It may have lasted for as long as the fault on any host.
             return outage.to() - starved(removal.getAsLong() + ONSET, outage.to());
         }
-        var starved = Attribution.of(history, outage)
-                .map(split -> split.starved().toNanos())
-                .orElseGet(() -> starved(outage.from(), outage.to()));
-        var rest = outage.to() - outage.from() - starved;
-        // Starvation does not only lengthen outages. It also causes short ones, when requests run into timeouts.
-        return !dueToFault && rest <= Math.min(starved, window) ? Long.MIN_VALUE : outage.to() - starved;
+        return outage.to()
+                - Attribution.of(history, outage)
+                        .map(split -> split.starved().toNanos())
+                        .orElseGet(() -> starved(outage.from(), outage.to()));
     }
 
-    private Op unstarved(Op op, Map<String, List<ShortenedOutage>> outages) {
-        var during = outages.getOrDefault(op.client(), List.of()).stream()
+    private Op unstarved(Op op, List<ShortenedOutage> outages) {
+        var latest = outages.stream()
                 .filter(outage -> outage.includes(op))
-                .toList();
-        if (during.isEmpty()) {
+                .mapToLong(ShortenedOutage::end)
+                .max();
+        if (latest.isEmpty()) {
             return op.ok() ? answered(op, op.ended() - starved(op.sent(), op.ended())) : op;
         }
-        var end = during.stream().mapToLong(ShortenedOutage::end).max().orElseThrow();
+        var end = latest.getAsLong();
         return op.ok() || op.scheduled() >= end ? answered(op, Math.min(op.ended(), Math.max(op.sent(), end))) : op;
     }
 
@@ -107,7 +140,7 @@ public final class UnstarvedHistory {
                 op.timeline());
     }
 
-    /** Whether a running pod or a recovered stack failed a probe after mostly waiting for the host, and passed a later one. */
+    /** Whether a pod was briefly unready, or a recovered stack failed a health check, after mostly waiting for the host. */
     private boolean starvedProbe(Entry entry) {
         if (entry instanceof Entry.PodSeen pod && !pod.ready() && !pod.gone() && mostlyStarvedBefore(pod.at())) {
             var hit = history.injection().orElseThrow().planned().hit();
@@ -125,7 +158,6 @@ public final class UnstarvedHistory {
                 && history.first(Entry.Redundant.class)
                         .filter(recovered -> recovered.at() < check.began())
                         .isPresent()
-                && history.last(Entry.Looked.class).orElseThrow().steady()
                 && mostlyStarvedBefore(check.at());
     }
 

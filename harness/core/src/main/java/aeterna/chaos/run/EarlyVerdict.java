@@ -28,6 +28,9 @@ final class EarlyVerdict {
     private static final Duration SHORTEST_INTERVAL = Duration.ofSeconds(1);
     private static final Duration LONGEST_INTERVAL = Duration.ofSeconds(5);
 
+    /** Judging a long history takes CPU time that the recovery needs. It may take a fiftieth of the time. */
+    private static final int PAUSE_PER_EFFORT = 50;
+
     private final Experiment experiment;
     private final Expectation expected;
     private final Timekeeper time;
@@ -91,7 +94,8 @@ final class EarlyVerdict {
                 return;
             }
         }
-        judgeAfter(Collections.min(List.of(limit(promise).minus(measured), LONGEST_INTERVAL)), promise);
+        var due = Collections.min(List.of(limit(promise).minus(measured), LONGEST_INTERVAL));
+        judgeAfter(Collections.max(List.of(due, time.since(now).multipliedBy(PAUSE_PER_EFFORT))), promise);
     }
 
     /**
