@@ -39,7 +39,11 @@ public final class UnstarvedHistory {
         }
     }
 
-    /** @param ended whether an outage is known to have ended; the others are not shortened */
+    /**
+     * The history without the measured waiting.
+     *
+     * @param ended whether an outage is known to have ended; the others are not shortened
+     */
     public History estimate(Predicate<Outage> ended) {
         var outages = new HashMap<String, List<Outage>>();
         Outages.of(history).forEach((client, each) -> outages.put(client.name(), each));
