@@ -24,7 +24,7 @@ final class CpuBenchmark {
         this.slice = slice;
     }
 
-    /** Extrapolates from a fast sample. Slow ones were preempted or preceded JIT compilation, and the fastest may have had a clock boost. */
+    /** Extrapolates from a fast sample. Slow ones were interrupted or interpreted, and the fastest may have had a clock boost. */
     Duration run() {
         var nanos = new long[SAMPLES];
         for (var sample = 0; sample < SAMPLES; sample++) {
