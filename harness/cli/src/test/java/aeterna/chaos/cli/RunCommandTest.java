@@ -6,6 +6,8 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import aeterna.chaos.cli.options.CliContext;
 import aeterna.chaos.fault.catalog.FaultCatalog;
+import aeterna.chaos.gate.GatePolicy;
+import aeterna.chaos.gate.ReferenceTrials;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.junit.Catalogue;
 import aeterna.chaos.model.Problem;
@@ -19,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeSet;
@@ -97,6 +100,19 @@ class RunCommandTest {
                         request -> request.stack().own().map(own -> own.file().name()),
                         Optional.of("website")),
                 fills("--shard=2/4", request -> request.shard().map(ShardRequest::shard), Optional.of(new Shard(2, 4))),
+                fills(
+                        "--budget=9m",
+                        request -> request.trials()
+                                .gate()
+                                .flatMap(any -> request.trials().runBudget()),
+                        Optional.of(Duration.ofMinutes(9))),
+                fills(
+                        "--against=main",
+                        request -> request.trials()
+                                .gate()
+                                .flatMap(GatePolicy::reference)
+                                .map(ReferenceTrials::name),
+                        Optional.of("main")),
                 fills("--seed=42", request -> request.trials().seed(), OptionalLong.of(42)),
                 fills("--trials=5", request -> request.trials().number(), 5),
                 fills("--no-repeat-void", request -> request.trials().repeatVoid(), false),
@@ -162,8 +178,8 @@ class RunCommandTest {
         held.addAll(BESIDE);
         // That it must be a run that is there is held where runs are made for a test.
         held.addAll(List.of("--resume", "--into"));
-        // It needs --trials auto, and has a test of its own.
-        held.add("--trial-budget");
+        // Each needs another option, and has a test of its own.
+        held.addAll(List.of("--trial-budget", "--against-image"));
         assertThat(new CommandLine(new RunCommand(CliContext.ofProcess()))
                         .getCommandSpec()
                         .options())
@@ -255,5 +271,24 @@ class RunCommandTest {
                         .planned())
                 .hasSize(5)
                 .containsOnly(Duration.ofSeconds(95));
+    }
+
+    @Test
+    void eachVersionHasItsOwnImages() {
+        var request = request(
+                "--stack=examples/website/stack.yaml",
+                "--against=main",
+                "--image=nginx=web:2",
+                "--against-image=nginx=web:1");
+        assertThat(request.stack().flavours().images()).isEqualTo(Map.of("nginx", "web:2"));
+        assertThat(request.trials().against().orElseThrow().images()).isEqualTo(Map.of("nginx", "web:1"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--trials=1", "--baseline=reports/baseline.json"})
+    void anOptionThatContradictsAReferenceIsRefused(String option) {
+        assertThatThrownBy(() -> request("--against=main", option))
+                .isInstanceOf(Problem.class)
+                .hasMessageContaining("against");
     }
 }

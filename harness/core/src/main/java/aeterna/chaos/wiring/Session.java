@@ -387,8 +387,9 @@ public final class Session {
                     .orElse(experiment)
                     .continuing(tested.ledger(), scenario);
         });
-        trialOfRound.ifPresent(any -> runnersOfTrial.add(checked));
-        return end.running(trials.dryRun() ? checked.dry() : checked);
+        var running = end.running(trials.dryRun() ? checked.dry() : checked);
+        trialOfRound.ifPresent(any -> runnersOfTrial.add(running));
+        return running;
     }
 
     /** The expected verdict of a scenario on this testbed. */
