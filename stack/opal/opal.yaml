@@ -1,7 +1,8 @@
-# Python loads this module at startup. It changes two behaviours for which OPAL has no settings.
+# Python loads this module at startup. It changes three behaviours for which OPAL has no settings.
 # 1. The driver waits 60 s for a database that does not respond. After the primary's node fails, the Service still routes to it for a
 # while, so the servers would exchange no updates for a minute.
 # 2. A listening connection sends nothing, so it cannot detect a hung primary whose kernel still acknowledges TCP keepalives.
+# 3. The pool opens ten connections at once. After a failover, those logins take CPU time from the new primary.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -35,7 +36,7 @@ data:
                 await asyncio.sleep(TIMEOUT)
 
     asyncpg.create_pool = functools.partial(
-        asyncpg.create_pool, connection_class=Listening, timeout=TIMEOUT, command_timeout=TIMEOUT)
+        asyncpg.create_pool, connection_class=Listening, min_size=1, timeout=TIMEOUT, command_timeout=TIMEOUT)
 ---
 apiVersion: apps/v1
 kind: StatefulSet
