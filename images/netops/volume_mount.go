@@ -8,6 +8,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"syscall"
 	"time"
@@ -20,6 +21,8 @@ const (
 	// A file system that stays this many intervals after its node's end is taken for frozen.
 	intervalsUntilThaw = 30
 	intervalsAtMost    = 3000
+	// A testbed runs about a hundred Go programs, whose runtimes poll in sleeps of 20 µs. With this slack the kernel wakes them less often.
+	timerSlack = 2 * time.Millisecond
 )
 
 // nodeStorage mounts the volumes of the node in which this process runs. It uses system calls alone, so it works on any node image.
@@ -37,6 +40,11 @@ func runBoot(program []string, _ io.Writer) error {
 	}
 	if err := (nodeStorage{"/", kernelIoctl, time.Sleep}).mountAll(); err != nil || len(program) == 0 {
 		return err
+	}
+	// The slack belongs to a thread. The node's processes inherit it from the one that starts the program.
+	runtime.LockOSThread()
+	if err := unix.Prctl(unix.PR_SET_TIMERSLACK, uintptr(timerSlack), 0, 0, 0); err != nil {
+		return fmt.Errorf("setting the timer slack: %w", err)
 	}
 	return fmt.Errorf("%s: %w", program[0], syscall.Exec(program[0], program, os.Environ()))
 }

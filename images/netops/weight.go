@@ -16,8 +16,8 @@ const (
 	yieldingWeight = 1
 	// The default of cgroup v1 is 1024 shares.
 	sharesPerWeight = 10
-	// A yielding node's weight grows back over this time, because its pods begin to serve one after another.
-	catchUpTime = 40 * time.Second
+	// A yielding node's weight grows back over this time, slowly at first, because its pods begin to serve one after another.
+	catchUpTime = 90 * time.Second
 )
 
 func parseWeight(text string) (int, error) {
@@ -64,8 +64,8 @@ func (k *weightKeeper) keep(group string, weight int, now time.Duration) {
 	if current == yieldingWeight && k.last > yieldingWeight {
 		k.caughtUpAt = now + catchUpTime
 	}
-	left := max(0, k.caughtUpAt-now)
-	k.last = yieldingWeight + int(time.Duration(weight-yieldingWeight)*(catchUpTime-left)/catchUpTime)
+	passed := 1 - float64(max(0, k.caughtUpAt-now))/float64(catchUpTime)
+	k.last = yieldingWeight + int(float64(weight-yieldingWeight)*passed*passed)
 	if current != k.last {
 		_ = setWeight(group, k.last) // the node may have just stopped; the next interval tries again
 	}

@@ -12,13 +12,13 @@ func TestAYieldingNodeRegainsItsWeightGradually(t *testing.T) {
 		k.write("node/"+file, "4096\n")
 		group := path.Join(k.root, "node")
 		var keeper weightKeeper
-		for step, want := range []int64{6, 1, 1, 2, 2, 3, 4, 4, 5, 6, 6} {
+		for step, want := range []int64{12, 1, 1, 2, 3, 5, 8, 12, 12} {
 			if step == 1 {
 				if err := setWeight(group, yieldingWeight); err != nil {
 					t.Fatal(err)
 				}
 			}
-			keeper.keep(group, 6, time.Duration(step)*5*time.Second)
+			keeper.keep(group, 12, time.Duration(step)*15*time.Second)
 			if got := numberOr(group, file, 0); got != want*unit {
 				t.Errorf("%s is %d at step %d, want %d", file, got, step, want*unit)
 			}

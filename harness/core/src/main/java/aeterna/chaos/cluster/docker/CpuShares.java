@@ -11,7 +11,7 @@ public final class CpuShares {
      * Seven nodes together weigh less than the default of 100. The load generator, Docker's proxy and netops can be their siblings in the
      * cgroup hierarchy, and must go first without needing root.
      */
-    private static final int WORKER = 6;
+    private static final int WORKER = 8;
 
     /** For the nodes that a failover waits for. A larger ratio starves the API and the connection pooler while a zone is drained. */
     private static final int PREFERRED = 2 * WORKER;

@@ -10,10 +10,10 @@ import org.junit.jupiter.api.Test;
 class CpuSharesTest {
     @Test
     void theControlPlaneAndNodesForDatabasesGoFirst() {
-        assertThat(shares(Node.NodeRole.CONTROL_PLANE, Map.of())).isEqualTo(120);
-        assertThat(shares(Node.NodeRole.WORKER, Map.of("workload", "database"))).isEqualTo(120);
-        assertThat(shares(Node.NodeRole.WORKER, Map.of("workload", "web"))).isEqualTo(60);
-        assertThat(shares(Node.NodeRole.WORKER, Map.of())).isEqualTo(60);
+        assertThat(shares(Node.NodeRole.CONTROL_PLANE, Map.of())).isEqualTo(160);
+        assertThat(shares(Node.NodeRole.WORKER, Map.of("workload", "database"))).isEqualTo(160);
+        assertThat(shares(Node.NodeRole.WORKER, Map.of("workload", "web"))).isEqualTo(80);
+        assertThat(shares(Node.NodeRole.WORKER, Map.of())).isEqualTo(80);
     }
 
     private static int shares(Node.NodeRole role, Map<String, String> labels) {

@@ -131,10 +131,10 @@ class KindTest {
         assertThat(programs.commands("docker update"))
                 .containsExactly(
                         "docker update --restart=no t-control-plane t-worker t-worker2 t-worker3",
-                        "docker update --cpu-shares=120 t-control-plane",
-                        "docker update --cpu-shares=60 t-worker",
-                        "docker update --cpu-shares=60 t-worker2",
-                        "docker update --cpu-shares=60 t-worker3");
+                        "docker update --cpu-shares=160 t-control-plane",
+                        "docker update --cpu-shares=80 t-worker",
+                        "docker update --cpu-shares=80 t-worker2",
+                        "docker update --cpu-shares=80 t-worker3");
         assertThat(programs.commands("docker exec"))
                 .filteredOn(command -> command.contains("http://172.28.3.2:5000"))
                 .hasSize(4);
