@@ -59,13 +59,17 @@ record CpuStarvation(History history, StarvedTime starvedTime) {
         var limit = finding.limit().orElseThrow();
         var worst = delays(finding).max(Comparator.comparing(Delay::certain)).orElseThrow();
         var excused = worst.certain().compareTo(limit) <= 0;
+        // If all outages are excused, the figures describe the one that the finding names.
+        var shown = excused
+                ? delays(finding).max(Comparator.comparing(Delay::measured)).orElseThrow()
+                : worst;
         // Every busy host has some CPU wait. Reporting a negligible one would distract from the cause.
-        if (worst.excuse().isZero()
+        if (shown.excuse().isZero()
                 || (!excused && worst.excuse().compareTo(worst.measured().dividedBy(20)) < 0)) {
             return finding;
         }
-        var sum = " (measured " + Words.of(worst.measured()) + ": timers " + Words.of(worst.timers())
-                + ", CPU starvation at most " + Words.of(worst.excuse()) + "; promised " + Words.of(limit) + ")";
+        var sum = " (measured " + Words.of(shown.measured()) + ": timers " + Words.of(shown.timers())
+                + ", CPU starvation at most " + Words.of(shown.excuse()) + "; promised " + Words.of(limit) + ")";
         return excused
                 ? excused(finding, sum)
                 : finding.but(Verdict.BROKEN, "; CPU starvation explains only part of the delay" + sum);

@@ -2,6 +2,7 @@ package aeterna.chaos.wiring;
 
 import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.gate.GateScope;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.results.GateResult;
 import aeterna.chaos.model.results.Series;
@@ -108,13 +109,19 @@ public record RunGate(GatePolicy policy, Consumer<String> out) {
         result.unproven().forEach(line -> out.accept("gate: unproven: " + line));
         result.worse().forEach(line -> out.accept("gate: REGRESSION: " + line));
         if (result.worse().isEmpty() && !result.unproven().isEmpty()) {
-            out.accept("gate: to add trials, "
-                    + (run.merge().isPresent()
-                            ? "resume the shards with --gate, and merge them again"
-                            : "repeat the run with --gate --resume "
-                                    + run.folder().name())
-                    + ". If that adds none, see docs/gate.md");
+            out.accept("gate: " + nextStep(run));
         }
         out.accept("gate: " + result);
+    }
+
+    private static String nextStep(Report run) {
+        if (run.histories().stream().anyMatch(history -> history.judged().reason() == Reason.CPU_STARVED)) {
+            return "more trials cannot make up for CPU starvation. Start a new run on a host with more free CPUs";
+        }
+        return "to add trials, "
+                + (run.merge().isPresent()
+                        ? "resume the shards with --gate, and merge them again"
+                        : "repeat the run with --gate --resume " + run.folder().name())
+                + ". If that adds none, see docs/gate.md";
     }
 }
