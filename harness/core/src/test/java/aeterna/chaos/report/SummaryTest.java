@@ -76,7 +76,7 @@ class SummaryTest {
               "reason": "late", "service": null,
                "conditions": {"node_timers": null, "stock_detection_adds_ms": null, "stock_eviction_adds_ms": null,
                 "flavours": {"postgres": "offline"}, "images": {}, "substitutes": [], "deployed": [], "left_out": [],
-                "stack_file": null, "context": null, "notes": []}},
+                "stack_file": null, "context": null, "notes": [], "host": null}},
               {"name": "Other.died", "verdict": "VOID", "expected": "HELD",
                "because": "the history ends before the verdict, in the phase: none",
                "fault": "break the fake", "hit": {"pods": [], "nodes": [], "zones": []}, "floor_ms": null,
@@ -93,7 +93,7 @@ class SummaryTest {
               "reason": "none", "service": null,
                "conditions": {"node_timers": null, "stock_detection_adds_ms": null, "stock_eviction_adds_ms": null,
                 "flavours": {"postgres": "offline"}, "images": {}, "substitutes": [], "deployed": [], "left_out": [],
-                "stack_file": null, "context": null, "notes": []}}]}
+                "stack_file": null, "context": null, "notes": [], "host": null}}]}
             """));
     }
 }

@@ -207,7 +207,7 @@ class ServiceReportTest {
         assertThat(scenario.get("conditions")).isEqualTo(json.readTree("""
             {"node_timers": "tuned", "stock_detection_adds_ms": 40000, "stock_eviction_adds_ms": 320000, "flavours": {"web": "offline"},
              "images": {}, "substitutes": ["node image"], "deployed": [], "left_out": [],
-             "stack_file": "shop/stack.yaml", "context": null, "notes": ["%s", "%s"]}
+             "stack_file": "shop/stack.yaml", "context": null, "notes": ["%s", "%s"], "host": null}
             """.formatted(TIMERS, CAVEAT)));
         assertThat(scenario.get("promises").findValuesAsString("id")).containsExactly("healthyAtEnd", "recoveryTime");
         assertThat(scenario.get("promises").findValuesAsString("reason")).containsExactly("unhealthy", "no-evidence");
