@@ -15,6 +15,11 @@ public final class PreviousExperiment {
     private long observedUntil;
     private boolean waitedInVain;
 
+    /** Another version of the stack needs its own baseline. */
+    public synchronized void forgetClients() {
+        served = Set.of();
+    }
+
     synchronized void waitWasInVain() {
         waitedInVain = true;
     }

@@ -69,7 +69,7 @@ public final class Session {
     private final StackUnderTest tested;
     private final Optional<ReferenceStack> reference;
     private final List<Runner> runnersOfTrial = new ArrayList<>();
-    private PreviousExperiment previous = new PreviousExperiment();
+    private final PreviousExperiment previous = new PreviousExperiment();
     private ResumedRun earlierReference;
     private ComparedVersions versions;
     private StackVersion deployed = StackVersion.RELEASE;
@@ -193,7 +193,7 @@ public final class Session {
         readConditions();
         histories.close();
         histories = HistoryFile.open(earlier(version).folder().history(), setup.times()::take);
-        previous = new PreviousExperiment();
+        previous.forgetClients();
         justDeployed = true;
     }
 
