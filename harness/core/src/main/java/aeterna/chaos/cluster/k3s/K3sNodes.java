@@ -2,6 +2,7 @@ package aeterna.chaos.cluster.k3s;
 
 import aeterna.chaos.cluster.TestbedRequest;
 import aeterna.chaos.cluster.docker.Addresses;
+import aeterna.chaos.cluster.docker.testbed.ApiServerArguments;
 import aeterna.chaos.cluster.docker.testbed.Blueprint;
 import aeterna.chaos.model.Node;
 import aeterna.chaos.model.testbed.Image;
@@ -116,7 +117,7 @@ final class K3sNodes {
                         arguments(
                                 "--kube-controller-manager-arg",
                                 request.timers().controllerManager()),
-                        arguments("--kube-apiserver-arg", request.timers().apiServer()),
+                        arguments("--kube-apiserver-arg", ApiServerArguments.of(request)),
                         registration(node))
                 .flatMap(part -> part)
                 .toArray(String[]::new);

@@ -2,6 +2,7 @@ package aeterna.chaos.cluster.kind;
 
 import aeterna.chaos.cluster.TestbedRequest;
 import aeterna.chaos.cluster.docker.Addresses;
+import aeterna.chaos.cluster.docker.testbed.ApiServerArguments;
 import aeterna.chaos.cluster.docker.testbed.Blueprint;
 import aeterna.chaos.model.Node;
 import aeterna.chaos.model.testbed.Image;
@@ -113,7 +114,7 @@ record KindSettings(TestbedRequest request, Blueprint.Materials materials, Addre
                 .toList();
         return Map.of(
                 "apiServer",
-                Map.of("certSANs", names, "extraArgs", request.timers().apiServer()),
+                Map.of("certSANs", names, "extraArgs", ApiServerArguments.of(request)),
                 "controllerManager",
                 Map.of("extraArgs", request.timers().controllerManager()),
                 // The host's page cache survives a node's power-off, so fsync gains nothing.
