@@ -104,13 +104,18 @@ public final class KubeObjects {
 
     /** Whether it is a list of objects, as {@code kubectl get} prints one. */
     public static boolean isList(Yaml object) {
-        return kind(object).toLowerCase(Locale.ROOT).endsWith("list") && object.has("items");
+        return kind(object).toLowerCase(Locale.ROOT).endsWith("list")
+                && (object.has("items") || kind(object).equals("List"));
     }
 
-    /** Replaces each list by its items. */
+    /** The objects in documents, as kubectl reads them. Each list is replaced by its items. */
     public static List<Yaml> flatten(List<Yaml> objects) {
         return objects.stream()
-                .flatMap(object -> isList(object) ? object.listAt("items").stream() : Stream.of(object))
+                .map(Yaml::expanded)
+                .flatMap(object -> isList(object) ? flatten(object.listAt("items")).stream() : Stream.of(object))
+                .map(object -> object.is("", "metadata", "namespace")
+                        ? object.patched(Yaml.parse("namespace", "metadata: {namespace: null}"))
+                        : object)
                 .toList();
     }
 }

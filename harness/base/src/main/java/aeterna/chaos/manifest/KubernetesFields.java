@@ -4,11 +4,11 @@ import aeterna.chaos.yaml.Yaml;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /** The object schemas of the pinned Kubernetes release. {@code .ci/kubernetes-schema} generates the file, one definition per line. */
@@ -19,7 +19,7 @@ public final class KubernetesFields {
     /** The unparsed definitions by name. Only a few of several hundred are ever needed. */
     private final Map<String, String> written;
 
-    private final Map<String, Yaml> read = new HashMap<>();
+    private final Map<String, Yaml> read = new ConcurrentHashMap<>();
 
     private KubernetesFields(Map<String, String> written) {
         this.written = written;
@@ -57,6 +57,22 @@ public final class KubernetesFields {
                 any -> written.containsKey(name)
                         ? Yaml.parse(name, written.get(name).replaceFirst(",$", ""))
                         : null));
+    }
+
+    /** The schema of an object. Of a custom resource, only the metadata is known. */
+    Yaml schemaOf(Yaml object) {
+        return schema(kind(object))
+                .flatMap(name -> schema(name.text()))
+                .orElseGet(() -> schema("io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta")
+                        .orElseThrow()
+                        .under("properties", "metadata"));
+    }
+
+    /** The definition that a schema refers to, or else the schema itself. */
+    Yaml resolved(Yaml schema) {
+        return schema.textAt("$ref")
+                .flatMap(reference -> schema(reference.replace("#/$defs/", "")))
+                .orElse(schema);
     }
 
     /**
@@ -115,13 +131,10 @@ public final class KubernetesFields {
     }
 
     private void collect(Yaml value, Yaml schema, String path, Map<String, Yaml> unknown) {
-        var reference = schema.textAt("$ref");
-        var fields = schema.at("properties");
-        var items = schema.at("items");
-        if (reference.isPresent()) {
-            schema(reference.get().replace("#/$defs/", ""))
-                    .ifPresent(definition -> collect(value, definition, path, unknown));
-        } else if (value.isMapping() && fields.isPresent()) {
+        var definition = resolved(schema);
+        var fields = definition.at("properties");
+        var items = definition.at("items");
+        if (value.isMapping() && fields.isPresent()) {
             value.map().forEach((key, inner) -> {
                 var below = path.isEmpty() ? key : path + "." + key;
                 fields.get()

@@ -7,7 +7,7 @@ import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
 import org.snakeyaml.engine.v2.nodes.SequenceNode;
 
-/** Converts to block style. Kubernetes tools parse a text that starts with a brace as JSON, and block style allows inserting lines. */
+/** Converts to block style. Kubernetes tools parse a text that starts with a brace as JSON. */
 final class Blocks {
     private Blocks() {}
 

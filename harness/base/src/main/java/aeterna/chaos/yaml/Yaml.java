@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -115,6 +116,20 @@ public final class Yaml {
         return with(Patch.apply(node, patch.node));
     }
 
+    /** This value as kubectl reads it: aliases and merge keys are expanded, and the last of two equal keys wins. */
+    public Yaml expanded() {
+        return replacing((key, text) -> text);
+    }
+
+    /**
+     * This value {@link #expanded}, with other scalars at any depth.
+     *
+     * @param replacement gives the new text for a key and its text; the key of a list item is empty
+     */
+    public Yaml replacing(BinaryOperator<String> replacement) {
+        return with(new KubectlNodes(replacement).copy("", node));
+    }
+
     /** The text edits that are equivalent to {@link #patched}; empty if they cannot be determined. */
     public List<Edit> edits(Yaml patch) {
         return Edits.of(node, patch.node);
@@ -122,7 +137,7 @@ public final class Yaml {
 
     /** The value as a YAML document, without its comments. */
     public String document() {
-        // Line folding would break line-based comparison and annotation.
+        // Line folding would break line-based comparison.
         var settings = DumpSettings.builder().setSplitLines(false).build();
         return new Present(settings)
                 .emitToString(
@@ -198,9 +213,9 @@ public final class Yaml {
         return NodePlace.of(node).isEmpty();
     }
 
-    /** Whether this is a mapping in block style. */
-    public boolean isBlockMapping() {
-        return node instanceof MappingNode mapping && mapping.getFlowStyle() == FlowStyle.BLOCK;
+    /** Whether this is a scalar without quotes, whose type depends on its text. */
+    public boolean isPlain() {
+        return node instanceof ScalarNode scalar && scalar.isPlain();
     }
 
     public boolean isList() {

@@ -1,14 +1,15 @@
 package aeterna.chaos.cluster;
 
 import aeterna.chaos.yaml.Yaml;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Comparator;
+import aeterna.chaos.yaml.YamlText;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /**
@@ -40,60 +41,47 @@ public final class ConfigurationChecksum {
     private ConfigurationChecksum() {}
 
     /**
-     * Adds the annotations, and preserves the rest of each text.
+     * Adds the annotations.
      *
      * @param manifests all related manifests, because a pod may reference an object in another file
-     * @throws aeterna.chaos.model.Problem if a pod template's metadata is in YAML flow style
      */
     public static List<String> annotate(List<String> manifests) {
         var documents =
                 manifests.stream().map(text -> Yaml.parseAll("manifest", text)).toList();
+        var annotate = among(documents.stream().flatMap(List::stream).toList());
+        return documents.stream()
+                .map(objects -> objects.stream()
+                        .map(object -> annotate.apply(object).document())
+                        .collect(Collectors.joining("---\n")))
+                .toList();
+    }
+
+    /** The function that annotates one of these objects. */
+    public static UnaryOperator<Yaml> among(Collection<Yaml> objects) {
         Map<String, String> contents = new TreeMap<>();
-        documents.forEach(all -> all.stream()
-                .filter(document -> REFERENCES.containsValue(kind(document)) && !isReadLive(document))
-                .forEach(document -> contents.put(
-                        kind(document) + "/"
-                                + document.get("metadata").get("name").text(),
-                        content(document))));
-        var annotated = new ArrayList<String>();
-        for (var i = 0; i < manifests.size(); i++) {
-            annotated.add(annotate(manifests.get(i), documents.get(i), contents));
-        }
-        return annotated;
+        objects.stream()
+                .filter(object ->
+                        REFERENCES.containsValue(kind(object)) && !object.has("metadata", "annotations", NO_RESTART))
+                .forEach(object -> contents.put(kind(object) + "/" + name(object), content(object)));
+        return object -> ObjectId.WORKLOAD_KINDS.contains(kind(object)) ? annotate(object, contents) : object;
     }
 
-    private static String annotate(String text, List<Yaml> documents, Map<String, String> contents) {
-        var lines = new ArrayList<>(Arrays.asList(text.split("\n", -1)));
-        documents.stream()
-                .filter(document -> ObjectId.WORKLOAD_KINDS.contains(kind(document)))
-                // From the last to the first: an inserted line moves those below it.
-                .sorted(Comparator.comparingInt(Yaml::line).reversed())
-                .forEach(document -> annotate(lines, document.get("spec").get("template"), contents));
-        return String.join("\n", lines);
-    }
-
-    private static void annotate(List<String> lines, Yaml template, Map<String, String> contents) {
+    private static Yaml annotate(Yaml workload, Map<String, String> contents) {
         var read = new TreeSet<String>();
-        collect(template.get("spec"), read);
+        workload.at("spec", "template", "spec").ifPresent(pod -> collect(pod, read));
         read.retainAll(contents.keySet());
         if (read.isEmpty()) {
-            return;
+            return workload;
         }
         var checksum = DigestUtils.sha256Hex(
                 String.join("\n", read.stream().map(contents::get).toList()));
-        var metadata = template.get("metadata");
-        var annotations = metadata.find("annotations").filter(Yaml::isMapping);
-        var place = annotations.orElse(metadata);
-        if (!place.isBlockMapping()) {
-            throw place.problem(
-                    "the pod template's metadata uses flow style ({...})",
-                    "Write it in block style, with one key: value per line.");
-        }
-        var indentation = " ".repeat(place.column());
-        var entry = CHECKSUM + ": \"" + checksum.substring(0, DIGITS) + "\"";
-        lines.add(
-                place.line(),
-                annotations.isPresent() ? indentation + entry : indentation + "annotations: {" + entry + "}");
+        return withChecksum(workload.expanded(), checksum.substring(0, DIGITS));
+    }
+
+    /** A workload with that value of the annotation. */
+    public static Yaml withChecksum(Yaml workload, String checksum) {
+        return workload.patched(Yaml.parse("checksum", YamlText.of(checksum))
+                .under("spec", "template", "metadata", "annotations", CHECKSUM));
     }
 
     private static void collect(Yaml value, Set<String> read) {
@@ -101,9 +89,9 @@ public final class ConfigurationChecksum {
             value.map().forEach((key, inner) -> {
                 var kind = REFERENCES.get(key);
                 if (kind != null && inner.isMapping()) {
-                    inner.find("name")
-                            .or(() -> inner.find("secretName"))
-                            .ifPresent(name -> read.add(kind + "/" + name.text()));
+                    inner.textAt("name")
+                            .or(() -> inner.textAt("secretName"))
+                            .ifPresent(name -> read.add(kind + "/" + name));
                 }
                 collect(inner, read);
             });
@@ -112,24 +100,17 @@ public final class ConfigurationChecksum {
         }
     }
 
-    private static boolean isReadLive(Yaml document) {
-        return document.get("metadata")
-                .find("annotations")
-                .flatMap(annotations -> annotations.find(NO_RESTART))
-                .isPresent();
+    private static String kind(Yaml object) {
+        return object.textAt("kind").orElse("");
     }
 
-    private static String kind(Yaml document) {
-        return document.find("kind").map(Yaml::text).orElse("");
+    private static String name(Yaml object) {
+        return object.textAt("metadata", "name").orElse("");
     }
 
-    private static String content(Yaml document) {
+    private static String content(Yaml object) {
         Map<String, String> all = new TreeMap<>();
-        document.map().forEach((key, value) -> {
-            if (CONTENTS.contains(key)) {
-                value.textMap().forEach((name, text) -> all.put(key + "/" + name, text));
-            }
-        });
-        return document.get("metadata").get("name").text() + all;
+        CONTENTS.forEach(key -> object.textsAt(key).forEach((name, text) -> all.put(key + "/" + name, text)));
+        return name(object) + all;
     }
 }

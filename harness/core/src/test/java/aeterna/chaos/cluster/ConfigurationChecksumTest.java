@@ -1,15 +1,14 @@
 package aeterna.chaos.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import aeterna.chaos.model.Problem;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.yaml.Yaml;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -89,35 +88,19 @@ class ConfigurationChecksumTest {
     }
 
     @Test
-    void leavesTheRestOfTheTextAlone() {
+    void keepsTheOtherAnnotationsAndObjects() {
         var both = POOLER.replace("name: pooler\nspec", "name: second\nspec")
                         .replace("labels:", "annotations:\n        mine: yes\n      labels:")
                 + "---\n" + POOLER + "---\n" + config("pooler", "", "1");
-        var annotated = ConfigurationChecksum.annotate(List.of(both)).get(0);
 
-        var added = annotated
-                .lines()
-                .filter(line -> line.contains(ConfigurationChecksum.CHECKSUM))
-                .toList();
-        assertThat(added).hasSize(2);
-        assertThat(annotated.lines().filter(line -> !added.contains(line)).toList())
-                .isEqualTo(both.lines().toList());
-        assertThat(Yaml.parseAll("f.yaml", annotated)
-                        .get(0)
-                        .get("spec")
-                        .get("template")
-                        .get("metadata")
-                        .get("annotations")
-                        .map())
-                .containsOnlyKeys("mine", ConfigurationChecksum.CHECKSUM);
-    }
-
-    @Test
-    void saysSoWhereItCannotBePut() {
-        var flow = POOLER.replace("metadata:\n      labels:\n        app: pooler", "metadata: {labels: {app: pooler}}");
-        assertThatThrownBy(() -> checksum(flow, config("pooler", "", "1")))
-                .isInstanceOf(Problem.class)
-                .hasMessage("manifest:8: the pod template's metadata uses flow style ({...})");
+        assertThat(Yaml.parseAll(
+                        "f.yaml", ConfigurationChecksum.annotate(List.of(both)).get(0)))
+                .extracting(object -> object.textsAt("spec", "template", "metadata", "annotations")
+                        .keySet())
+                .containsExactly(
+                        Set.of("mine", ConfigurationChecksum.CHECKSUM),
+                        Set.of(ConfigurationChecksum.CHECKSUM),
+                        Set.of());
     }
 
     @Test

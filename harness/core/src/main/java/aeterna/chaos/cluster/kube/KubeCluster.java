@@ -19,6 +19,8 @@ import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.cluster.state.PodView;
 import aeterna.chaos.cluster.state.Rollout;
 import aeterna.chaos.cluster.state.Subscription;
+import aeterna.chaos.manifest.KubernetesFields;
+import aeterna.chaos.manifest.ManifestJson;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.model.Words;
@@ -52,6 +54,7 @@ public final class KubeCluster implements Cluster {
     private static final Duration CONNECT = Duration.ofSeconds(2);
 
     private final KubernetesClient client;
+    private final ManifestJson json = new ManifestJson(KubernetesFields.ofRelease());
     private final Timekeeper time;
     private final SharedPods shared = new SharedPods(this::view);
 
@@ -300,17 +303,17 @@ public final class KubeCluster implements Cluster {
 
     @Override
     public void apply(String manifest) {
-        new ServerSideApply(client).apply(manifest);
+        new ServerSideApply(client, json).apply(manifest);
     }
 
     @Override
     public List<Refusal> refusals(String manifest) {
-        return new ServerSideApply(client).refusals(manifest);
+        return new ServerSideApply(client, json).refusals(manifest);
     }
 
     @Override
     public void delete(String manifest) {
-        new ServerSideApply(client).delete(manifest);
+        new ServerSideApply(client, json).delete(manifest);
     }
 
     @Override

@@ -131,7 +131,6 @@ public record KubeContext(String name, List<Path> files, Map<String, String> env
 
     static KubernetesClient client(Config config, Duration connect, Duration request) {
         return new KubernetesClientBuilder()
-                .withKubernetesSerialization(new YamlBooleans())
                 .withConfig(new ConfigBuilder(config)
                         .withConnectionTimeout((int) connect.toMillis())
                         .withRequestTimeout((int) request.toMillis())

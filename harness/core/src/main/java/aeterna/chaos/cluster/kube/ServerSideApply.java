@@ -1,27 +1,35 @@
 package aeterna.chaos.cluster.kube;
 
 import aeterna.chaos.cluster.Refusal;
+import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.ManifestJson;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Words;
+import aeterna.chaos.yaml.Yaml;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.StatusDetails;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.FieldValidateable.Validation;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import java.io.ByteArrayInputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.apache.commons.lang3.exception.ExceptionUtils;
+import tools.jackson.core.JacksonException;
 
 /** Applies, dry-runs and deletes manifests. */
-record ServerSideApply(KubernetesClient client) {
-    private static final PatchContext APPLY = context().build();
-    private static final PatchContext TRY = context().withDryRun(List.of("All")).build();
+record ServerSideApply(KubernetesClient client, ManifestJson json) {
+    /** An exported manifest has these, and they must not be sent back. */
+    private static final List<String> SERVER_FIELDS =
+            List.of("managedFields", "resourceVersion", "uid", "creationTimestamp", "generation");
+
+    /** The server answers a value of the wrong type with 500, although no retry can help. */
+    private static final String MALFORMED = "failed to create typed patch object";
 
     /** The server reports an unknown field only in its message. */
     private static final Pattern UNKNOWN_FIELD =
@@ -34,15 +42,6 @@ record ServerSideApply(KubernetesClient client) {
     /** A slow or newly started server may need a retry, which is safe because apply is idempotent. */
     private static final int TRIES = 3;
 
-    private static PatchContext.Builder context() {
-        return new PatchContext.Builder()
-                .withPatchType(PatchType.SERVER_SIDE_APPLY)
-                .withFieldManager("aeterna-chaos")
-                .withForce(true)
-                // A field that the API server does not know would otherwise be dropped in silence.
-                .withFieldValidation("Strict");
-    }
-
     void apply(String manifest) {
         forEach(manifest, this::apply);
     }
@@ -50,12 +49,37 @@ record ServerSideApply(KubernetesClient client) {
     private void apply(HasMetadata object) {
         for (int attempt = 1; ; attempt++) {
             try {
-                client.resource(object).patch(APPLY);
+                write(object, false);
                 return;
             } catch (KubernetesClientException failed) {
                 if (failed.getStatus() != null || attempt == TRIES) {
                     throw failed;
                 }
+            }
+        }
+    }
+
+    private void write(HasMetadata object, boolean dryRun) {
+        try {
+            client.resource(object)
+                    .patch(new PatchContext.Builder()
+                            .withPatchType(PatchType.SERVER_SIDE_APPLY)
+                            .withFieldManager("aeterna-chaos")
+                            .withForce(true)
+                            // A field that the API server does not know would otherwise be dropped in silence.
+                            .withFieldValidation("Strict")
+                            .withDryRun(dryRun ? List.of("All") : null)
+                            .build());
+        } catch (KubernetesClientException refused) {
+            // kubectl accepts a variable or a port that is listed twice. Server-side apply cannot merge such a list.
+            if (!Deletion.said(refused).contains("duplicate entries for key")) {
+                throw refused;
+            }
+            var whole = client.resource(object).dryRun(dryRun).fieldValidation(Validation.STRICT);
+            if (client.resource(object).get() == null) {
+                whole.create();
+            } else {
+                whole.update();
             }
         }
     }
@@ -69,7 +93,7 @@ record ServerSideApply(KubernetesClient client) {
         var found = new ArrayList<Refusal>();
         for (HasMetadata object : objects(manifest)) {
             try {
-                client.resource(object).patch(TRY);
+                write(object, true);
             } catch (KubernetesClientException refused) {
                 found.addAll(
                         isUnknown(refused)
@@ -97,7 +121,7 @@ record ServerSideApply(KubernetesClient client) {
             return List.of(new Refusal(field, "unknown field " + field));
         }
         // Server errors and throttling are left to the real apply and its retries.
-        if (refused.getCode() >= 500
+        if ((refused.getCode() >= 500 && !said.contains(MALFORMED))
                 || refused.getCode() == 429
                 || PASSING.matcher(said).find()) {
             return List.of();
@@ -128,15 +152,27 @@ record ServerSideApply(KubernetesClient client) {
         }
     }
 
+    /** Generic resources are sent as written. The client's model would drop some values and change others. */
     private List<HasMetadata> objects(String manifest) {
+        return KubeObjects.flatten(Yaml.parseAll("manifest", manifest)).stream()
+                .map(this::resource)
+                .toList();
+    }
+
+    private HasMetadata resource(Yaml object) {
+        var invalid = "invalid Kubernetes manifest: ";
+        var remedy = "Fix the manifest, or the profile value that it uses.";
+        if (!object.has("apiVersion")
+                || !object.has("kind")
+                || KubeObjects.name(object).isEmpty()) {
+            throw new Problem(invalid + "an object needs apiVersion, kind and metadata.name", remedy);
+        }
+        var body = json.of(object);
+        body.withObject("metadata").remove(SERVER_FIELDS);
         try {
-            return client.load(new ByteArrayInputStream(manifest.getBytes(StandardCharsets.UTF_8)))
-                    .items();
-        } catch (KubernetesClientException | IllegalArgumentException malformed) {
-            throw new Problem(
-                    "invalid Kubernetes manifest: " + Words.of(ExceptionUtils.getRootCause(malformed)),
-                    "Fix the manifest, or the profile value that it uses.",
-                    malformed);
+            return client.getKubernetesSerialization().convertValue(body, GenericKubernetesResource.class);
+        } catch (JacksonException | IllegalArgumentException malformed) {
+            throw new Problem(invalid + Words.of(ExceptionUtils.getRootCause(malformed)), remedy, malformed);
         }
     }
 }

@@ -52,8 +52,7 @@ public record ReleaseChange(Cluster cluster, ChangeSource source, Duration timeo
         return cluster.objects()
                 .read(id)
                 .map(live -> live.at("/spec/template/metadata/annotations").get(ConfigurationChecksum.CHECKSUM))
-                .map(checksum -> manifest.patched(Yaml.parse("checksum", checksum.toString())
-                        .under("spec", "template", "metadata", "annotations", ConfigurationChecksum.CHECKSUM)))
+                .map(checksum -> ConfigurationChecksum.withChecksum(manifest, checksum.asString()))
                 .orElse(manifest);
     }
 

@@ -11,6 +11,7 @@ import aeterna.chaos.stackfile.DeploySpec;
 import aeterna.chaos.stackfile.StackFile;
 import aeterna.chaos.yaml.ValidationErrors;
 import aeterna.chaos.yaml.Yaml;
+import aeterna.chaos.yaml.YamlText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -222,11 +223,21 @@ public record CustomManifests(
 
     /** The text to apply for an object, with its namespace and substitute images. */
     static String text(Yaml object, String namespace, Map<String, String> replaced) {
-        return OperatorImages.replaced(KubeObjects.inNamespace(withImages(object, replaced), namespace), replaced);
+        return prepared(object, namespace, replaced).document();
+    }
+
+    /** The same, parsed. */
+    static Yaml prepared(Yaml object, String namespace, Map<String, String> replaced) {
+        return KubeObjects.inNamespace(withImages(object, replaced), namespace);
+    }
+
+    /** The object with substitute images. */
+    static Yaml withImages(Yaml object, Map<String, String> replaced) {
+        return OperatorImages.replaced(withContainerImages(object, replaced), replaced);
     }
 
     /** The nodes have these images already, so a restarted container need not ask a registry. */
-    private static Yaml withImages(Yaml object, Map<String, String> replaced) {
+    private static Yaml withContainerImages(Yaml object, Map<String, String> replaced) {
         var changed = object;
         for (var kind : List.of("initContainers", "containers")) {
             var others = PodTemplates.workloadSpec(object).stream()
@@ -235,10 +246,11 @@ public record CustomManifests(
                             .textAt("image")
                             .filter(replaced::containsKey)
                             .isPresent())
-                    .map(container -> "{name: \"%s\", image: \"%s\", imagePullPolicy: IfNotPresent}"
+                    .map(container -> "{name: %s, image: %s, imagePullPolicy: IfNotPresent}"
                             .formatted(
-                                    container.textAt("name").orElse(""),
-                                    replaced.get(container.textAt("image").orElseThrow())))
+                                    YamlText.of(container.textAt("name").orElse("")),
+                                    YamlText.of(replaced.get(
+                                            container.textAt("image").orElseThrow()))))
                     .toList();
             if (!others.isEmpty()) {
                 changed = changed.patched(Yaml.parse("images", "{" + kind + ": [" + String.join(", ", others) + "]}")

@@ -3,23 +3,17 @@ package aeterna.chaos.own.deploy;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.model.testbed.ImageReference;
 import aeterna.chaos.yaml.Yaml;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The images of pods that an operator creates. They are named in its custom resources, or in its own environment or arguments. */
 final class OperatorImages {
-    /** A line of {@link Yaml#document}. */
-    private static final Pattern FIELD = Pattern.compile(
-            "(?m)^([ -]*[\"']?(image|imageName|\\w+Image|value)[\"']?: [\"']?)(\\w[\\w./:@-]*)([\"']?)$");
-
     private static final Pattern WORD = Pattern.compile("\\w[\\w./:@-]*");
-    private static final Pattern ALWAYS = Pattern.compile("(?m)^([ -]*[\"']?imagePullPolicy[\"']?: [\"']?)Always");
+    private static final Pattern REFERENCE_KEY = Pattern.compile("image|imageName|\\w+Image|value");
 
     private OperatorImages() {}
 
@@ -29,13 +23,17 @@ final class OperatorImages {
     }
 
     private static Stream<String> fields(Yaml object) {
-        return KubeObjects.isCustom(object)
-                ? FIELD.matcher(object.document())
-                        .results()
-                        .filter(found -> found.group(2).startsWith("image"))
-                        .map(found -> found.group(3))
-                        .filter(ImageReference::isValid)
-                : Stream.empty();
+        return KubeObjects.isCustom(object) ? fieldsBelow(object).filter(ImageReference::isValid) : Stream.empty();
+    }
+
+    private static Stream<String> fieldsBelow(Yaml value) {
+        return Stream.concat(
+                Stream.of("image", "imageName").flatMap(key -> value.textAt(key).stream()),
+                children(value).flatMap(OperatorImages::fieldsBelow));
+    }
+
+    private static Stream<Yaml> children(Yaml value) {
+        return (value.isMapping() ? value.map().values() : value.listAt()).stream();
     }
 
     /** Everything in an object that could be an image. Most of it is not, such as a host with a port. */
@@ -43,10 +41,8 @@ final class OperatorImages {
         if (Set.of("CustomResourceDefinition", "Secret").contains(KubeObjects.kind(object))) {
             return Stream.empty();
         }
-        var words = WORD.matcher(object.document())
-                .results()
-                .map(MatchResult::group)
-                .filter(ImageReference::hasVersion);
+        var words =
+                WORD.matcher(object.words()).results().map(MatchResult::group).filter(ImageReference::hasVersion);
         return Stream.concat(
                         words,
                         KubeObjects.isCustom(object) ? Stream.concat(fields(object), split(object)) : Stream.empty())
@@ -58,31 +54,27 @@ final class OperatorImages {
         var name = value.textAt("repository").or(() -> value.textAt("image"));
         var tag = value.textAt("tag").or(() -> value.textAt("version"));
         var registry = value.textAt("registry").map(host -> host + "/").orElse("");
-        Collection<Yaml> children = value.isMapping() ? value.map().values() : value.listAt();
         return Stream.concat(
                 name.flatMap(one -> tag.map(other -> registry + one + ":" + other)).stream(),
-                children.stream().flatMap(OperatorImages::split));
+                children(value).flatMap(OperatorImages::split));
     }
 
     /**
-     * The object's text with other references. A custom resource whose images are all loaded does not pull them again.
+     * The object with other references. A custom resource whose images are all loaded does not pull them again.
      *
      * @param substitutes by the reference in the document
      */
-    static String replaced(Yaml object, Map<String, String> substitutes) {
+    static Yaml replaced(Yaml object, Map<String, String> substitutes) {
         var custom = KubeObjects.isCustom(object);
-        var text = FIELD.matcher(object.document()).replaceAll(found -> {
-            var written = found.group(3);
-            // Elsewhere, a reference without a slash could be a host and a port.
-            var image = written.contains("/")
-                    || written.contains("@")
-                    || (custom && !found.group(2).equals("value"));
-            return Matcher.quoteReplacement(
-                    found.group(1) + (image ? substitutes.getOrDefault(written, written) : written) + found.group(4));
-        });
         var images = fields(object).toList();
-        return !images.isEmpty() && substitutes.keySet().containsAll(images)
-                ? ALWAYS.matcher(text).replaceAll("$1IfNotPresent")
-                : text;
+        var loaded = !images.isEmpty() && substitutes.keySet().containsAll(images);
+        return object.replacing((key, written) -> {
+            if (loaded && key.equals("imagePullPolicy") && written.equals("Always")) {
+                return "IfNotPresent";
+            }
+            // Elsewhere, a reference without a slash could be a host and a port.
+            var image = written.contains("/") || written.contains("@") || (custom && !key.equals("value"));
+            return image && REFERENCE_KEY.matcher(key).matches() ? substitutes.getOrDefault(written, written) : written;
+        });
     }
 }

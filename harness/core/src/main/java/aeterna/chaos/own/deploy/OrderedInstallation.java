@@ -153,18 +153,18 @@ public record OrderedInstallation(StackFile file, CustomManifests manifests, Sta
 
     /** What is applied for each object but the definitions. A pod may read a ConfigMap or a Secret of another source. */
     Map<ObjectId, String> texts() {
-        var plain = new LinkedHashMap<ObjectId, String>();
+        var objects = new LinkedHashMap<ObjectId, Yaml>();
         sources()
                 .forEach(source -> source.objects().stream()
                         .filter(object -> !KubeObjects.isDefinition(object))
-                        .forEach(object -> plain.put(
+                        .forEach(object -> objects.put(
                                 source.id(object),
-                                CustomManifests.text(
+                                CustomManifests.prepared(
                                         withoutExpiry(source, object), file.namespace(), manifests.substitutes()))));
-        var annotated =
-                ConfigurationChecksum.annotate(List.copyOf(plain.values())).iterator();
-        plain.replaceAll((id, text) -> annotated.next());
-        return plain;
+        var annotate = ConfigurationChecksum.among(objects.values());
+        var texts = new LinkedHashMap<ObjectId, String>();
+        objects.forEach((id, object) -> texts.put(id, annotate.apply(object).document()));
+        return texts;
     }
 
     /** A Job that deletes itself leaves no result to wait for. */

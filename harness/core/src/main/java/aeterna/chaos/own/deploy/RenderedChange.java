@@ -29,8 +29,7 @@ public record RenderedChange(String experiment, ChangeSpec spec, Map<ObjectId, Y
     /** The change with the images that the nodes have, by the reference as written */
     public ChangeSource source(String namespace, Map<String, String> substitutes) {
         var manifests = new LinkedHashMap<ObjectId, Yaml>();
-        objects.forEach((id, object) ->
-                manifests.put(id, Yaml.parse(id.toString(), CustomManifests.text(object, namespace, substitutes))));
+        objects.forEach((id, object) -> manifests.put(id, CustomManifests.prepared(object, namespace, substitutes)));
         return new ChangeSource(namespace, spec.directory(), substitutes, manifests, removed);
     }
 }

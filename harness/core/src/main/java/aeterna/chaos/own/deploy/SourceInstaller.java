@@ -131,10 +131,12 @@ record SourceInstaller(
         });
     }
 
-    /** Without an order, an operator's resources can reach it while it is starting, and it may reject them for any reason. */
+    /** Without an order, an operator's resources can reach it while it is starting. An invalid field never becomes valid. */
     private boolean mayBeAcceptedLater(String text) {
-        return source.ordered()
-                ? cluster().refusals(text).isEmpty()
-                : !stack.manifests().ofKind("CustomResourceDefinition").isEmpty();
+        var starting = !source.ordered()
+                && !stack.manifests().ofKind("CustomResourceDefinition").isEmpty();
+        return cluster().refusals(text).stream()
+                .allMatch(refusal -> starting
+                        && (refusal.field().equals("kind") || refusal.said().contains("admission webhook")));
     }
 }

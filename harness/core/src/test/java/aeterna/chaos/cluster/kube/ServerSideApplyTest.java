@@ -21,6 +21,8 @@ class ServerSideApplyTest {
     private HttpServer server;
     private KubeCluster cluster;
     private String asked = "";
+    private String body = "";
+    private String patchError = "";
     private int code = 200;
     private int silences;
     private String status = SERVICE;
@@ -34,8 +36,10 @@ class ServerSideApplyTest {
                 if (silences-- > 0) {
                     return;
                 }
-                var answer = status.getBytes(StandardCharsets.UTF_8);
-                exchange.sendResponseHeaders(code, answer.length);
+                body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+                var refused = !patchError.isEmpty() && asked.startsWith("PATCH");
+                var answer = (refused ? failure(500, patchError, "{}") : status).getBytes(StandardCharsets.UTF_8);
+                exchange.sendResponseHeaders(refused ? 500 : code, answer.length);
                 exchange.getResponseBody().write(answer);
             }
         });
@@ -58,7 +62,11 @@ class ServerSideApplyTest {
 
     private void answers(int code, String message, String details) {
         this.code = code;
-        status = "{\"kind\": \"Status\", \"apiVersion\": \"v1\", \"status\": \"Failure\", \"code\": " + code
+        status = failure(code, message, details);
+    }
+
+    private static String failure(int code, String message, String details) {
+        return "{\"kind\": \"Status\", \"apiVersion\": \"v1\", \"status\": \"Failure\", \"code\": " + code
                 + ", \"message\": \"" + message + "\", \"details\": " + details + "}";
     }
 
@@ -102,6 +110,32 @@ class ServerSideApplyTest {
 
         answers(404, "the server could not find the requested resource", "{}");
         assertThat(cluster.refusals(SERVICE)).containsExactly(new Refusal("kind", "there is no kind Service of v1"));
+    }
+
+    @Test
+    void aValueOfTheWrongTypeIsNotRetried() {
+        answers(500, "failed to create typed patch object (shop/web; v1): .spec.ports: expected list", "{}");
+        assertThat(cluster.refusals(SERVICE)).hasSize(1);
+    }
+
+    @Test
+    void anExportedObjectIsSentWithoutTheFieldsOfTheServer() {
+        cluster.apply(SERVICE.replace("name: web,", "name: web, uid: a, resourceVersion: '7', managedFields: [{}],")
+                + "spec: {ports: [], selector: {}}");
+        assertThat(body)
+                .doesNotContain("uid", "resourceVersion", "managedFields")
+                .contains("\"ports\":[]", "\"selector\":{}");
+    }
+
+    @Test
+    void aListWithTwoEqualKeysIsWrittenWhole() {
+        patchError = "failed to create typed patch object: .spec.ports: duplicate entries for key [port=80]";
+        cluster.apply(SERVICE);
+        assertThat(asked)
+                .startsWith("PUT /api/v1/namespaces/shop/services/web?")
+                .doesNotContain("dryRun");
+        assertThat(cluster.refusals(SERVICE)).isEmpty();
+        assertThat(asked).startsWith("PUT ").contains("dryRun=All");
     }
 
     @Test

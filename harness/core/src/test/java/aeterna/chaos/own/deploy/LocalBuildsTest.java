@@ -107,7 +107,7 @@ class LocalBuildsTest {
 
         assertThat(ensure(manifests)).containsOnlyKeys("db" + DIGEST, "agent:2", "team/proxy:3");
         assertThat(CustomManifests.text(manifests.objects().get(0), "shop", Map.of("db" + DIGEST, "db:loaded")))
-                .contains("image: db:loaded", "IfNotPresent");
+                .contains("image: \"db:loaded\"", "IfNotPresent");
     }
 
     @ParameterizedTest
