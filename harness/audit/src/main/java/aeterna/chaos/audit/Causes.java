@@ -13,21 +13,13 @@ public final class Causes {
                     "one-node",
                     List.of(
                             "zone-loss",
-                            "zone-not-drained",
                             "spread-misses-itself",
                             "selects-nothing",
                             "pinned",
                             "tied-to-one",
                             "volume-shared")),
             Map.entry(
-                    "one-zone",
-                    List.of(
-                            "zone-loss",
-                            "zone-not-drained",
-                            "spread-misses-itself",
-                            "pinned",
-                            "tied-to-one",
-                            "volume-shared")),
+                    "one-zone", List.of("zone-loss", "spread-misses-itself", "pinned", "tied-to-one", "volume-shared")),
             Map.entry("zone-not-drained", List.of("zone-loss")),
             Map.entry("zone-loss", List.of("even-voters", "writes-stop")),
             Map.entry("even-voters", List.of("budget-below-majority", "no-spare-voter", "too-few-sentinels")),

@@ -1,5 +1,6 @@
 package aeterna.chaos.audit;
 
+import aeterna.chaos.manifest.ControllerSettings;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.OperatorResources;
 import aeterna.chaos.manifest.PodTemplates;
@@ -83,6 +84,11 @@ public record PodController(
                         || pods.stream()
                                 .anyMatch(one -> one.replaceFirst("-\\d+$", "").equals(name)))
                 && selector.matches(labels);
+    }
+
+    /** Its settings as a controller of other resources. */
+    public ControllerSettings controller() {
+        return new ControllerSettings(name, containers(), config::contains);
     }
 
     /** The voters of its quorum, including those in other workloads. */

@@ -10,6 +10,7 @@ import static aeterna.chaos.audit.AuditCases.severity;
 import static aeterna.chaos.audit.AuditCases.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -115,5 +116,103 @@ class RuleVariantsTest {
                         .fix()
                         .contains("two replicas"))
                 .isEqualTo(advised);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    heap-exceeds-limit  | -Xmx2g | -Xmx1024m | warning
+    heap-exceeds-limit  | -Xmx2g | -XX:MaxHeapSize=2147483648 | warning
+    heap-exceeds-limit  | -Xmx2g | --max-old-space-size=2048 | warning
+    heap-exceeds-limit  | -Xmx2g | --max-old-space-size=512 | none
+    heap-exceeds-limit  | -Xmx2g | -Xmx2g -Xmx512m | none
+    heap-exceeds-limit  | -Xmx2g} | -Xmx2g}, {name: JAVA_OPTS, value: -Xmx512m} | none
+    heap-exceeds-limit  | ports: [{containerPort: 8080}] | args: [-Xmx512m] | none
+    heap-exceeds-limit  | limits: {memory: 1Gi} | limits: {memory: 2.1G} | warning
+    heap-exceeds-limit  | limits: {memory: 1Gi} | limits: {memory: 2.1Gi} | none
+    heap-exceeds-limit  | limits: {memory: 1Gi} | limits: {cpu: 1} | none
+    sidecar-stops-first | args: [ | args: [--min-sigterm-delay=15s, | none
+    sidecar-stops-first | args: | lifecycle: {preStop: {sleep: {seconds: 5}}}\\n          args: | warning
+    sidecar-stops-first | args: | lifecycle: {preStop: {sleep: {seconds: 10}}}\\n          args: | none
+    sidecar-stops-first | args: | lifecycle: {preStop: {exec: {command: [/wait]}}}\\n          args: | none
+    sidecar-stops-first | /cloud-sql-proxy: | /pgbouncer: | warning
+    sidecar-stops-first | /cloud-sql-proxy: | /log-shipper: | none
+    databases-apart     | postgres:17.2 | team-postgres:17 | warning
+    databases-apart     | POSTGRES_PASSWORD | PATRONI_SCOPE | none
+    databases-apart     | ports: [{containerPort: 5432}] | command: [/start.sh] | info
+    databases-apart     | spec: {selector: | spec: {clusterIP: None, selector: | none
+    wal-exceeds-volume  | wal_keep_size: 2GB | wal_keep_size: 2048 | error
+    wal-exceeds-volume  | wal_keep_size: 2GB | wal_keep_size: 128MB | warning
+    wal-exceeds-volume  | walStorage: {size: 1Gi} | enablePDB: true | none
+    wal-exceeds-volume  | {size: 1Gi} | {pvcTemplate: {resources: {requests: {storage: 1Gi}}}} | error
+    """)
+    void aVariantOfARulesExample(String rule, String text, String replacement, String expected) {
+        assertThat(severity(rule, changed(rule + "/bad", text, replacement.replace("\\n", "\n"))))
+                .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "mysql, 3306, --server-id=1",
+        "mongo, 27017, --replSet=a",
+        "nats, 4222, --routes=a",
+        "etcd, 2379, --initial-cluster=a"
+    })
+    void otherStoresNeedReplicationToo(String image, int port, String argument) {
+        var service = service("db", "{port: " + port + "}");
+        assertThat(severity("databases-apart", workload("StatefulSet", "db", 3, "image: " + image), service))
+                .isEqualTo("error");
+        assertThat(severity(
+                        "databases-apart",
+                        workload("StatefulSet", "db", 3, "image: " + image + ", args: [" + argument + "]"),
+                        service))
+                .isEqualTo("none");
+    }
+
+    @Test
+    void aSettingCountsWhereverTheContainerGetsIt() {
+        var map =
+                "{apiVersion: v1, kind: ConfigMap, metadata: {name: c}, data: {OPTS: -Xmx2g, APP: 'http://localhost:9000'}}";
+        var container =
+                "envFrom: [{configMapRef: {name: c}}], resources: {limits: {memory: 1Gi}}, lifecycle: {preStop: {sleep: {seconds: 5}}}"
+                        + "}, {name: app, ports: [{containerPort: 9000}]";
+        var web = workload("Deployment", "web", 2, container);
+        assertThat(severity("heap-exceeds-limit", web, map)).isEqualTo("warning");
+        assertThat(severity("sidecar-stops-first", web, map)).isEqualTo("warning");
+        assertThat(severity("sidecar-stops-first", web, map.replace("9000", "9001")))
+                .isEqualTo("none");
+        assertThat(severity(
+                        "wal-exceeds-volume",
+                        changed(
+                                "databases-apart/good",
+                                "ports: [{containerPort: 5432}]",
+                                "args: [-c, wal_keep_size=2GB]")))
+                .isEqualTo("error");
+    }
+
+    @Test
+    void aServiceForOneFixedPodIsASingleReplicaUnlessEachPodHasOne() {
+        var stack = file("cases/fixed-primary-service");
+        assertThat(findingsOf("single-replica", stack))
+                .singleElement()
+                .satisfies(found ->
+                        assertThat(found.issue().what()).isEqualTo("only pod store-0 of 3 serves Service/store"));
+        assertThat(severity("single-replica", stack, podService("second", 1), podService("third", 2)))
+                .isEqualTo("none");
+        assertThat(findingsOf(
+                        "single-replica",
+                        stack,
+                        podService("store-0", 0),
+                        podService("store-1", 1),
+                        podService("store-2", 2)))
+                .extracting(found -> found.issue().what())
+                .containsExactly("only pod store-0 of 3 serves Service/store");
+    }
+
+    private static String podService(String name, int ordinal) {
+        return resource(
+                "v1",
+                "Service",
+                name,
+                "selector: {statefulset.kubernetes.io/pod-name: store-" + ordinal + "}, ports: [{port: 6379}]");
     }
 }

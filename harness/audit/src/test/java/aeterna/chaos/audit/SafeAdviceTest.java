@@ -117,7 +117,11 @@ class SafeAdviceTest {
                     assertThat(found.issue().what()).contains("all 3 volumes", "may be in one zone");
                     assertThat(found.about().fix()).startsWith("Spread");
                 });
-        assertThat(severity("one-node", file("cases/room-for-none"))).isEqualTo("none");
+    }
+
+    @Test
+    void aDrainThatHangsDoesNotHideAnOutage() {
+        assertThat(severity("one-node", file("cases/room-for-none"))).isEqualTo("warning");
     }
 
     @Test

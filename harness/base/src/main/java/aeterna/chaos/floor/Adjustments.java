@@ -1,6 +1,8 @@
 package aeterna.chaos.floor;
 
 import aeterna.chaos.floor.Adjustment.Option;
+import aeterna.chaos.manifest.ControllerSettings;
+import aeterna.chaos.manifest.DataStore;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.OperatorKind;
 import aeterna.chaos.manifest.PodTemplates;
@@ -114,13 +116,13 @@ final class Adjustments {
     private List<Adjustment> ofPods(Yaml written) {
         var isPooler = OperatorKind.of(written) == OperatorKind.CNPG_POOLER;
         var count = isPooler ? "instances" : "replicas";
-        var stateless = isPooler || KubeObjects.kind(written).equals("Deployment");
+
         var probed = PodTemplates.containers(written).stream()
                 .filter(container -> Probe.of(container, "readiness").isPresent())
                 .flatMap(container -> container.textAt("name").stream())
                 .findFirst();
         return Stream.of(
-                        Optional.of(new Adjustment(now -> stateless
+                        Optional.of(new Adjustment(now -> (isPooler || canRunTwice(written, now))
                                         && now.object(object)
                                                         .numberAt("spec", count)
                                                         .orElse(1)
@@ -138,6 +140,19 @@ final class Adjustments {
                                         + ", readinessProbe: {periodSeconds: " + period + "}}]}}}")))
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    /** False if a second pod would have other data, share the files of the first, or act at the same time as an operator. */
+    private static boolean canRunTwice(Yaml workload, Configuration now) {
+        var pod = PodTemplates.spec(workload).orElse(workload);
+        return KubeObjects.kind(workload).equals("Deployment")
+                && DataStore.in(workload).isEmpty()
+                && pod.listAt("volumes").stream().noneMatch(volume -> volume.has("persistentVolumeClaim"))
+                && !new ControllerSettings(
+                                KubeObjects.displayName(workload),
+                                pod.listAt("containers"),
+                                pattern -> now.related().configures(pod, pattern))
+                        .mustRunAlone();
     }
 
     /** Shortens the node grace period, while still allowing three lease renewals within it. */

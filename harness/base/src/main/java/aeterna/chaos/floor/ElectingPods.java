@@ -5,7 +5,6 @@ import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.yaml.Yaml;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * Pods that elect a leader with timers that no formula models. Kubernetes' timers are still a lower bound, but the recovery time is
@@ -20,20 +19,13 @@ record ElectingPods(Formula pods, String system) implements Formula {
         var pod = PodTemplates.spec(workload).orElse(workload);
         var declared = workload.textAt("metadata", "annotations", OperatorResources.NEEDS_MAJORITY);
         return declared.map(name -> name.equals("true") ? "the application" : name)
-                .or(() -> QuorumSystem.in(pod, pattern -> isConfigured(pod, pattern, configuration))
+                .or(() -> QuorumSystem.in(
+                                pod, pattern -> configuration.related().configures(pod, pattern))
                         .filter(system -> configuration.replicas(workload) > 1)
                         .map(QuorumSystem::label))
                 .filter(name -> !name.equals("false"))
                 .<Formula>map(name -> new ElectingPods(pods, name))
                 .orElse(pods);
-    }
-
-    private static boolean isConfigured(Yaml pod, Pattern pattern, Configuration configuration) {
-        return pod.words()
-                .lines()
-                .distinct()
-                .flatMap(configuration.related()::configTexts)
-                .anyMatch(text -> pattern.matcher(text).find());
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** An index of what a workload's recovery depends on besides its own settings: Services, autoscalers, poolers and ConfigMaps. */
@@ -20,6 +21,7 @@ final class RelatedObjects {
     private final Map<Optional<String>, Yaml> autoscalers = new HashMap<>();
     private final Map<Optional<String>, RecoveryTime> poolers = new HashMap<>();
     private final Map<String, Set<String>> configTexts = new HashMap<>();
+    private final Set<String> sharedClaims = new HashSet<>();
 
     RelatedObjects(List<Yaml> objects) {
         var services = new HashSet<Map<String, String>>();
@@ -38,6 +40,11 @@ final class RelatedObjects {
                             .ifPresent(name -> configTexts
                                     .computeIfAbsent(name, any -> new HashSet<>())
                                     .addAll(object.textsAt("data").values()));
+                case "PersistentVolumeClaim" -> {
+                    if (object.textListAt("spec", "accessModes").stream().anyMatch(mode -> mode.endsWith("Many"))) {
+                        sharedClaims.add(KubeObjects.displayName(object));
+                    }
+                }
                 default -> {}
             }
         }
@@ -69,8 +76,24 @@ final class RelatedObjects {
         return poolers.getOrDefault(cluster.textAt("metadata", "name"), RecoveryTime.AT_ONCE);
     }
 
+    /** Whether a ConfigMap that the pod names contains the pattern. */
+    boolean configures(Yaml pod, Pattern pattern) {
+        return pod.words()
+                .lines()
+                .distinct()
+                .flatMap(this::configTexts)
+                .anyMatch(text -> pattern.matcher(text).find());
+    }
+
+    /** Whether the pod mounts a claim that only one node can use. */
+    boolean tiesToNode(Yaml pod) {
+        return pod.listAt("volumes").stream()
+                .flatMap(volume -> volume.textAt("persistentVolumeClaim", "claimName").stream())
+                .anyMatch(claim -> !sharedClaims.contains(claim));
+    }
+
     /** The values of the ConfigMaps with this name. */
-    Stream<String> configTexts(String name) {
+    private Stream<String> configTexts(String name) {
         return configTexts.getOrDefault(name, Set.of()).stream();
     }
 }

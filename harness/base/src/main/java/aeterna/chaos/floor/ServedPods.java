@@ -32,11 +32,13 @@ record ServedPods(
 
     /** The pods of a Deployment or StatefulSet. */
     static ServedPods of(Yaml workload, Configuration configuration) {
+        var pod = PodTemplates.spec(workload).orElse(workload);
         return of(
                 workload,
-                PodTemplates.spec(workload).orElse(workload),
+                pod,
                 configuration.replicas(workload),
-                !workload.listAt("spec", "volumeClaimTemplates").isEmpty(),
+                !workload.listAt("spec", "volumeClaimTemplates").isEmpty()
+                        || configuration.related().tiesToNode(pod),
                 configuration.nodeTimers());
     }
 

@@ -8,6 +8,8 @@ import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SuggestionTest {
     private static final Duration PROMISE = Duration.ofSeconds(30);
@@ -89,5 +91,35 @@ class SuggestionTest {
                 .extracting(line -> line.replaceAll(" +", " "))
                 .startsWith("OBJECT FAULT FLOOR WORST CASE DOMINANT TIMER")
                 .contains("Cluster/pg pod killed 16.6 s 27.6 s leaseDurationSeconds: 15");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "containers: [{name: api, image: 'postgres:17'}]",
+                "containers: [{name: api, image: 'cache-operator:1'}]",
+                "containers: [{name: api}], volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]"
+            })
+    void aSecondReplicaIsNotAdvisedWhereItDoesHarm(String pod) {
+        var manifests = API.replace("containers: [{name: api}]", pod);
+        assertThat(Suggestion.of(configuration(manifests, Manifest.STOCK), PROMISE))
+                .isNotEmpty()
+                .flatExtracting(Suggestion::changes)
+                .noneMatch(change -> change.contains("replicas"));
+    }
+
+    @Test
+    void aClaimTiesADeploymentToItsNodeUnlessNodesShareIt() {
+        var manifests =
+                API.replace("[{name: api}]", "[{name: api}], volumes: [{persistentVolumeClaim: {claimName: data}}]")
+                        + "---\n{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce]}}";
+        assertThat(suggestion(manifests, Manifest.STOCK, FailureMode.SILENT)
+                        .now()
+                        .never())
+                .isTrue();
+        assertThat(suggestion(manifests.replace("Once", "Many"), Manifest.STOCK, FailureMode.SILENT)
+                        .now()
+                        .total())
+                .isEqualTo(Duration.ofSeconds(341));
     }
 }

@@ -2,6 +2,7 @@ package aeterna.chaos.audit.rules;
 
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.kubernetes.admission.ApiSchemaRules;
+import aeterna.chaos.audit.kubernetes.admission.HeapRules;
 import aeterna.chaos.audit.kubernetes.admission.ImageRules;
 import aeterna.chaos.audit.kubernetes.admission.ResourceRules;
 import aeterna.chaos.audit.kubernetes.admission.WebhookRules;
@@ -15,6 +16,7 @@ import aeterna.chaos.audit.kubernetes.disruption.QuorumRules;
 import aeterna.chaos.audit.kubernetes.disruption.RunbookRules;
 import aeterna.chaos.audit.kubernetes.lifecycle.LivenessRules;
 import aeterna.chaos.audit.kubernetes.lifecycle.ReadinessRules;
+import aeterna.chaos.audit.kubernetes.lifecycle.SidecarRules;
 import aeterna.chaos.audit.kubernetes.lifecycle.TerminationRules;
 import aeterna.chaos.audit.kubernetes.network.NetworkPolicyRules;
 import aeterna.chaos.audit.kubernetes.network.ProxyRules;
@@ -84,6 +86,7 @@ public final class KubernetesRules {
                 TerminationRules.PRE_STOP_NEEDS_SHELL,
                 TerminationRules.PRE_STOP_EXCEEDS_GRACE_PERIOD,
                 TerminationRules.ZERO_GRACE_PERIOD,
+                SidecarRules.SIDECAR_STOPS_FIRST,
                 // Rollouts
                 RolloutRules.UNSCHEDULABLE_SURGE_POD,
                 RolloutRules.ROLLOUT_STOPS_ALL_PODS,
@@ -122,6 +125,7 @@ public final class KubernetesRules {
                 ResourceRules.LOW_STORE_PRIORITY,
                 ResourceRules.NO_RESOURCE_REQUESTS,
                 ResourceRules.NO_MEMORY_REQUEST,
+                HeapRules.HEAP_EXCEEDS_LIMIT,
                 ImageRules.UNPINNED_IMAGE_TAG,
                 ImageRules.PULL_POLICY_ALWAYS,
                 // Jobs

@@ -11,11 +11,13 @@ import aeterna.chaos.audit.stores.postgres.InstanceRules;
 import aeterna.chaos.audit.stores.postgres.InvalidResourceRules;
 import aeterna.chaos.audit.stores.postgres.PoolerRules;
 import aeterna.chaos.audit.stores.postgres.StandbyRules;
+import aeterna.chaos.audit.stores.postgres.WalRules;
 import aeterna.chaos.audit.stores.replication.CacheRules;
 import aeterna.chaos.audit.stores.replication.DataCopyRules;
 import aeterna.chaos.audit.stores.replication.QdrantRules;
 import aeterna.chaos.audit.stores.replication.RecoveryRules;
 import aeterna.chaos.audit.stores.replication.StartupRules;
+import aeterna.chaos.audit.stores.replication.UnreplicatedStoreRules;
 import java.util.List;
 
 /** The rules for data stores and monitoring. */
@@ -49,6 +51,7 @@ public final class StoreRules {
                 FailoverRules.FAILOVER_DELAYED,
                 InstanceRules.POSTGRES_BUDGETS_DISABLED,
                 StandbyRules.UNLIMITED_SLOT_WAL,
+                WalRules.WAL_EXCEEDS_VOLUME,
                 PoolerRules.SINGLE_POOLER,
                 PoolerRules.LONG_POOLER_LOGIN_RETRY,
                 PoolerRules.POOLER_WITHOUT_PRE_STOP,
@@ -64,7 +67,8 @@ public final class StoreRules {
                 CacheRules.LONG_CACHE_TOLERATION,
                 CacheRules.SINGLE_CACHE,
                 CacheRules.CACHE_WITHOUT_SNAPSHOTS,
-                CacheRules.UNREPLICATED_CACHES,
+                UnreplicatedStoreRules.UNREPLICATED_CACHES,
+                UnreplicatedStoreRules.UNREPLICATED_DATABASES,
                 CacheRules.TOO_FEW_SENTINELS,
                 DataCopyRules.OPAL_WITHOUT_BROADCAST,
                 RecoveryRules.CLIENT_USES_POD_ADDRESS,

@@ -5,7 +5,6 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.kubernetes.lifecycle.LivenessRules;
 import aeterna.chaos.audit.kubernetes.pods.Backends;
-import aeterna.chaos.audit.kubernetes.pods.LeaderElection;
 import aeterna.chaos.audit.kubernetes.pods.Placement;
 import aeterna.chaos.audit.kubernetes.pods.StorePods;
 import java.util.Optional;
@@ -22,7 +21,7 @@ final class SecondReplica {
 
     /** Replaces the advice where a second replica would do harm. */
     static Findings advised(Findings findings, PodController pods) {
-        return LeaderElection.isMissingInOperator(pods)
+        return pods.controller().mustRunAlone()
                 ? findings.describing(
                         "While this pod is down, the operator repairs nothing and its Service does not answer."
                                 + " The pods that it manages keep running.",
@@ -36,7 +35,7 @@ final class SecondReplica {
     static Optional<String> patch(String patch, PodController pods, Manifests manifests) {
         return Optional.of(patch)
                 .filter(text -> !StorePods.areStateful(pods)
-                        && !LeaderElection.isMissingInOperator(pods)
+                        && !pods.controller().mustRunAlone()
                         && !Backends.takeHostPort(pods)
                         && pods.places(manifests.topology()) > 2
                         && Placement.placesWithoutAZone(pods, manifests.topology()) > 1

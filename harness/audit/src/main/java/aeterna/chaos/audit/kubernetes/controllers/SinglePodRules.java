@@ -6,11 +6,15 @@ import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.audit.kubernetes.pods.Backends;
-import aeterna.chaos.audit.kubernetes.pods.LeaderElection;
 import aeterna.chaos.audit.kubernetes.pods.PodClaims;
 import aeterna.chaos.audit.kubernetes.pods.WorkloadCheck;
 import aeterna.chaos.manifest.DataStore;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.PodTemplates;
+import aeterna.chaos.yaml.Yaml;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /** The rules for workloads that depend on one pod. */
 public final class SinglePodRules {
@@ -30,7 +34,7 @@ public final class SinglePodRules {
         if (pods.replicas() == 1
                 && pods.replicasDoubt().isEmpty()
                 && Backends.services(manifests, pods).isEmpty()
-                && LeaderElection.isOn(pods)) {
+                && pods.controller().electsLeader()) {
             findings.atMost(Severity.INFO, true)
                     .advising(
                             "Run a second replica on another node. It takes over when the leader's lease expires.",
@@ -40,6 +44,17 @@ public final class SinglePodRules {
                             pods.id(),
                             "the controller elects a leader but has no standby");
         }
+        fixedPodServices(pods, manifests)
+                .forEach(service -> findings.independent(true)
+                        .unless(pods.replicasDoubt().or(() -> manifests.unknownController(service)))
+                        .advising(
+                                "Let the Service follow a failover: select a role label that an operator sets, or use clients that find the primary themselves.",
+                                true)
+                        .at(
+                                service.atOrSelf("spec", "selector"),
+                                KubeObjects.id(service),
+                                "only pod " + pods.name() + "-" + ordinal(service) + " of " + pods.replicas()
+                                        + " serves " + KubeObjects.id(service)));
         // Other rules cover workloads with a single-node volume or an autoscaler.
         if (pods.voters() == 1
                 && pods.replicasDoubt().isEmpty()
@@ -60,6 +75,39 @@ public final class SinglePodRules {
                                     "only one pod serves " + KubeObjects.id(service),
                                     SecondReplica.patch("spec: {replicas: 2}", pods, manifests)));
         }
+    }
+
+    /** The Services that clients use to reach one fixed pod. If the other pods have such Services too, they are the members' addresses. */
+    private static List<Yaml> fixedPodServices(PodController pods, Manifests manifests) {
+        if (pods.replicas() < 2) {
+            return List.of();
+        }
+        var services = manifests.selecting("Service", pods).stream()
+                .filter(Backends::isForOnePod)
+                .toList();
+        var perPod = services.stream().collect(Collectors.groupingBy(SinglePodRules::ordinal, Collectors.counting()));
+        var perName = services.stream()
+                .collect(Collectors.groupingBy(SinglePodRules::nameWithoutNumbers, Collectors.counting()));
+        var eachHas = perPod.size() < pods.replicas() ? 0L : Collections.min(perPod.values());
+        return services.stream()
+                .filter(service ->
+                        perPod.get(ordinal(service)) > eachHas && perName.get(nameWithoutNumbers(service)) == 1)
+                // A Service that routes to a pod which is not ready is for its peers.
+                .filter(service -> Backends.clientPorts(service).findAny().isPresent()
+                        && !service.isTrue("spec", "publishNotReadyAddresses"))
+                .toList();
+    }
+
+    private static String ordinal(Yaml service) {
+        var label = PodTemplates.IDENTITY_LABELS.stream()
+                .flatMap(key -> service.textAt("spec", "selector", key).stream())
+                .findFirst()
+                .orElse("");
+        return label.substring(label.lastIndexOf('-') + 1);
+    }
+
+    private static String nameWithoutNumbers(Yaml service) {
+        return KubeObjects.displayName(service).replaceAll("\\d+", "0");
     }
 
     /** An autoscaler that can scale a workload behind a Service down to one pod. */

@@ -4,7 +4,6 @@ import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Severity;
-import aeterna.chaos.audit.kubernetes.pods.LeaderElection;
 import aeterna.chaos.audit.kubernetes.pods.PodCount;
 import aeterna.chaos.manifest.Selector;
 import aeterna.chaos.model.Topology;
@@ -116,7 +115,10 @@ record EvictionBudget(Yaml object, List<PodController> over, boolean countsOther
                         pods() == 1 && !hasTwoVoters())
                 .advising(
                         "Set maxUnavailable: 1. The operator then pauses in each drain.",
-                        pods() == 1 && over.stream().anyMatch(LeaderElection::isMissingInOperator));
+                        pods() == 1
+                                && over.stream()
+                                        .anyMatch(workload ->
+                                                workload.controller().mustRunAlone()));
     }
 
     boolean hasTwoVoters() {

@@ -34,7 +34,7 @@ public final class TerminationRules {
             WorkloadCheck.of(TerminationRules::missingPreStopDelay));
 
     /** Common names of an application's own shutdown delay. */
-    private static final Pattern SHUTDOWN_DELAY =
+    static final Pattern SHUTDOWN_DELAY =
             Pattern.compile("(?i)drain|lame.?duck|pre.?stop|shutdown.?(delay|wait|sleep)");
 
     private static void missingPreStopDelay(PodController pods, Manifests manifests, Findings findings) {
@@ -190,7 +190,14 @@ public final class TerminationRules {
         }
     }
 
-    private static int sleepSeconds(Yaml hook) {
+    static boolean onlySleeps(Yaml hook) {
+        return hook.has("sleep")
+                || ONLY_SLEEPS
+                        .matcher(String.join(" ", hook.textListAt("exec", "command")))
+                        .matches();
+    }
+
+    static int sleepSeconds(Yaml hook) {
         var command = SLEEP.matcher(String.join(" ", hook.textListAt("exec", "command")));
         return hook.numberAt("sleep", "seconds")
                 .orElseGet(() -> command.find() ? Integer.parseInt(command.group(1)) : 0);

@@ -8,16 +8,13 @@ import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.audit.stores.settings.PostgresCluster;
 import aeterna.chaos.floor.QuorumSystem;
-import aeterna.chaos.manifest.Containers;
 import aeterna.chaos.manifest.DataStore;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.OperatorKind;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The rules for Dragonfly, Redis and compatible caches. */
 public final class CacheRules {
@@ -129,83 +126,8 @@ public final class CacheRules {
         }
     }
 
-    /** Several Redis, Valkey, KeyDB or Dragonfly pods behind one Service without replication. */
-    public static final Rule UNREPLICATED_CACHES = new Rule(
-            "caches-apart",
-            Severity.ERROR,
-            "Each connection sees the data of one instance only, so sessions, locks and tokens appear and disappear at random.",
-            "Configure replication and route the Service to the primary only, as Sentinel and the Dragonfly operator do.",
-            "https://www.dragonflydb.io/docs/managing-dragonfly/high-availability",
-            "CachePrimaryLossScenario",
-            CacheRules::unreplicatedCaches);
-
-    private static final Set<String> STOCK_IMAGES = Set.of("dragonfly", "redis", "valkey", "keydb");
-    private static final Pattern REPLICATION_SETTING =
-            Pattern.compile("(?i)replicaof|slaveof|replication_mode|cluster[-_](enabled|mode)|sentinel|active-replica");
-
-    private static void unreplicatedCaches(Manifests manifests, Findings findings) {
-        for (var pods : manifests.podControllers()) {
-            if (pods.replicas() > 1
-                    && pods.isLongRunning()
-                    && pods.containers().stream().anyMatch(CacheRules::isCache)
-                    && !replicates(pods)) {
-                manifests.selecting("Service", pods).stream()
-                        .filter(service -> !service.is("None", "spec", "clusterIP"))
-                        .filter(service -> leadsToCache(service, pods))
-                        // An operator may choose the primary by a label.
-
-                        .filter(service -> pods.labels()
-                                .entrySet()
-                                .containsAll(service.textsAt("spec", "selector").entrySet()))
-                        .findFirst()
-                        .ifPresent(service -> findings.counting(pods)
-                                .unless(pods.config().doubt())
-                                .unless(script(pods))
-                                // A rebuilt image can contain its own configuration.
-                                .atMost(
-                                        Severity.WARNING,
-                                        pods.containers().stream()
-                                                .map(Containers::imageName)
-                                                .noneMatch(STOCK_IMAGES::contains))
-                                .at(
-                                        pods.object().atOrSelf("spec", "replicas"),
-                                        pods.id(),
-                                        "Service " + KubeObjects.displayName(service) + " balances over "
-                                                + pods.replicas() + " caches that are not configured to replicate"));
-            }
-        }
-    }
-
     public static boolean isCache(Yaml container) {
         return DataStore.REDIS.runsIn(container);
-    }
-
-    private static boolean replicates(PodController pods) {
-        return REPLICATION_SETTING.matcher(pods.pod().words()).find()
-                || pods.config().contains(REPLICATION_SETTING);
-    }
-
-    /** False for a cache that is a sidecar of the application behind the Service. */
-    private static boolean leadsToCache(Yaml service, PodController pods) {
-        var ports = Stream.concat(
-                        Stream.of("6379"),
-                        pods.containers().stream()
-                                .filter(CacheRules::isCache)
-                                .flatMap(container -> container.at("ports").stream())
-                                .flatMap(declared -> declared.words().lines()))
-                .toList();
-        return service.listAt("spec", "ports").stream()
-                .flatMap(port -> port.textAt("targetPort").or(() -> port.textAt("port")).stream())
-                .anyMatch(ports::contains);
-    }
-
-    private static Optional<String> script(PodController pods) {
-        return pods.containers().stream()
-                .filter(CacheRules::isCache)
-                .flatMap(container -> container.at("command").stream())
-                .filter(command -> command.words().contains(".sh"))
-                .findFirst()
-                .map(command -> "a start script may set up replication");
     }
 
     /** Sentinels that cannot authorize a failover when one of them is down. */
