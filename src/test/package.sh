@@ -38,13 +38,12 @@ tar -xzf "$archive" -C "$scratch/My Tools"
 package=$(echo "$scratch/My Tools/aeterna-chaos"-*)
 chmod -R a-w "$package"
 packaged() { (cd "$scratch/project" && "${user[@]}" HOME="$scratch/user" XDG_CACHE_HOME= PATH="$package/bin:$PATH" chaos "$@"); }
-checkout() { (cd "$scratch/project" && "$home/chaos" "$@"); }
+checkout() { (cd "$scratch/project" && PATH="$home:$PATH" chaos "$@"); }
 
 printf 'apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}\nspec: {replicas: 1}\n' >"$scratch/project/web.yaml"
 for command in --version version list "list flavors" "audit manifests" "audit web.yaml"; do
   read -r -a words <<<"$command"
-  # The packaged launcher is on the PATH, so its messages print chaos instead of ./chaos.
-  checkout "${words[@]}" | sed 's|\./chaos|chaos|g' >"$scratch/expected" || true
+  checkout "${words[@]}" >"$scratch/expected" || true
   packaged "${words[@]}" >"$scratch/out" 2>"$scratch/err" || true
   [ -s "$scratch/expected" ] || fail "'$command' prints nothing"
   diff "$scratch/expected" "$scratch/out" || fail "'$command' prints different output in the package: $(cat "$scratch/err")"

@@ -3,6 +3,7 @@ package aeterna.chaos;
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import aeterna.chaos.format.Shell;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -164,7 +165,9 @@ class LauncherTest {
     @Test
     void theLauncherPrintsHelpForItsOwnCommands() throws Exception {
         for (var command : List.of("test", "package", "kubectl", "version")) {
-            assertThat(run(Map.of(), "help", command)).startsWith("Usage: ./chaos " + command);
+            assertThat(run(Map.of(), "help", command))
+                    .startsWith(
+                            "Usage: " + Shell.quote(checkout.resolve("chaos").toString()) + " " + command);
         }
         for (var command : List.of("test", "package", "version")) {
             assertThat(run(Map.of(), command, "--help")).isEqualTo(run(Map.of(), "help", command));
@@ -252,5 +255,15 @@ class LauncherTest {
         var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         process.waitFor();
         return said;
+    }
+
+    @Test
+    void messagesNameTheLauncherAsItCanBeStarted() throws Exception {
+        var onPath = Map.of("PATH", checkout + ":" + System.getenv("PATH"));
+        assertThat(run(onPath, "help", "version")).startsWith("Usage: chaos version");
+        var link = Files.createDirectories(folder.resolve("it's here"));
+        Files.createSymbolicLink(link.resolve("chaos"), checkout.resolve("chaos"));
+        assertThat(run(link, Map.of(), "help", "version"))
+                .startsWith("Usage: " + Shell.quote(link.resolve("chaos").toString()) + " version");
     }
 }

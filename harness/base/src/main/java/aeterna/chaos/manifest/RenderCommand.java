@@ -1,5 +1,6 @@
 package aeterna.chaos.manifest;
 
+import aeterna.chaos.format.Shell;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.process.Invocation;
 import aeterna.chaos.process.Programs;
@@ -25,7 +26,7 @@ public final class RenderCommand {
                 programs,
                 invocation,
                 directory.toString(),
-                error -> "To reproduce the error, run `" + invocation + "`.");
+                error -> "To reproduce the error, run `" + Shell.line(invocation.command()) + "`.");
     }
 
     /** @param remedy gives the fix for the program's error output */

@@ -17,6 +17,7 @@ import java.util.TreeMap;
  * @param flavours each component's image flavour, {@code real} or {@code offline}
  * @param sources the HA requirements of Aeterna that it tests, one line each
  * @param ownersEnd the command that stops the run in an existing cluster and removes its objects; empty on testbeds
+ * @param options the options that selected the testbed and the stack, each as {@code --option=value}; empty in histories that lack them
  */
 public record Setting(
         String run,
@@ -30,8 +31,10 @@ public record Setting(
         Expectation expected,
         List<String> sources,
         String ownersEnd,
-        ExperimentConditions conditions) {
+        ExperimentConditions conditions,
+        List<String> options) {
     public Setting {
+        options = options == null ? List.of() : List.copyOf(options);
         conditions = conditions == null ? ExperimentConditions.UNKNOWN : conditions;
         ownersEnd = ownersEnd == null ? "" : ownersEnd;
         trial = trial == null ? Trial.ONLY : trial;
@@ -66,6 +69,35 @@ public record Setting(
                 ExperimentConditions.UNKNOWN);
     }
 
+    public Setting(
+            String run,
+            String scenario,
+            Trial trial,
+            long seed,
+            String provider,
+            String topology,
+            String profile,
+            SortedMap<String, String> flavours,
+            Expectation expected,
+            List<String> sources,
+            String ownersEnd,
+            ExperimentConditions conditions) {
+        this(
+                run,
+                scenario,
+                trial,
+                seed,
+                provider,
+                topology,
+                profile,
+                flavours,
+                expected,
+                sources,
+                ownersEnd,
+                conditions,
+                List.of());
+    }
+
     /** A copy with another run name. */
     public Setting in(String otherRun) {
         return new Setting(
@@ -80,7 +112,8 @@ public record Setting(
                 expected,
                 sources,
                 ownersEnd,
-                conditions);
+                conditions,
+                options);
     }
 
     /** A copy for another trial. */
@@ -97,6 +130,7 @@ public record Setting(
                 expected,
                 sources,
                 ownersEnd,
-                conditions);
+                conditions,
+                options);
     }
 }

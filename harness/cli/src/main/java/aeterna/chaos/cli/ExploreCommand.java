@@ -17,6 +17,7 @@ import aeterna.chaos.explore.SearchLimits;
 import aeterna.chaos.explore.SearchResult;
 import aeterna.chaos.explore.SearchScope;
 import aeterna.chaos.explore.Tolerance;
+import aeterna.chaos.format.SuggestedCommands;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.Verdict;
@@ -267,7 +268,7 @@ final class ExploreCommand implements Callable<Integer> {
 
     /** The {@code run} command with the same stack, testbed and seed. */
     List<String> runCommand(RunRequest request) {
-        var words = new ArrayList<>(List.of(System.getProperty("chaos.command", "./chaos"), "run"));
+        var words = new ArrayList<>(List.of(SuggestedCommands.ofProcess().launcher(), "run"));
         Stream.of("own", "stack", "testbed")
                 .flatMap(mixin -> spec.mixins().get(mixin).options().stream())
                 .filter(option -> option.arity().max() > 0)

@@ -4,6 +4,7 @@ import aeterna.chaos.cli.options.CliContext;
 import aeterna.chaos.cli.options.RemoteChartOptions;
 import aeterna.chaos.draft.SourceListDraft;
 import aeterna.chaos.draft.StackDraft;
+import aeterna.chaos.format.Shell;
 import aeterna.chaos.manifest.RemoteChart;
 import aeterna.chaos.manifest.RemoteManifests;
 import aeterna.chaos.model.Problem;
@@ -107,7 +108,10 @@ final class InitCommand implements Runnable {
         } catch (IOException refused) {
             throw new Problem("cannot write " + output, "Check that its directory exists and is writable.", refused);
         }
-        cliContext.out().println("Wrote " + output + ". Review its comments, then run: ./chaos run --stack " + output);
+        cliContext
+                .out()
+                .println("Wrote " + output + ". Review its comments, then run: ./chaos run --stack "
+                        + Shell.quote(output));
     }
 
     private void checkArguments(Set<String> remote) {

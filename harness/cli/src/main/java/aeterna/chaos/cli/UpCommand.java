@@ -5,9 +5,9 @@ import aeterna.chaos.cli.options.CustomStackOption;
 import aeterna.chaos.cli.options.NewTestbedOptions;
 import aeterna.chaos.cli.options.Prerequisites;
 import aeterna.chaos.cli.options.StackOptions;
+import aeterna.chaos.format.Shell;
 import aeterna.chaos.stack.Component;
 import aeterna.chaos.time.DurationText;
-import aeterna.chaos.wiring.TestbedDefaults;
 import aeterna.chaos.wiring.TestbedPlan;
 import java.util.List;
 import java.util.Optional;
@@ -86,12 +86,8 @@ final class UpCommand implements Runnable {
                         DurationText.of(cliContext.clock().since(began)));
                 setup.plan().requireKnownIssues(stack, cliContext.progress(), cliContext.clock(), out::println);
             }
-            out.println("  export KUBECONFIG=" + up.kubeconfig());
-            var other = up.name().equals(TestbedDefaults.NAME) ? "" : " --name " + up.name();
-            out.println("  ./chaos status" + other
-                    + own.file().map(file -> " --stack " + file).orElse("") + "    "
-                    + (other.isEmpty() ? "" : "CHAOS_TESTBED=" + up.name() + " ")
-                    + "./chaos kubectl get pods -A    ./chaos down" + other);
+            out.println("  export KUBECONFIG=" + Shell.quote(up.kubeconfig().toString()));
+            out.println("  ./chaos status    ./chaos kubectl get pods -A    ./chaos down");
         }
     }
 }

@@ -1,5 +1,6 @@
 package aeterna.chaos.explore;
 
+import aeterna.chaos.format.Shell;
 import aeterna.chaos.model.Problem;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,14 +38,16 @@ public record FindingFiles(Path directory, List<String> run) {
 
     /** The same for the finding with that name, without further options. */
     public String replay(String name) {
-        return Stream.concat(
-                        run.stream(),
-                        Stream.of(
-                                "--experiments",
-                                new ScheduleFile(directory, name).path().toString(),
-                                name))
-                .map(word -> word.matches("[\\w./=:,@%+-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
-                .collect(Collectors.joining(" "));
+        // The launcher's name is already quoted.
+        return run.get(0) + " "
+                + Stream.concat(
+                                run.stream().skip(1),
+                                Stream.of(
+                                        "--experiments",
+                                        new ScheduleFile(directory, name).path().toString(),
+                                        name))
+                        .map(Shell::quote)
+                        .collect(Collectors.joining(" "));
     }
 
     /**

@@ -1,5 +1,6 @@
 package aeterna.chaos.console;
 
+import aeterna.chaos.format.SuggestedCommands;
 import aeterna.chaos.model.Problem;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -52,11 +53,18 @@ public record Console(PrintStream out, PrintStream err, boolean terminal, int co
         int rows = Integer.getInteger("chaos.rows", USUAL_ROWS);
         boolean terminal = Boolean.getBoolean("chaos.terminal");
         return new Console(
-                LauncherName.in(out),
-                LauncherName.in(err),
+                filtered(out),
+                filtered(err),
                 terminal && columns >= LEAST_COLUMNS,
                 columns < 1 ? USUAL_COLUMNS : Math.max(columns, LEAST_COLUMNS),
                 rows < 5 ? USUAL_ROWS : rows,
                 terminal && !Boolean.getBoolean("chaos.plain"));
+    }
+
+    private static PrintStream filtered(PrintStream stream) {
+        return new PrintStream(
+                new CompletedCommands(new NoWorkflowCommands(stream), SuggestedCommands.ofProcess()),
+                true,
+                StandardCharsets.UTF_8);
     }
 }

@@ -2,6 +2,8 @@ package aeterna.chaos.report;
 
 import aeterna.chaos.attribution.Attribution;
 import aeterna.chaos.format.Html;
+import aeterna.chaos.format.Shell;
+import aeterna.chaos.format.SuggestedCommands;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Outage;
@@ -47,7 +49,9 @@ public final class VerdictLine {
                 .stream()
                         .map(because -> sentence(Html.shorten(because, REASON)))
                         .collect(Collectors.joining(" "));
-        return VerdictConditions.withNotes(sentences, history);
+        var commands =
+                SuggestedCommands.ofProcess().with(history.began().setting().options());
+        return commands.complete(VerdictConditions.withNotes(sentences, history));
     }
 
     private static String broken(History history, Finding finding) {
@@ -84,16 +88,17 @@ public final class VerdictLine {
         return Stream.concat(findings.stream(), unjudged).toList();
     }
 
-    /** The launcher's command. An installed launcher passes its own name. */
-    public static String launcher() {
-        return System.getProperty("chaos.command", "./chaos");
-    }
-
     /** The command that runs this one experiment again, as it was. */
     public static String again(Setting setting) {
+        var commands = SuggestedCommands.ofProcess().with(setting.options());
+        // The stored name of a topology file is not a path from the user's directory.
+        return commands.complete(again(setting, commands.given("--topology").orElse(setting.topology())));
+    }
+
+    private static String again(Setting setting, String topology) {
         var conditions = setting.conditions();
         var custom = !conditions.stackFile().isEmpty();
-        var command = launcher() + " run " + experiment(setting) + option("stack", conditions.stackFile(), "")
+        var command = "./chaos run " + experiment(setting) + option("stack", conditions.stackFile(), "")
                 + option("experiments", conditions.experimentsFile(), "") + " --seed " + setting.seed();
         if (!conditions.context().isEmpty()) {
             // Pasting the command must not inject a fault without the conditions that guarded the first run.
@@ -107,7 +112,7 @@ public final class VerdictLine {
         // A profile may have its own default topology and timers.
         return command
                 + (custom ? "" : option("profile", setting.profile(), ""))
-                + option("topology", setting.topology(), custom ? TOPOLOGY : "")
+                + option("topology", topology, custom ? TOPOLOGY : "")
                 + option("timers", conditions.nodeTimers(), custom ? TIMERS : "")
                 + option("provider", setting.provider(), PROVIDER);
     }
@@ -118,22 +123,17 @@ public final class VerdictLine {
         var stack = setting.profile() + ".";
         if (setting.conditions().stackFile().isEmpty()
                 && !setting.conditions().experimentsFile().isEmpty()) {
-            return quoted(scenario.substring(scenario.indexOf('.') + 1));
+            return Shell.quote(scenario.substring(scenario.indexOf('.') + 1));
         }
         if (!setting.conditions().stackFile().isEmpty() && scenario.startsWith(stack)) {
-            return quoted(scenario.substring(stack.length()));
+            return Shell.quote(scenario.substring(stack.length()));
         }
         return scenario.startsWith(FAULTS)
-                ? "--faults " + quoted(scenario.substring(FAULTS.length()))
-                : quoted(scenario);
-    }
-
-    /** Quotes a name for the shell, which would treat brackets as a glob. */
-    private static String quoted(String name) {
-        return name.matches("[\\w./-]+") ? name : "'" + name.replace("'", "'\\''") + "'";
+                ? "--faults " + Shell.quote(scenario.substring(FAULTS.length()))
+                : Shell.quote(scenario);
     }
 
     private static String option(String name, String value, String usual) {
-        return value.isEmpty() || value.equals(usual) ? "" : " --" + name + " " + quoted(value);
+        return value.isEmpty() || value.equals(usual) ? "" : " --" + name + " " + Shell.quote(value);
     }
 }

@@ -4,6 +4,7 @@ import aeterna.chaos.client.RememberedKeys;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.console.Console;
 import aeterna.chaos.console.ConsoleProgress;
+import aeterna.chaos.format.SuggestedCommands;
 import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.model.Activity;
 import aeterna.chaos.model.Entry;
@@ -411,7 +412,8 @@ public final class Session {
                 expectation(scenario),
                 Stacks.requirementTexts(request.home(), sources),
                 stack.clientRunLabel().map(ExistingClusterRun::end).orElse(""),
-                conditions);
+                conditions,
+                SuggestedCommands.ofProcess().options());
     }
 
     /** Each trial has its own seed, so that it can be reproduced alone. */

@@ -2,9 +2,11 @@ package aeterna.chaos.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import aeterna.chaos.format.SuggestedCommands;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -44,10 +46,35 @@ class ConsoleTest {
     @Test
     void theLauncherIsCalledAsItIsFound() {
         var bytes = new ByteArrayOutputStream();
-        var out = new PrintStream(new LauncherName(bytes, "'é/bin/chaos'"), true, StandardCharsets.UTF_8);
+        var out = new PrintStream(
+                new CompletedCommands(bytes, new SuggestedCommands("'é/bin/chaos'", List.of())),
+                true,
+                StandardCharsets.UTF_8);
         out.println("Run `./chaos up`, or ./chaos. See ./chaos/web.yaml, a./chaos and ./chaos.yaml – so.");
         assertThat(bytes.toString(StandardCharsets.UTF_8))
                 .isEqualTo("Run `'é/bin/chaos' up`, or 'é/bin/chaos'. See ./chaos/web.yaml, a./chaos and ./chaos.yaml –"
                         + " so.\n");
+    }
+
+    @Test
+    void noTextBecomesAWorkflowCommandHoweverItIsWritten() {
+        var text =
+                "::error::a\n \t::warning::b\r\u00a0::c\n:::d\nx ##[error]e ###[f] ##vso[task]\nstd::vector [::1] ## g\n";
+        var safe =
+                ": :error::a\n \t: :warning::b\r\u00a0: :c\n: ::d\nx ## [error]e ### [f] ##vso [task]\nstd::vector [::1] ## g\n";
+        var bytes = new ByteArrayOutputStream();
+        var usual = System.err;
+        System.setErr(new PrintStream(bytes, true, StandardCharsets.UTF_8));
+        try {
+            var err = Console.ofSystem().err();
+            err.print(text);
+            for (var one : text.getBytes(StandardCharsets.UTF_8)) {
+                err.write(one);
+                err.flush();
+            }
+        } finally {
+            System.setErr(usual);
+        }
+        assertThat(bytes.toString(StandardCharsets.UTF_8)).isEqualTo(safe + safe);
     }
 }

@@ -3,9 +3,11 @@ package aeterna.chaos.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.model.Expectation;
+import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.wiring.TestbedDefaults;
+import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -49,5 +51,27 @@ class VerdictLineTest {
         }
         assertThat(again("EveryFault.kill-pod", "as-documented", "two-zones"))
                 .isEqualTo("./chaos run --faults kill-pod --seed 42 --profile as-documented --topology two-zones");
+    }
+
+    @Test
+    void theCommandHasTheTestbedAndThePathsAsTheyWereTyped() {
+        var conditions = new ExperimentConditions("tuned", Duration.ZERO, Duration.ZERO, List.of(), "s.yaml", "");
+        var setting = new Setting(
+                "run",
+                "shop.kill-pod",
+                Trial.ONLY,
+                42,
+                "k3s",
+                "../work/my zones.yaml",
+                "shop",
+                new TreeMap<>(),
+                Expectation.held(),
+                List.of(),
+                "",
+                conditions,
+                List.of("--stack=s.yaml", "--topology=./my zones.yaml", "--name=second", "--timers=tuned"));
+        assertThat(VerdictLine.again(setting))
+                .isEqualTo(
+                        "./chaos run --name second --timers tuned kill-pod --stack s.yaml --seed 42 --topology './my zones.yaml'");
     }
 }

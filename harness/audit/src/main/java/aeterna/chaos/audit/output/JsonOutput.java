@@ -1,6 +1,10 @@
 package aeterna.chaos.audit.output;
 
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.AbstractList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,7 +21,7 @@ final class JsonOutput {
         JsonMapper.shared()
                 .writerWithDefaultPrettyPrinter()
                 .without(StreamWriteFeature.AUTO_CLOSE_TARGET)
-                .writeValue(out, document);
+                .writeValue(new EscapedHashes(out), document);
         out.print('\n');
     }
 
@@ -43,5 +47,30 @@ final class JsonOutput {
             object.put((String) entries[i], entries[i + 1]);
         }
         return object;
+    }
+
+    /** Escapes the second of two hashes. The console would otherwise change a text that looks like a CI runner's command. */
+    private static final class EscapedHashes extends FilterOutputStream {
+        private static final byte[] HASH = ("\\" + "u0023").getBytes(StandardCharsets.US_ASCII);
+
+        private byte previous;
+
+        EscapedHashes(OutputStream out) {
+            super(out);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            var from = offset;
+            for (var i = offset; i < offset + length; i++) {
+                if (bytes[i] == '#' && previous == '#') {
+                    out.write(bytes, from, i - from);
+                    out.write(HASH);
+                    from = i + 1;
+                }
+                previous = bytes[i];
+            }
+            out.write(bytes, from, offset + length - from);
+        }
     }
 }

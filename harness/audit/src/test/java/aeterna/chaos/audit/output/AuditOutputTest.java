@@ -231,4 +231,14 @@ class AuditOutputTest {
             });
         });
     }
+
+    @Test
+    void jsonKeepsATextThatLooksLikeAWorkflowCommand() {
+        var bytes = new ByteArrayOutputStream();
+        JsonOutput.write(
+                JsonOutput.object("what", "###[error]x"), new PrintStream(bytes, true, StandardCharsets.UTF_8));
+        var json = bytes.toString(StandardCharsets.UTF_8);
+        assertThat(json).doesNotContain("##");
+        assertThat(JsonMapper.shared().readTree(json).get("what").asString()).isEqualTo("###[error]x");
+    }
 }

@@ -2,6 +2,7 @@ package aeterna.chaos.cluster.existing;
 
 import aeterna.chaos.cluster.existing.Scope.Removal;
 import aeterna.chaos.cluster.state.PodStatus;
+import aeterna.chaos.format.Shell;
 import aeterna.chaos.model.Mark;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Words;
@@ -49,7 +50,8 @@ public record ChaosMesh(ExistingClusterApi api) {
         if (jobs.size() != 1) {
             throw new Problem(
                     "cannot identify the Job of this run: found " + jobs.size() + " run Jobs in " + Mark.NAMESPACE,
-                    "Run `./chaos heal --context " + api.context() + "` to remove the leftovers of earlier runs.");
+                    "Run `./chaos heal --context " + Shell.quote(api.context())
+                            + "` to remove the leftovers of earlier runs.");
         }
         return api.cluster()
                 .manifest("batch/v1", "Job", Mark.NAMESPACE, jobs.get(0))

@@ -5,6 +5,7 @@ import aeterna.chaos.cluster.state.Eviction;
 import aeterna.chaos.cluster.state.NodeStatus;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.cluster.state.Rollout;
+import aeterna.chaos.format.Shell;
 import aeterna.chaos.model.Mark;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Words;
@@ -217,6 +218,6 @@ public final class Conditions {
                         "other runs",
                         "found " + String.join(", ", runs),
                         "Wait for that run to finish, or remove its leftovers with `./chaos heal --context "
-                                + api.context() + "`.");
+                                + Shell.quote(api.context()) + "`.");
     }
 }

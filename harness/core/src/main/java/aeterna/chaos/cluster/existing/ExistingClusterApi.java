@@ -2,6 +2,7 @@ package aeterna.chaos.cluster.existing;
 
 import aeterna.chaos.cluster.Access;
 import aeterna.chaos.cluster.Cluster;
+import aeterna.chaos.format.Shell;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Words;
 import java.nio.file.Path;
@@ -33,7 +34,8 @@ public record ExistingClusterApi(String context, Path kubeconfig, Cluster cluste
         } catch (RuntimeException refused) {
             throw new Problem(
                     "a request to the cluster of the context " + context + " failed: " + Words.of(refused),
-                    "Run `./chaos doctor --context " + context + "` with your --stack to see what is missing.",
+                    "Run `./chaos doctor --context " + Shell.quote(context)
+                            + "` with your --stack to see what is missing.",
                     refused);
         }
     }

@@ -5,6 +5,7 @@ import aeterna.chaos.cluster.Flow;
 import aeterna.chaos.cluster.Traffic;
 import aeterna.chaos.cluster.TrafficCount;
 import aeterna.chaos.cluster.state.PodStatus;
+import aeterna.chaos.format.Shell;
 import aeterna.chaos.model.Degradation;
 import aeterna.chaos.model.Place;
 import aeterna.chaos.model.Problem;
@@ -38,7 +39,7 @@ record MeshTraffic(ExistingClusterApi api, Cluster guarded, TargetPolicy rules) 
         if (mesh.left().stream().anyMatch(object -> object.startsWith(ChaosMesh.NETWORK))) {
             throw new Problem(
                     "a network fault is still active on another pod",
-                    "Run `./chaos heal --context " + api.context() + "` to remove it.");
+                    "Run `./chaos heal --context " + Shell.quote(api.context()) + "` to remove it.");
         }
         var victim = victim(flows.iterator().next().at().podUid());
         rules.tooMany(victim).ifPresent(why -> {

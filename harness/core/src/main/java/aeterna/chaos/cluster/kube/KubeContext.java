@@ -1,5 +1,6 @@
 package aeterna.chaos.cluster.kube;
 
+import aeterna.chaos.format.Shell;
 import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Words;
@@ -72,7 +73,7 @@ public record KubeContext(String name, List<Path> files, Map<String, String> env
             throw new Problem(
                     "the context '" + name + "' cannot be read from " + list(there) + ": "
                             + Words.of(ExceptionUtils.getRootCause(unreadable)),
-                    "Check that `kubectl --context " + name + " get pods` works.",
+                    "Check that `kubectl --context " + Shell.quote(name) + " get pods` works.",
                     unreadable);
         }
     }

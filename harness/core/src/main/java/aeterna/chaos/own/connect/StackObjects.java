@@ -2,6 +2,7 @@ package aeterna.chaos.own.connect;
 
 import aeterna.chaos.client.EndpointSpec;
 import aeterna.chaos.cluster.Cluster;
+import aeterna.chaos.format.Shell;
 import aeterna.chaos.stack.StackContext;
 import aeterna.chaos.stackfile.ClientSpec;
 import aeterna.chaos.yaml.Yaml;
@@ -21,7 +22,10 @@ public record StackObjects(Cluster cluster, String namespace, String kubectl) {
         return new StackObjects(
                 context.cluster(),
                 context.namespace(),
-                context.settings().testbed().disposable() ? "./chaos kubectl" : "kubectl");
+                context.settings().testbed().disposable()
+                        ? "./chaos kubectl"
+                        : "kubectl --context "
+                                + Shell.quote(context.settings().testbed().name()));
     }
 
     /** The command that lists a kind, such as {@code pods}. */

@@ -1,6 +1,8 @@
 package aeterna.chaos.report.page;
 
 import aeterna.chaos.format.Html;
+import aeterna.chaos.format.Shell;
+import aeterna.chaos.format.SuggestedCommands;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.results.TrialEvidence;
 import aeterna.chaos.report.Headline;
@@ -8,7 +10,6 @@ import aeterna.chaos.report.Report;
 import aeterna.chaos.report.Summary;
 import aeterna.chaos.report.TimeSpent;
 import aeterna.chaos.report.VerdictConditions;
-import aeterna.chaos.report.VerdictLine;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
@@ -101,7 +102,9 @@ public final class Page {
         page.raw("</main>\n<footer>").text("Generated from ").raw("<a href=\"history.jsonl\">history.jsonl</a>");
         page.text(". Run ")
                 .raw("<code>")
-                .text(VerdictLine.launcher() + " report " + report.folder().name())
+                .text(SuggestedCommands.ofProcess()
+                        .complete(
+                                "./chaos report " + Shell.quote(report.folder().name())))
                 .raw("</code>");
         page.text(" to regenerate this page. Machine-readable results: ")
                 .raw("<a href=\"summary.json\">summary.json</a>, ");
