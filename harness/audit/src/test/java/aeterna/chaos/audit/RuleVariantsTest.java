@@ -215,4 +215,15 @@ class RuleVariantsTest {
                 name,
                 "selector: {statefulset.kubernetes.io/pod-name: store-" + ordinal + "}, ports: [{port: 6379}]");
     }
+
+    @ParameterizedTest
+    @CsvSource({"ETCD_INITIAL_CLUSTER, none", "ETCD_LOG_LEVEL, error"})
+    void replicationMayBeAKeyOfAConfigMap(String key, String expected) {
+        assertThat(severity(
+                        "databases-apart",
+                        workload("StatefulSet", "db", 3, "image: etcd, envFrom: [{configMapRef: {name: c}}]"),
+                        service("db", "{port: 2379}"),
+                        "{apiVersion: v1, kind: ConfigMap, metadata: {name: c}, data: {" + key + ": a}}"))
+                .isEqualTo(expected);
+    }
 }

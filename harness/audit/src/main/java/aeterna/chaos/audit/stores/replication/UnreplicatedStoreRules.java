@@ -6,6 +6,7 @@ import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.audit.kubernetes.pods.Backends;
+import aeterna.chaos.audit.kubernetes.pods.ContainerConfig;
 import aeterna.chaos.audit.kubernetes.pods.WorkloadCheck;
 import aeterna.chaos.manifest.Containers;
 import aeterna.chaos.manifest.DataStore;
@@ -107,7 +108,8 @@ public final class UnreplicatedStoreRules {
                 || !pods.isLongRunning()
                 || pods.containers().stream().noneMatch(known.store()::runsIn)
                 || known.replication().matcher(pods.pod().words()).find()
-                || pods.config().contains(known.replication())) {
+                || pods.config().contains(known.replication())
+                || hasVariable(known.replication(), pods, manifests)) {
             return;
         }
         manifests.selecting("Service", pods).stream()
@@ -130,6 +132,13 @@ public final class UnreplicatedStoreRules {
                                 pods.id(),
                                 "Service " + KubeObjects.displayName(service) + " balances over " + pods.replicas()
                                         + " " + plural + " that are not configured to replicate"));
+    }
+
+    /** With {@code envFrom}, the name of a setting is a key of a ConfigMap. */
+    private static boolean hasVariable(Pattern name, PodController pods, Manifests manifests) {
+        return pods.containers().stream()
+                .flatMap(container -> new ContainerConfig(container, pods, manifests).variables().keySet().stream())
+                .anyMatch(name.asPredicate());
     }
 
     /** False for a store that is a sidecar of the application behind the Service. */
