@@ -1,5 +1,6 @@
 package aeterna.chaos.floor;
 
+import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.Stage;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.model.testbed.NodeTimers;
@@ -41,7 +42,7 @@ record NodeFailureTimers(Duration grace, Duration renewal, Duration look, Durati
     /** Until the node is NotReady. In the best case it fails just before a renewal is due. */
     RecoveryTime declared() {
         return RecoveryTime.takes(
-                "node marked NotReady",
+                Floor.NODE_DETECTION,
                 grace.compareTo(renewal) > 0 ? grace.minus(renewal) : Duration.ZERO,
                 grace.plus(look.multipliedBy(2)),
                 Stage.DETECT,

@@ -93,10 +93,20 @@ public sealed interface Entry permits Op, KeyOp, Transaction, Finding, RunEvent,
     /** A health check ran from {@code began} until {@code at}. */
     record Looked(long began, long at, String check, boolean steady, String seen) implements Timed {}
 
-    /** The floor was computed; {@code outOfReach} lists the promises whose limit is below it. */
-    record FloorComputed(long at, Floor floor, List<String> outOfReach) implements Timed {
+    /**
+     * The floor was computed.
+     *
+     * @param outOfReach the promises whose limit is below it
+     * @param avoidable true if it is only the time that Kubernetes needs to detect a failed node, which clients may not have to wait for
+     */
+    record FloorComputed(long at, Floor floor, List<String> outOfReach, Boolean avoidable) implements Timed {
         public FloorComputed {
+            avoidable = Boolean.TRUE.equals(avoidable);
             outOfReach = outOfReach == null ? List.of() : List.copyOf(outOfReach);
+        }
+
+        public FloorComputed(long at, Floor floor, List<String> outOfReach) {
+            this(at, floor, outOfReach, false);
         }
 
         public FloorComputed(long at, Floor floor) {
@@ -147,10 +157,16 @@ public sealed interface Entry permits Op, KeyOp, Transaction, Finding, RunEvent,
      * A Service's ready endpoints changed.
      *
      * @param ready the names of the pods that receive traffic
+     * @param ofClient whether a client of a stack file names the Service
      */
-    record RouteSeen(long at, String service, List<String> ready) implements Timed {
+    record RouteSeen(long at, String service, List<String> ready, Boolean ofClient) implements Timed {
         public RouteSeen {
             ready = List.copyOf(ready);
+            ofClient = Boolean.TRUE.equals(ofClient);
+        }
+
+        public RouteSeen(long at, String service, List<String> ready) {
+            this(at, service, ready, false);
         }
     }
 

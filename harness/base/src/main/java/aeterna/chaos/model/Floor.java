@@ -15,6 +15,9 @@ public record Floor(List<Part> parts) {
     /** The duration of a wait that never ends by itself: a century. */
     public static final Duration NEVER = Duration.ofDays(36_500);
 
+    /** The name of the wait for Kubernetes to detect a failed node. */
+    public static final String NODE_DETECTION = "node marked NotReady";
+
     public Floor {
         parts = List.copyOf(parts);
     }

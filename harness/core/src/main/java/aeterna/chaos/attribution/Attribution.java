@@ -1,6 +1,5 @@
 package aeterna.chaos.attribution;
 
-import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.History;
@@ -72,9 +71,7 @@ public record Attribution(Outage outage, List<Share> shares) {
                 || beganAtRemoval(history, outage)) {
             return Optional.empty();
         }
-        var floor = history.first(Entry.FloorComputed.class)
-                .map(Entry.FloorComputed::floor)
-                .orElseGet(() -> new Floor(List.of()));
+        var floor = NodeDetection.binding(history, List.of(outage)).orElseGet(() -> new Floor(List.of()));
         var starvedTime = StarvedTime.of(history);
         var pendingTimers = new PendingTimers(floor, outage.from() - act.getAsLong());
         var shares = new ArrayList<Share>();

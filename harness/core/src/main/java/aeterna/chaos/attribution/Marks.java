@@ -88,7 +88,7 @@ final class Marks {
         return victims;
     }
 
-    private static String name(String pod) {
+    static String name(String pod) {
         return pod.substring(pod.indexOf('/') + 1);
     }
 
@@ -166,8 +166,9 @@ final class Marks {
     /** Recovery without a failover: a Service with no endpoints routes to the target again, for example after a restart. */
     private Optional<StageMark> returned() {
         var empty = new HashSet<String>();
-        for (var route :
-                within(Entry.RouteSeen.class).filter(seen -> seen.at() < healed).toList()) {
+        for (var route : RelevantRoutes.of(history)
+                .filter(seen -> seen.at() >= act && seen.at() <= outage.to() && seen.at() < healed)
+                .toList()) {
             if (route.ready().isEmpty()) {
                 empty.add(route.service());
             } else if (empty.contains(route.service()) && victims.containsAll(route.ready())) {
@@ -188,7 +189,7 @@ final class Marks {
         var elsewhere = new HashSet<String>();
         Map<String, List<String>> concerned = new HashMap<>();
         StageMark last = null;
-        for (var route : history.all(Entry.RouteSeen.class).toList()) {
+        for (var route : RelevantRoutes.of(history).toList()) {
             var victim = route.ready().stream().anyMatch(victims::contains);
             if (route.at() < act && victim) {
                 concerned.put(route.service(), route.ready());

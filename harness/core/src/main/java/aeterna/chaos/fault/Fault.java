@@ -41,6 +41,12 @@ public interface Fault {
         return Optional.empty();
     }
 
+    /** Whether nodes stop responding without notice, so that Kubernetes has to detect their failure. */
+    @API(status = INTERNAL)
+    default boolean silencesNodes() {
+        return false;
+    }
+
     /** How long the injection may take by its own settings, in addition to the experiment's timeout. */
     @API(status = INTERNAL)
     default Duration injectionTime(Testbed testbed) {

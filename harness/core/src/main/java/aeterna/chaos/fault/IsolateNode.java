@@ -45,6 +45,12 @@ public final class IsolateNode implements HeldFault {
 
     @Override
     @API(status = INTERNAL)
+    public boolean silencesNodes() {
+        return true;
+    }
+
+    @Override
+    @API(status = INTERNAL)
     public Optional<Floor> floor() {
         return target.floor(FailureMode.SILENT);
     }

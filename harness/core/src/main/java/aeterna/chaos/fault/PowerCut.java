@@ -57,6 +57,12 @@ public final class PowerCut implements HeldFault {
 
     @Override
     @API(status = INTERNAL)
+    public boolean silencesNodes() {
+        return true;
+    }
+
+    @Override
+    @API(status = INTERNAL)
     public Optional<Floor> floor() {
         return target.floor(FailureMode.SILENT);
     }

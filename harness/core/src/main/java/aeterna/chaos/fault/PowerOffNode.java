@@ -44,6 +44,12 @@ public final class PowerOffNode implements HeldFault {
 
     @Override
     @API(status = INTERNAL)
+    public boolean silencesNodes() {
+        return true;
+    }
+
+    @Override
+    @API(status = INTERNAL)
     public Optional<Floor> floor() {
         return target.floor(FailureMode.SILENT);
     }

@@ -119,6 +119,12 @@ public final class Repeatedly implements OneShotFault {
     /** The lowest floor, because the same fault may be drawn every time. */
     @Override
     @API(status = INTERNAL)
+    public boolean silencesNodes() {
+        return faults.stream().allMatch(Fault::silencesNodes);
+    }
+
+    @Override
+    @API(status = INTERNAL)
     public Optional<Floor> floor() {
         var floors = faults.stream().flatMap(fault -> fault.floor().stream()).toList();
         return floors.size() < faults.size()

@@ -77,6 +77,12 @@ public final class Together implements HeldFault {
     /** The highest floor. Unknown if any part has none, because that part may remove another's target. */
     @Override
     @API(status = INTERNAL)
+    public boolean silencesNodes() {
+        return faults.stream().anyMatch(Fault::silencesNodes);
+    }
+
+    @Override
+    @API(status = INTERNAL)
     public Optional<Floor> floor() {
         var floors = faults.stream().flatMap(fault -> fault.floor().stream()).toList();
         return floors.size() < faults.size()

@@ -10,9 +10,14 @@ import aeterna.chaos.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
-/** Records the initial endpoints of each Service, and every change. */
-public record RouteWatch(Cluster cluster, String namespace, Clock clock) implements Observer {
+/** Records the initial endpoints of each Service, and every change. Those that clients name are marked. */
+public record RouteWatch(Cluster cluster, String namespace, Clock clock, Set<String> ofClients) implements Observer {
+    public RouteWatch(Cluster cluster, String namespace, Clock clock) {
+        this(cluster, namespace, clock, Set.of());
+    }
+
     @Override
     public Watch watch(Recorder recorder) {
         Map<String, List<String>> known = new HashMap<>();
@@ -21,7 +26,8 @@ public record RouteWatch(Cluster cluster, String namespace, Clock clock) impleme
             public void seen(EndpointsStatus now) {
                 var before = known.put(now.name(), now.ready());
                 if (before == null ? !now.ready().isEmpty() : !before.equals(now.ready())) {
-                    recorder.record(new Entry.RouteSeen(clock.nanos(), now.name(), now.ready()));
+                    recorder.record(new Entry.RouteSeen(
+                            clock.nanos(), now.name(), now.ready(), ofClients.contains(now.name())));
                 }
             }
 

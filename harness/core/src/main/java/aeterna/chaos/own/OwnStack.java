@@ -26,8 +26,10 @@ import aeterna.chaos.stack.Profile;
 import aeterna.chaos.stack.Selection;
 import aeterna.chaos.stack.StackDefinition;
 import aeterna.chaos.stack.StackSettings;
+import aeterna.chaos.stackfile.ClientSpec;
 import aeterna.chaos.stackfile.LeaderSpec;
 import aeterna.chaos.stackfile.ServiceObjectives;
+import aeterna.chaos.stackfile.ServiceRef;
 import aeterna.chaos.stackfile.StackFile;
 import aeterna.chaos.workload.Workload;
 import java.util.Comparator;
@@ -38,6 +40,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /** A custom stack on a testbed or in an existing cluster. A scenario receives it as a parameter. */
@@ -115,6 +118,17 @@ public final class OwnStack extends ComponentStack {
 
         new NodePortClaims(cluster).take(file);
         new DeploymentPreflight(cluster, file, manifests, Map.of()).check(object -> true);
+    }
+
+    @Override
+    @API(status = INTERNAL)
+    public Set<String> clientServices() {
+        return Stream.concat(
+                        file.clients().stream().map(ClientSpec::serviceRef),
+                        file.userWork().clients().stream().flatMap(client -> client.container().service().stream()))
+                .filter(service -> service.namespace().orElse(namespace()).equals(namespace()))
+                .map(ServiceRef::name)
+                .collect(Collectors.toSet());
     }
 
     private CustomComponent component() {

@@ -1,8 +1,8 @@
 package aeterna.chaos.report;
 
 import aeterna.chaos.attribution.Attribution;
+import aeterna.chaos.attribution.NodeDetection;
 import aeterna.chaos.model.BlastRadius;
-import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.History;
@@ -212,7 +212,11 @@ public record Summary(
         var began = history.began();
         var judged = history.judged();
         var blastRadius = history.injection().map(act -> act.planned().hit());
-        var floor = history.first(Entry.FloorComputed.class).map(Entry.FloorComputed::floor);
+        var floor = NodeDetection.binding(
+                history,
+                history.all(Finding.class)
+                        .flatMap(finding -> finding.outages().stream())
+                        .toList());
         return new ScenarioSummary(
                 began.setting().scenario(),
                 judged.verdict().toString(),

@@ -1,6 +1,7 @@
 package aeterna.chaos.report;
 
 import aeterna.chaos.attribution.Attribution;
+import aeterna.chaos.attribution.NodeDetection;
 import aeterna.chaos.format.Html;
 import aeterna.chaos.format.Shell;
 import aeterna.chaos.format.SuggestedCommands;
@@ -45,10 +46,11 @@ public final class VerdictLine {
                 .limit(judged.verdict() == Verdict.HELD ? 1 : REASONS)
                 .map(finding -> finding.verdict() == Verdict.BROKEN ? broken(history, finding) : finding.because())
                 .toList();
-        var sentences = (judged.verdict() == Verdict.VOID || telling.isEmpty() ? List.of(judged.because()) : telling)
-                .stream()
-                        .map(because -> sentence(Html.shorten(because, REASON)))
-                        .collect(Collectors.joining(" "));
+        var sentences = Stream.concat(
+                        (judged.verdict() == Verdict.VOID || telling.isEmpty() ? List.of(judged.because()) : telling)
+                                .stream().map(because -> sentence(Html.shorten(because, REASON))),
+                        NodeDetection.advice(history).stream())
+                .collect(Collectors.joining(" "));
         var commands =
                 SuggestedCommands.ofProcess().with(history.began().setting().options());
         return commands.complete(VerdictConditions.withNotes(sentences, history));

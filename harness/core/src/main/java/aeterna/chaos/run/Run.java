@@ -1,12 +1,15 @@
 package aeterna.chaos.run;
 
 import aeterna.chaos.check.ServiceMeter;
+import aeterna.chaos.cluster.EffectiveNodeTimers;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.UserContainers;
 import aeterna.chaos.fault.SteppedFault;
+import aeterna.chaos.floor.LostZone;
 import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.journal.Journal;
 import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Observer;
@@ -171,23 +174,36 @@ final class Run {
     }
 
     void computeFloor() throws InterruptedException {
-        notes.attempt("floor", RunRecorder.LOOK, () -> experiment.fault().floor())
-                .flatMap(floor -> floor)
-                .map(floor -> experiment.hold().endsBefore(floor.total()) ? new Floor(List.of()) : floor)
-                .ifPresent(this::record);
+        var fault = experiment.fault();
+        var known = notes.attempt("floor", RunRecorder.LOOK, fault::floor).flatMap(floor -> floor);
+        if (known.isPresent()) {
+            record(whileHeld(known.get()), false);
+        } else if (fault.silencesNodes()) {
+            notes.attempt(
+                            "floor",
+                            RunRecorder.LOOK,
+                            () -> LostZone.after(FailureMode.SILENT, new EffectiveNodeTimers(testbed.cluster()).read())
+                                    .least())
+                    .ifPresent(floor -> record(whileHeld(floor), true));
+        }
+    }
+
+    private Floor whileHeld(Floor floor) {
+        return experiment.hold().endsBefore(floor.total()) ? new Floor(List.of()) : floor;
     }
 
     /** Reports, before the injection, each promise whose limit is below the floor. */
-    private void record(Floor floor) {
+    private void record(Floor floor, boolean avoidable) {
         var outOfReach = experiment.promises().stream()
                 .filter(promise -> promise.servedWithin()
                         .filter(within -> within.compareTo(floor.total()) < 0)
                         .isPresent())
                 .map(Promise::toString)
                 .toList();
-        notes.record(new Entry.FloorComputed(time.nanos(), floor, outOfReach));
-        outOfReach.forEach(promise -> progress.tell("'" + PromiseLabels.of(promise)
-                + "' cannot be kept: the minimum recovery time is " + floor.explained()));
+        notes.record(new Entry.FloorComputed(time.nanos(), floor, outOfReach, avoidable));
+        outOfReach.forEach(promise -> progress.tell("'" + PromiseLabels.of(promise) + "' cannot be kept"
+                + (avoidable ? " unless clients avoid the failed node by themselves" : "")
+                + ": the minimum recovery time is " + floor.explained()));
     }
 
     void startWorkloads() throws Exception {

@@ -333,4 +333,10 @@ public class ComponentStack {
     protected Set<String> upstreamSoftware() {
         return Set.of();
     }
+
+    /** The Services of its namespace that its clients name; empty if unknown. */
+    @API(status = INTERNAL)
+    public Set<String> clientServices() {
+        return Set.of();
+    }
 }

@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The act is at 10 s, on aeterna/postgres-1 of node-1; the client is dark from 9.9 s on. */
 class AttributionTest {
@@ -221,5 +223,19 @@ class AttributionTest {
         histories.add(new Entry.Healed(at(30)));
         route(35, "postgres-rw", "postgres-2");
         assertThat(split(40).shares()).extracting(Share::end).contains("postgres-rw routes to postgres-2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pinned, true, false", "announce-1, false, false", "pinned, false, true"})
+    void aServiceThatNoClientUsesEndsNoStage(String service, boolean clientUsesGroup, boolean endsStage) {
+        histories.add(new Entry.RouteSeen(at(1), "group", List.of("postgres-1", "postgres-2"), clientUsesGroup));
+        route(1, service, "postgres-1");
+        histories.act(10_000).pod(10_300, "aeterna/postgres-1", "u1", 0, "StatefulSet/x", false, true);
+        route(10.4, service).route(10.4, "group", "postgres-2").route(13, service, "postgres-1");
+        assertThat(split(16).shares().get(1).end())
+                .isEqualTo(
+                        endsStage
+                                ? service + " routes to postgres-1 again, without a failover"
+                                : "group routes to postgres-2");
     }
 }

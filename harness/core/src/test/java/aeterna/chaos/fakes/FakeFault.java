@@ -23,6 +23,7 @@ import java.util.random.RandomGenerator;
 /** A fault that does whatever a test says; honest unless told otherwise: its witness sees it once it is injected, until it is undone. */
 public final class FakeFault implements OneShotFault, HeldFault {
     private boolean injected;
+    private boolean silencing;
     private Set<Capability> requires = Set.of();
     private List<Undo> undo = List.of();
     private Runnable aiming = () -> {};
@@ -87,10 +88,24 @@ public final class FakeFault implements OneShotFault, HeldFault {
         return requires;
     }
 
+    /** Like a node failure in a custom stack: the target knows no floor. */
+    public FakeFault silencing() {
+        silencing = true;
+        return this;
+    }
+
+    @Override
+    public boolean silencesNodes() {
+        return silencing;
+    }
+
     @Override
     public Optional<Floor> floor() {
-        return Optional.of(new Floor(List.of(
-                new Floor.Part("lease", Duration.ofSeconds(5)), new Floor.Part("promotion", Duration.ofSeconds(1)))));
+        return silencing
+                ? Optional.empty()
+                : Optional.of(new Floor(List.of(
+                        new Floor.Part("lease", Duration.ofSeconds(5)),
+                        new Floor.Part("promotion", Duration.ofSeconds(1)))));
     }
 
     @Override

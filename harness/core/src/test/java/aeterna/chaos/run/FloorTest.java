@@ -43,4 +43,13 @@ class FloorTest extends RunnerRig {
                         .parts())
                 .hasSize(2);
     }
+
+    @Test
+    void aSilentNodeHasTheFloorOfTheNodeTimers() {
+        rig.fault.silencing();
+        var computed = computed(failover(12).promise(Promises.servedAgainWithin(Duration.ofSeconds(30))));
+        assertThat(computed.floor().total()).isEqualTo(Duration.ofSeconds(40));
+        assertThat(computed.avoidable()).isTrue();
+        assertThat(rig.progress).anyMatch(line -> line.contains("unless clients avoid the failed node"));
+    }
 }

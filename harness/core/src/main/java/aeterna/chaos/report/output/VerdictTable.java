@@ -1,5 +1,6 @@
 package aeterna.chaos.report.output;
 
+import aeterna.chaos.attribution.NodeDetection;
 import aeterna.chaos.format.Html;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
@@ -57,6 +58,9 @@ public final class VerdictTable {
                     String.join("\n", numbers),
                     notes(history)
                             + Html.shorten(because, BECAUSE)
+                            + NodeDetection.advice(history)
+                                    .map(advice -> "\n" + advice)
+                                    .orElse("")
                             + series.expected().unacceptedEndings(history).stream()
                                     .map(hint -> "\n" + hint)
                                     .collect(Collectors.joining())

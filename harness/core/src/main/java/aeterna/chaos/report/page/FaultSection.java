@@ -98,7 +98,11 @@ record FaultSection(Html page) {
 
     private static String floor(History history) {
         return history.first(Entry.FloorComputed.class)
-                .map(computed -> words(computed.floor()) + outOfReach(computed.outOfReach()))
+                .map(computed -> words(computed.floor())
+                        + outOfReach(computed.outOfReach())
+                        + (computed.avoidable() && !computed.floor().parts().isEmpty()
+                                ? ". This does not apply to clients that avoid the failed node by themselves"
+                                : ""))
                 .orElse("unknown");
     }
 

@@ -31,7 +31,7 @@ public record StackObservers(List<Observer> observers, List<Evidence> evidence) 
         evidence.add(terminationLogs);
         List<Observer> observers = new ArrayList<>(List.of(
                 new PodWatch(cluster, stack.namespace(), time),
-                new RouteWatch(cluster, stack.namespace(), time),
+                new RouteWatch(cluster, stack.namespace(), time, stack.clientServices()),
                 new LeaderWatch(cluster, stack.namespace(), time),
                 new EventWatch(cluster, stack.namespace(), time),
                 terminationLogs));
