@@ -112,7 +112,8 @@ class SuggestionTest {
     void aClaimTiesADeploymentToItsNodeUnlessNodesShareIt() {
         var manifests =
                 API.replace("[{name: api}]", "[{name: api}], volumes: [{persistentVolumeClaim: {claimName: data}}]")
-                        + "---\n{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [ReadWriteOnce]}}";
+                        + "---\n{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data},"
+                        + " spec: {accessModes: [ReadWriteOnce]}}";
         assertThat(suggestion(manifests, Manifest.STOCK, FailureMode.SILENT)
                         .now()
                         .never())

@@ -17,9 +17,9 @@ import aeterna.chaos.explore.SearchLimits;
 import aeterna.chaos.explore.SearchResult;
 import aeterna.chaos.explore.SearchScope;
 import aeterna.chaos.explore.Tolerance;
-import aeterna.chaos.format.SuggestedCommands;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.SuggestedCommands;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.run.Runner;
 import aeterna.chaos.time.DurationText;
@@ -255,20 +255,22 @@ final class ExploreCommand implements Callable<Integer> {
                 });
         var chosen = seed == null ? new SecureRandom().nextInt(1, Integer.MAX_VALUE) : seed;
         return new RunRequest(
-                home,
-                testbed.request(cliContext, wanted.profile()),
-                testbed.mode(),
-                wanted,
-                // A new schedule is worth more than a second attempt at a VOID one.
-                new TrialRequest(OptionalLong.of(parallel.seed(chosen)), 1, false, Optional.empty(), dryRun),
-                ReportRequest.of(reports.or(cliContext.reports()), "", ""),
-                List.of(),
-                List.of());
+                        home,
+                        testbed.request(cliContext, wanted.profile()),
+                        testbed.mode(),
+                        wanted,
+                        // A new schedule is worth more than a second attempt at a VOID one.
+                        new TrialRequest(OptionalLong.of(parallel.seed(chosen)), 1, false, Optional.empty(), dryRun),
+                        ReportRequest.of(reports.or(cliContext.reports()), "", ""),
+                        List.of(),
+                        List.of())
+                .selectedBy(cliContext.typed());
     }
 
     /** The {@code run} command with the same stack, testbed and seed. */
     List<String> runCommand(RunRequest request) {
-        var words = new ArrayList<>(List.of(SuggestedCommands.ofProcess().launcher(), "run"));
+        var words =
+                new ArrayList<>(List.of(SuggestedCommands.ofProcess(List.of()).launcher(), "run"));
         Stream.of("own", "stack", "testbed")
                 .flatMap(mixin -> spec.mixins().get(mixin).options().stream())
                 .filter(option -> option.arity().max() > 0)

@@ -6,7 +6,6 @@ import aeterna.chaos.cli.audit.AuditResidueCommand;
 import aeterna.chaos.cli.options.CliContext;
 import aeterna.chaos.cli.options.ExitCode;
 import aeterna.chaos.console.Console;
-import aeterna.chaos.format.SuggestedCommands;
 import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Problem;
 import java.io.OutputStreamWriter;
@@ -37,9 +36,9 @@ public final class Main {
 
     /** Runs one command and ends the process with its exit code. */
     public static void main(String[] arguments) {
-        SuggestedCommands.remember(List.of(arguments));
+
         var memory = MemoryGuard.install(Console.ofSystem().err());
-        var cliContext = CliContext.ofProcess();
+        var cliContext = CliContext.ofProcess(arguments);
         System.exit(memory.exitCode(new Main(cliContext.console(), asked(cliContext, arguments)).run(arguments)));
     }
 

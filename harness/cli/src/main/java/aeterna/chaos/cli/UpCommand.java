@@ -5,7 +5,7 @@ import aeterna.chaos.cli.options.CustomStackOption;
 import aeterna.chaos.cli.options.NewTestbedOptions;
 import aeterna.chaos.cli.options.Prerequisites;
 import aeterna.chaos.cli.options.StackOptions;
-import aeterna.chaos.format.Shell;
+import aeterna.chaos.model.Shell;
 import aeterna.chaos.stack.Component;
 import aeterna.chaos.time.DurationText;
 import aeterna.chaos.wiring.TestbedPlan;

@@ -1,11 +1,12 @@
 package aeterna.chaos.console;
 
-import aeterna.chaos.format.SuggestedCommands;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.SuggestedCommands;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /**
  * Where the commands write to.
@@ -29,16 +30,22 @@ public record Console(PrintStream out, PrintStream err, boolean terminal, int co
     }
 
     /** This process's own streams; the launcher says whether they are a terminal and how wide it is. */
-    public static Console ofProcess() {
+    public static Console ofProcess(List<String> typed) {
         // Always UTF-8, as the commands' own texts and the programs' output that they show are.
         return of(
+                typed,
                 new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8),
                 new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8));
     }
 
     /** The current {@code System.out} and {@code System.err}. Test runners replace them and break on direct writes. */
     public static Console ofSystem() {
-        return of(System.out, System.err);
+        return ofSystem(List.of());
+    }
+
+    /** The same, with the user's options for the commands that it suggests. */
+    public static Console ofSystem(List<String> typed) {
+        return of(typed, System.out, System.err);
     }
 
     /** Prints the error and its fix. */
@@ -48,23 +55,22 @@ public record Console(PrintStream out, PrintStream err, boolean terminal, int co
         err.println("  " + problem.remedy());
     }
 
-    private static Console of(PrintStream out, PrintStream err) {
+    private static Console of(List<String> typed, PrintStream out, PrintStream err) {
+        var commands = SuggestedCommands.ofProcess(typed);
         int columns = Integer.getInteger("chaos.columns", USUAL_COLUMNS);
         int rows = Integer.getInteger("chaos.rows", USUAL_ROWS);
         boolean terminal = Boolean.getBoolean("chaos.terminal");
         return new Console(
-                filtered(out),
-                filtered(err),
+                filtered(out, commands),
+                filtered(err, commands),
                 terminal && columns >= LEAST_COLUMNS,
                 columns < 1 ? USUAL_COLUMNS : Math.max(columns, LEAST_COLUMNS),
                 rows < 5 ? USUAL_ROWS : rows,
                 terminal && !Boolean.getBoolean("chaos.plain"));
     }
 
-    private static PrintStream filtered(PrintStream stream) {
+    private static PrintStream filtered(PrintStream stream, SuggestedCommands commands) {
         return new PrintStream(
-                new CompletedCommands(new NoWorkflowCommands(stream), SuggestedCommands.ofProcess()),
-                true,
-                StandardCharsets.UTF_8);
+                new CompletedCommands(new NoWorkflowCommands(stream), commands), true, StandardCharsets.UTF_8);
     }
 }

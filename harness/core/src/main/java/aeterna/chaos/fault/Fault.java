@@ -41,10 +41,10 @@ public interface Fault {
         return Optional.empty();
     }
 
-    /** Whether nodes stop responding without notice, so that Kubernetes has to detect their failure. */
+    /** The time that Kubernetes needs to detect the failed nodes; empty if no node stops responding. */
     @API(status = INTERNAL)
-    default boolean silencesNodes() {
-        return false;
+    default Optional<Floor> nodeDetection(Testbed testbed) {
+        return Optional.empty();
     }
 
     /** How long the injection may take by its own settings, in addition to the experiment's timeout. */

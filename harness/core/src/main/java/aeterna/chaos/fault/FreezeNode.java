@@ -44,8 +44,8 @@ public final class FreezeNode implements HeldFault {
 
     @Override
     @API(status = INTERNAL)
-    public boolean silencesNodes() {
-        return true;
+    public Optional<Floor> nodeDetection(Testbed testbed) {
+        return Optional.of(NodeFault.detection(testbed));
     }
 
     @Override

@@ -45,8 +45,8 @@ public final class IsolateNode implements HeldFault {
 
     @Override
     @API(status = INTERNAL)
-    public boolean silencesNodes() {
-        return true;
+    public Optional<Floor> nodeDetection(Testbed testbed) {
+        return Optional.of(NodeFault.detection(testbed));
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.parts.NetworkSide;
+import aeterna.chaos.fault.parts.NodeFault;
 import aeterna.chaos.fault.parts.PreparedFault;
 import aeterna.chaos.fault.parts.TargetResolver;
 import aeterna.chaos.model.BlastRadius;
@@ -44,8 +45,8 @@ public final class PauseNode implements HeldFault {
 
     @Override
     @API(status = INTERNAL)
-    public boolean silencesNodes() {
-        return true;
+    public Optional<Floor> nodeDetection(Testbed testbed) {
+        return Optional.of(NodeFault.detection(testbed));
     }
 
     @Override

@@ -57,8 +57,8 @@ public final class PowerCut implements HeldFault {
 
     @Override
     @API(status = INTERNAL)
-    public boolean silencesNodes() {
-        return true;
+    public Optional<Floor> nodeDetection(Testbed testbed) {
+        return Optional.of(NodeFault.detection(testbed));
     }
 
     @Override

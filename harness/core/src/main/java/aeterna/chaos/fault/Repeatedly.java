@@ -119,8 +119,8 @@ public final class Repeatedly implements OneShotFault {
     /** The lowest floor, because the same fault may be drawn every time. */
     @Override
     @API(status = INTERNAL)
-    public boolean silencesNodes() {
-        return faults.stream().allMatch(Fault::silencesNodes);
+    public Optional<Floor> nodeDetection(Testbed testbed) {
+        return faults.stream().findFirst().flatMap(first -> first.nodeDetection(testbed));
     }
 
     @Override

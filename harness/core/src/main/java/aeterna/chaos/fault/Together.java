@@ -77,8 +77,10 @@ public final class Together implements HeldFault {
     /** The highest floor. Unknown if any part has none, because that part may remove another's target. */
     @Override
     @API(status = INTERNAL)
-    public boolean silencesNodes() {
-        return faults.stream().anyMatch(Fault::silencesNodes);
+    public Optional<Floor> nodeDetection(Testbed testbed) {
+        return faults.stream()
+                .flatMap(fault -> fault.nodeDetection(testbed).stream())
+                .findFirst();
     }
 
     @Override

@@ -3,12 +3,12 @@ package aeterna.chaos.report;
 import aeterna.chaos.attribution.Attribution;
 import aeterna.chaos.attribution.NodeDetection;
 import aeterna.chaos.format.Html;
-import aeterna.chaos.format.Shell;
-import aeterna.chaos.format.SuggestedCommands;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Outage;
 import aeterna.chaos.model.Setting;
+import aeterna.chaos.model.Shell;
+import aeterna.chaos.model.SuggestedCommands;
 import aeterna.chaos.model.Verdict;
 import java.time.Duration;
 import java.util.Comparator;
@@ -51,8 +51,7 @@ public final class VerdictLine {
                                 .stream().map(because -> sentence(Html.shorten(because, REASON))),
                         NodeDetection.advice(history).stream())
                 .collect(Collectors.joining(" "));
-        var commands =
-                SuggestedCommands.ofProcess().with(history.began().setting().options());
+        var commands = SuggestedCommands.ofRun(history.began().setting());
         return commands.complete(VerdictConditions.withNotes(sentences, history));
     }
 
@@ -92,7 +91,7 @@ public final class VerdictLine {
 
     /** The command that runs this one experiment again, as it was. */
     public static String again(Setting setting) {
-        var commands = SuggestedCommands.ofProcess().with(setting.options());
+        var commands = SuggestedCommands.ofRun(setting);
         // The stored name of a topology file is not a path from the user's directory.
         return commands.complete(again(setting, commands.given("--topology").orElse(setting.topology())));
     }

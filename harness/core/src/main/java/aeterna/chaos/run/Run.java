@@ -1,15 +1,12 @@
 package aeterna.chaos.run;
 
 import aeterna.chaos.check.ServiceMeter;
-import aeterna.chaos.cluster.EffectiveNodeTimers;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.UserContainers;
 import aeterna.chaos.fault.SteppedFault;
-import aeterna.chaos.floor.LostZone;
 import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.journal.Journal;
 import aeterna.chaos.model.Entry;
-import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Observer;
@@ -178,12 +175,9 @@ final class Run {
         var known = notes.attempt("floor", RunRecorder.LOOK, fault::floor).flatMap(floor -> floor);
         if (known.isPresent()) {
             record(whileHeld(known.get()), false);
-        } else if (fault.silencesNodes()) {
-            notes.attempt(
-                            "floor",
-                            RunRecorder.LOOK,
-                            () -> LostZone.after(FailureMode.SILENT, new EffectiveNodeTimers(testbed.cluster()).read())
-                                    .least())
+        } else {
+            notes.attempt("floor", RunRecorder.LOOK, () -> fault.nodeDetection(testbed))
+                    .flatMap(floor -> floor)
                     .ifPresent(floor -> record(whileHeld(floor), true));
         }
     }

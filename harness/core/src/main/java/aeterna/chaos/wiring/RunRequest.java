@@ -19,6 +19,7 @@ import java.util.Optional;
  *     selects all faults instead of the default ones
  * @param planned how long each of the scenarios usually takes; empty when that is not known
  * @param shard the part of the selection to carry out; empty for all of it
+ * @param typed the options of the command line that suggested commands take over
  */
 public record RunRequest(
         Path home,
@@ -29,10 +30,25 @@ public record RunRequest(
         ReportRequest report,
         List<String> faults,
         List<Duration> planned,
-        Optional<ShardRequest> shard) {
+        Optional<ShardRequest> shard,
+        List<String> typed) {
     public RunRequest {
+        typed = List.copyOf(typed);
         faults = List.copyOf(faults);
         planned = List.copyOf(planned);
+    }
+
+    public RunRequest(
+            Path home,
+            TestbedRequest testbed,
+            ImageMode images,
+            StackRequest stack,
+            TrialRequest trials,
+            ReportRequest report,
+            List<String> faults,
+            List<Duration> planned,
+            Optional<ShardRequest> shard) {
+        this(home, testbed, images, stack, trials, report, faults, planned, shard, List.of());
     }
 
     /** A request without shards. */
@@ -50,7 +66,12 @@ public record RunRequest(
 
     public RunRequest in(ShardRequest part) {
         var own = planned.isEmpty() ? planned : part.planned();
-        return new RunRequest(home, testbed, images, stack, trials, report, faults, own, Optional.of(part));
+        return new RunRequest(home, testbed, images, stack, trials, report, faults, own, Optional.of(part), typed);
+    }
+
+    /** A copy that knows the options of its command line. */
+    public RunRequest selectedBy(List<String> options) {
+        return new RunRequest(home, testbed, images, stack, trials, report, faults, planned, shard, options);
     }
 
     /** The faults that {@code EveryFault} injects. */
@@ -65,6 +86,7 @@ public record RunRequest(
     /** A copy that deploys only those components and their dependencies, if the stack can be deployed in part. */
     public RunRequest using(Collection<String> components, StackPlan plan) {
         var profile = stack.profile().without(plan.unusedComponents(stack.profile(), components));
-        return new RunRequest(home, testbed, images, stack.with(profile), trials, report, faults, planned, shard);
+        return new RunRequest(
+                home, testbed, images, stack.with(profile), trials, report, faults, planned, shard, typed);
     }
 }

@@ -4,7 +4,6 @@ import aeterna.chaos.client.RememberedKeys;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.console.Console;
 import aeterna.chaos.console.ConsoleProgress;
-import aeterna.chaos.format.SuggestedCommands;
 import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.model.Activity;
 import aeterna.chaos.model.Entry;
@@ -16,6 +15,7 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Setting;
+import aeterna.chaos.model.SuggestedCommands;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.testbed.ImageIds;
@@ -55,7 +55,7 @@ public final class Session {
     static final DateTimeFormatter RUN_NAME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss").withZone(ZoneOffset.UTC);
 
-    private final Console console = Console.ofSystem();
+    private final Console console;
     private final Timekeeper time = Timekeeper.system();
     private final long began = time.nanos();
     private final Progress progress;
@@ -84,6 +84,7 @@ public final class Session {
     /** Reads the input files, so that a mistake is reported before anything is created. */
     private Session(RunRequest request, Programs programs, Map<String, String> environment) {
         this.request = request;
+        console = Console.ofSystem(request.typed());
         // A dry run prints only the targets, and the command does that.
         progress = request.trials().dryRun() ? Progress.none() : new ConsoleProgress(console, time);
         tested = new StackUnderTest(request, programs, environment, time, progress, console.out()::println);
@@ -413,7 +414,7 @@ public final class Session {
                 Stacks.requirementTexts(request.home(), sources),
                 stack.clientRunLabel().map(ExistingClusterRun::end).orElse(""),
                 conditions,
-                SuggestedCommands.ofProcess().options());
+                SuggestedCommands.ofProcess(request.typed()).options());
     }
 
     /** Each trial has its own seed, so that it can be reproduced alone. */

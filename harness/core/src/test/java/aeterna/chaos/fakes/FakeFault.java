@@ -95,8 +95,9 @@ public final class FakeFault implements OneShotFault, HeldFault {
     }
 
     @Override
-    public boolean silencesNodes() {
-        return silencing;
+    public Optional<Floor> nodeDetection(Testbed testbed) {
+        return Optional.of(new Floor(List.of(new Floor.Part(Floor.NODE_DETECTION, Duration.ofSeconds(40)))))
+                .filter(floor -> silencing);
     }
 
     @Override

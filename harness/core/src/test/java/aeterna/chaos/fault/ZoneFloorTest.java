@@ -64,4 +64,13 @@ class ZoneFloorTest {
                     .contains(true);
         }
     }
+
+    @Test
+    void onlyASilentNodeWaitsToBeDetected() {
+        var node = targets.anyWorker();
+        assertThat(PowerOffNode.of(node).nodeDetection(targets.testbed()).map(Floor::total))
+                .contains(Duration.ofSeconds(40));
+        assertThat(DrainNode.of(node, Duration.ofMinutes(1)).nodeDetection(targets.testbed()))
+                .isEmpty();
+    }
 }

@@ -6,6 +6,7 @@ import aeterna.chaos.doctor.Host;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.image.Images;
 import aeterna.chaos.model.Progress;
+import aeterna.chaos.model.SuggestedCommands;
 import aeterna.chaos.process.Environment;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.process.SystemPrograms;
@@ -15,24 +16,38 @@ import aeterna.chaos.wiring.Home;
 import aeterna.chaos.wiring.ReportRequest;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 
 /**
  * The dependencies of all commands. Tests can replace each of them.
  *
  * @param home the project directory
+ * @param typed the options of the command line that suggested commands take over
  */
 public record CliContext(
-        Path home, Map<String, String> environment, Console console, Timekeeper clock, Programs programs) {
+        Path home,
+        Map<String, String> environment,
+        Console console,
+        Timekeeper clock,
+        Programs programs,
+        List<String> typed) {
+    public CliContext(
+            Path home, Map<String, String> environment, Console console, Timekeeper clock, Programs programs) {
+        this(home, environment, console, clock, programs, List.of());
+    }
+
     /** The real dependencies. The launcher passes the project directory in the system property {@code chaos.home}. */
-    public static CliContext ofProcess() {
+    public static CliContext ofProcess(String... arguments) {
+        var typed = SuggestedCommands.selecting(List.of(arguments));
         Map<String, String> environment = Environment.ofProcess();
         return new CliContext(
                 Home.of(System.getProperties(), environment),
                 environment,
-                Console.ofProcess(),
+                Console.ofProcess(typed),
                 Timekeeper.system(),
-                new SystemPrograms(environment.getOrDefault("PATH", "")));
+                new SystemPrograms(environment.getOrDefault("PATH", "")),
+                typed);
     }
 
     public PrintStream out() {

@@ -2,7 +2,7 @@ package aeterna.chaos.own.connect;
 
 import aeterna.chaos.client.EndpointSpec;
 import aeterna.chaos.cluster.Cluster;
-import aeterna.chaos.format.Shell;
+import aeterna.chaos.model.Shell;
 import aeterna.chaos.stack.StackContext;
 import aeterna.chaos.stackfile.ClientSpec;
 import aeterna.chaos.yaml.Yaml;

@@ -1,9 +1,9 @@
 package aeterna.chaos.report.page;
 
 import aeterna.chaos.format.Html;
-import aeterna.chaos.format.Shell;
-import aeterna.chaos.format.SuggestedCommands;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.Shell;
+import aeterna.chaos.model.SuggestedCommands;
 import aeterna.chaos.model.results.TrialEvidence;
 import aeterna.chaos.report.Headline;
 import aeterna.chaos.report.Report;
@@ -102,7 +102,10 @@ public final class Page {
         page.raw("</main>\n<footer>").text("Generated from ").raw("<a href=\"history.jsonl\">history.jsonl</a>");
         page.text(". Run ")
                 .raw("<code>")
-                .text(SuggestedCommands.ofProcess()
+                .text(report.histories().stream()
+                        .findFirst()
+                        .map(first -> SuggestedCommands.ofRun(first.began().setting()))
+                        .orElseGet(() -> SuggestedCommands.ofProcess(List.of()))
                         .complete(
                                 "./chaos report " + Shell.quote(report.folder().name())))
                 .raw("</code>");

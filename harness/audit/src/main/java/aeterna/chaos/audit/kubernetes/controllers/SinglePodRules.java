@@ -48,7 +48,8 @@ public final class SinglePodRules {
                 .forEach(service -> findings.independent(true)
                         .unless(pods.replicasDoubt().or(() -> manifests.unknownController(service)))
                         .advising(
-                                "Let the Service follow a failover: select a role label that an operator sets, or use clients that find the primary themselves.",
+                                "Let the Service follow a failover: select a role label that an operator sets,"
+                                        + " or use clients that find the primary themselves.",
                                 true)
                         .at(
                                 service.atOrSelf("spec", "selector"),

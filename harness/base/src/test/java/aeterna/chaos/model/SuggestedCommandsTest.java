@@ -1,4 +1,4 @@
-package aeterna.chaos.format;
+package aeterna.chaos.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,7 +15,7 @@ class SuggestedCommandsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         Run `./chaos down`. | Run `../chaos down --name second`.
-        ./chaos down and ./chaos up. | ../chaos down --name second and ../chaos up --name second --stack 'my shop/s.yaml' --topology ./t.yaml.
+        ./chaos down, ./chaos up. | ../chaos down --name second, ../chaos up --name second --stack 'my shop/s.yaml' --topology ./t.yaml.
         `./chaos down --name search-1` | `../chaos down --name search-1`
         `./chaos status --stack FILE` | `../chaos status --name second --stack 'my shop/s.yaml'`
         `./chaos list --stack FILE` lists | `../chaos list --stack 'my shop/s.yaml'` lists
@@ -48,9 +48,9 @@ class SuggestedCommandsTest {
     void aRunInAnExistingClusterNeverPointsAtATestbed() {
         assertThat(after("run", "--context", "prod", "--stack", "s.yaml", "--yes")
                         .complete("`./chaos heal`, `./chaos status`, `./chaos kubectl get svc`, `./chaos rbac`"))
-                .isEqualTo(
-                        "`../chaos heal --context prod`, `kubectl --context prod get pods --all-namespaces`, `kubectl --context prod get svc`,"
-                                + " `../chaos rbac --context prod --stack s.yaml`");
+                .isEqualTo("`../chaos heal --context prod`, `kubectl --context prod get pods --all-namespaces`,"
+                        + " `kubectl --context prod get svc`,"
+                        + " `../chaos rbac --context prod --stack s.yaml`");
     }
 
     @Test

@@ -1,4 +1,4 @@
-package aeterna.chaos.format;
+package aeterna.chaos.model;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -21,11 +21,6 @@ import java.util.stream.Stream;
  */
 public record SuggestedCommands(String launcher, List<String> options) {
     private static final String LAUNCHER = "./chaos";
-
-    /** Passes the options to every console of the process, including those that JUnit's extensions open. */
-    private static final String PROPERTY = "aeterna.chaos.options";
-
-    private static final String SEPARATOR = "\0";
 
     /** The launcher's own option, which it does not pass on. */
     private static final String EXTENSION = "--extension";
@@ -58,7 +53,8 @@ public record SuggestedCommands(String launcher, List<String> options) {
     /** The rest of a command ends at a backtick, at the end of its line or sentence, or at the next command. */
     private static final Pattern COMMAND = Pattern.compile(
             "(CHAOS_TESTBED=\\S+ )?(?<![\\w./~-])\\./chaos(?![\\w./-]*[\\w/])"
-                    + "(?:(\\s+)(doctor --speed|list faults|list --stack FILE|[a-z]+)(?![\\w-])( --stack FILE)?(?=(.*?)(?:`|\\. |\\./chaos|$)))?",
+                    + "(?:(\\s+)(doctor --speed|list faults|list --stack FILE|[a-z]+)(?![\\w-])( --stack FILE)?"
+                    + "(?=(.*?)(?:`|\\. |\\./chaos|$)))?",
             Pattern.MULTILINE);
 
     /** A usage text or a usage error names a command, and does not suggest it. */
@@ -72,13 +68,8 @@ public record SuggestedCommands(String launcher, List<String> options) {
         return Map.entry(command, List.of(options.split(" ", -1)));
     }
 
-    /** Remembers the options of this process's command line. Call it once, before a console is opened. */
-    public static void remember(List<String> arguments) {
-        System.setProperty(PROPERTY, String.join(SEPARATOR, selecting(arguments)));
-    }
-
     /** The options of a command line that other commands take over. */
-    static List<String> selecting(List<String> arguments) {
+    public static List<String> selecting(List<String> arguments) {
         var command = arguments.stream()
                 .filter(word -> !word.startsWith("-"))
                 .findFirst()
@@ -98,9 +89,13 @@ public record SuggestedCommands(String launcher, List<String> options) {
         return options;
     }
 
-    /** For this process. A run that Maven or an IDE started has properties instead of options. */
-    public static SuggestedCommands ofProcess() {
-        var options = new ArrayList<>(List.of(System.getProperty(PROPERTY, "").split(SEPARATOR, -1)));
+    /**
+     * For this process. A run that Maven or an IDE started has properties instead of options.
+     *
+     * @param typed the {@link #selecting} options of its command line
+     */
+    public static SuggestedCommands ofProcess(List<String> typed) {
+        var options = new ArrayList<>(typed);
         for (var option : List.of("--name", "--stack", "--topology", "--timers")) {
             var value = System.getProperty("chaos." + (option.equals("--name") ? "testbed" : option.substring(2)), "");
             if (options.stream().noneMatch(given -> given.startsWith(option + "="))) {
@@ -114,9 +109,9 @@ public record SuggestedCommands(String launcher, List<String> options) {
         return new SuggestedCommands(System.getProperty("chaos.command", LAUNCHER), options);
     }
 
-    /** The same launcher with the options of a stored run. */
-    public SuggestedCommands with(List<String> stored) {
-        return new SuggestedCommands(launcher, stored);
+    /** This process's launcher with the options of a stored run. */
+    public static SuggestedCommands ofRun(Setting setting) {
+        return new SuggestedCommands(ofProcess(List.of()).launcher(), setting.options());
     }
 
     /** The value of an option, such as {@code --topology}. */
