@@ -91,6 +91,11 @@ final class FaultListing {
         aimed.stream()
                 .filter(fault -> all ? !fault.onlyByName() : fault.byDefault())
                 .forEach(fault -> out.println(fault.name()));
+        var byDefault = aimed.stream().filter(AimedFault::byDefault).toList();
+        var time = byDefault.stream().map(faults::expectedTime).reduce(Duration.ZERO, Duration::plus);
+        var turns = file.experiments().stream().anyMatch(spec -> spec.inTurn().isPresent());
+        out.println("# A run without names takes about " + DurationText.roughly(time) + " after the deployment"
+                + (turns ? ", and longer for each further turn of pick: each." : "."));
         if (all || file.experiments().isEmpty()) {
             aimed.stream()
                     .filter(AimedFault::onlyByName)

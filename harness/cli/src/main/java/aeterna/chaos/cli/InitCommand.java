@@ -8,7 +8,10 @@ import aeterna.chaos.manifest.RemoteChart;
 import aeterna.chaos.manifest.RemoteManifests;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Shell;
+import aeterna.chaos.model.testbed.NodeTimers;
 import aeterna.chaos.own.deploy.CustomManifests;
+import aeterna.chaos.topology.NodeTimersFile;
+import aeterna.chaos.wiring.TestbedDefaults;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,7 +31,7 @@ import picocli.CommandLine.Parameters;
         name = "init",
         description = {
             "Generate a stack.yaml from manifests, a Helm chart or a kustomization.",
-            "The file lists clients, leaders and promises. Comments mark every guess."
+            "The file lists clients, leaders, promises and first experiments. Comments mark every guess."
         },
         footer = {
             "",
@@ -149,7 +152,11 @@ final class InitCommand implements Runnable {
             var manifests = CustomManifests.parse(
                     "standard input", new String(System.in.readAllBytes(), StandardCharsets.UTF_8));
             return new StackDraft(
-                    named(StackDraft.namespaceOf(manifests).orElse("stack")), Optional.empty(), manifests);
+                    named(StackDraft.namespaceOf(manifests).orElse("stack")),
+                    Optional.empty(),
+                    manifests,
+                    List.of(),
+                    timers());
         } catch (IOException brokenOff) {
             throw new Problem(
                     "cannot read standard input", "Save the manifests to a file, and specify that.", brokenOff);
@@ -167,7 +174,7 @@ final class InitCommand implements Runnable {
         var stack = named(remote.containsKey(last) ? remote.get(last).name() : SourceListDraft.baseName(namesake));
         try {
             return new SourceListDraft(stack, sources, remote, values, set, directory)
-                    .verifiedText(schema(directory), cliContext.programs());
+                    .verifiedText(schema(directory), cliContext.programs(), timers());
         } catch (Problem unreadable) {
             // The 'deploy' key is not in a file yet, so its position means nothing to the user.
             var message = unreadable.getMessage().replaceFirst("^deploy:1: ", "");
@@ -180,6 +187,11 @@ final class InitCommand implements Runnable {
                                     : ""),
                     unreadable);
         }
+    }
+
+    private NodeTimers timers() {
+        return new NodeTimersFile(cliContext.home().resolve("kind-config/node-timers.yaml"))
+                .read(TestbedDefaults.TIMERS);
     }
 
     private String named(String otherwise) {

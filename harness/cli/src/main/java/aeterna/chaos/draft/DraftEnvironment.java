@@ -1,27 +1,32 @@
 package aeterna.chaos.draft;
 
 import aeterna.chaos.client.ServicePort.Variable;
-import aeterna.chaos.manifest.KubeObjects;
-import aeterna.chaos.own.deploy.CustomManifests;
-import aeterna.chaos.own.deploy.SecretText;
+import aeterna.chaos.manifest.ConfigReference;
+import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.yaml.Yaml;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The environment variables of some workloads, traced to the Secrets and ConfigMaps that they come from. */
+/** The settings of some workloads: their variables, traced to the Secrets and ConfigMaps that they come from, arguments and files. */
 final class DraftEnvironment {
+    private static final Pattern ALIAS = Pattern.compile("\\$\\((\\w+)\\)");
 
-    private final CustomManifests manifests;
+    private final ManifestIndex manifests;
     private final Map<String, Variable> variables = new LinkedHashMap<>();
+    private final Map<String, Variable> secretFiles = new LinkedHashMap<>();
+    private final List<String> lines = new ArrayList<>();
 
-    DraftEnvironment(CustomManifests manifests, List<Yaml> workloads) {
+    DraftEnvironment(ManifestIndex manifests, List<Yaml> workloads) {
         this.manifests = manifests;
         for (var workload : workloads) {
-            var volumes = workload.listAt("spec", "template", "spec", "volumes");
-            workload.listAt("spec", "template", "spec", "containers").forEach(container -> read(container, volumes));
+            PodTemplates.spec(workload).ifPresent(this::readPod);
         }
     }
 
@@ -29,44 +34,97 @@ final class DraftEnvironment {
         return variables;
     }
 
-    /** The first variable whose name matches a pattern, in the order of the patterns. */
+    /**
+     * The first variable whose name matches a pattern, in the order of the patterns. Failing that, a key of a mounted Secret counts as a
+     * variable: {@code root-password} as {@code ROOT_PASSWORD}.
+     */
+    Optional<Variable> variable(String... patterns) {
+        return find(variables, patterns).or(() -> find(secretFiles, patterns));
+    }
+
     static Optional<Variable> find(Map<String, Variable> variables, String... patterns) {
         return Stream.of(patterns)
-                .flatMap(pattern -> variables.keySet().stream().filter(name -> name.matches(pattern)))
+                .map(Pattern::compile)
+                .flatMap(pattern -> variables.keySet().stream().filter(pattern.asMatchPredicate()))
                 .findFirst()
                 .map(variables::get);
     }
 
-    private void read(Yaml container, List<Yaml> volumes) {
-        for (var variable : container.listAt("env")) {
-            var name = variable.textAt("name").orElse("");
-            var literal = variable.textAt("value");
-            if (name.endsWith("_FILE")) {
-                literal.flatMap(path -> mounted(path, container, volumes))
-                        .ifPresent(found -> variables.putIfAbsent(name.replaceFirst("_FILE$", ""), found));
-            } else {
-                variables.putIfAbsent(
-                        name,
-                        reference(variable, "secretKeyRef", "Secret")
-                                .or(() -> reference(variable, "configMapKeyRef", "ConfigMap"))
-                                .orElse(new Variable(
-                                        Optional.empty(),
-                                        Optional.empty(),
-                                        "",
-                                        literal.filter(text -> !text.contains("$(")))));
-            }
-        }
-        for (var from : container.listAt("envFrom")) {
-            var prefix = from.textAt("prefix").orElse("");
-            from.textAt("secretRef", "name").ifPresent(name -> readAll("Secret", name, prefix));
-            from.textAt("configMapRef", "name").ifPresent(name -> readAll("ConfigMap", name, prefix));
-        }
+    /** The matches in the containers' commands and mounted files, except in comments. */
+    Stream<MatchResult> configured(Pattern pattern) {
+        return lines.stream().flatMap(line -> pattern.matcher(line).results());
     }
 
-    private void readAll(String kind, String name, String prefix) {
-        data(manifests, kind, name)
-                .keySet()
-                .forEach(key -> variables.putIfAbsent(prefix + key, entry(kind, name, key)));
+    /** A value that the manifests spell out, traced to a Secret of the pods that has the same value. */
+    Variable literal(String text) {
+        return Stream.concat(variables.values().stream(), secretFiles.values().stream())
+                .filter(variable ->
+                        variable.secret().isPresent() && variable.text().equals(Optional.of(text)))
+                .findFirst()
+                .orElse(unstored(Optional.of(text)));
+    }
+
+    private static Variable unstored(Optional<String> text) {
+        return new Variable(Optional.empty(), Optional.empty(), "", text);
+    }
+
+    private void readPod(Yaml pod) {
+        var texts = new ArrayList<String>();
+        PodTemplates.allContainers(pod).forEach(container -> {
+            read(container, pod.listAt("volumes"));
+            texts.add(String.join(" ", container.textListAt("command")) + " "
+                    + String.join(" ", container.textListAt("args")));
+        });
+        ConfigReference.in(pod)
+                .filter(reference -> !reference.field().endsWith("Ref"))
+                .forEach(volume -> manifests
+                        .data(volume.kind(), volume.name().text())
+                        .forEach((key, text) -> {
+                            texts.add(text);
+                            if (volume.kind().equals("Secret")) {
+                                secretFiles.putIfAbsent(
+                                        key.toUpperCase(Locale.ROOT).replaceAll("\\W", "_"),
+                                        entry("Secret", volume.name().text(), key));
+                            }
+                        }));
+        texts.stream()
+                .flatMap(String::lines)
+                .filter(line -> !line.strip().startsWith("#"))
+                .forEach(lines::add);
+    }
+
+    private void read(Yaml container, List<Yaml> volumes) {
+        var own = new LinkedHashMap<String, Variable>();
+        for (var from : container.listAt("envFrom")) {
+            var prefix = from.textAt("prefix").orElse("");
+            from.textAt("secretRef", "name").ifPresent(name -> readAll("Secret", name, prefix, own));
+            from.textAt("configMapRef", "name").ifPresent(name -> readAll("ConfigMap", name, prefix, own));
+        }
+        for (var variable : container.listAt("env")) {
+            var literal = variable.textAt("value");
+            own.put(
+                    variable.textAt("name").orElse(""),
+                    reference(variable, "secretKeyRef", "Secret")
+                            .or(() -> reference(variable, "configMapKeyRef", "ConfigMap"))
+                            .or(() -> literal.map(ALIAS::matcher)
+                                    .filter(alias -> alias.matches())
+                                    .map(alias -> own.get(alias.group(1))))
+                            .orElse(unstored(literal.filter(text -> !text.contains("$(")))));
+        }
+        own.forEach((name, variable) -> {
+            if (name.endsWith("_FILE")) {
+                variable.text()
+                        .flatMap(path -> mounted(path, container, volumes))
+                        .ifPresent(found -> variables.putIfAbsent(name.replaceFirst("_+FILE$", ""), found));
+            } else if (!variable.text().equals(Optional.of(""))) {
+                // Images treat an empty variable as unset.
+                variables.putIfAbsent(name, variable);
+            }
+        });
+    }
+
+    private void readAll(String kind, String name, String prefix, Map<String, Variable> into) {
+        manifests.data(kind, name).keySet().forEach(key -> into.put(prefix + key, entry(kind, name, key)));
     }
 
     private Optional<Variable> reference(Yaml variable, String field, String kind) {
@@ -78,28 +136,40 @@ final class DraftEnvironment {
 
     /** The Secret key behind a file, for variables such as {@code POSTGRES_PASSWORD_FILE}. */
     private Optional<Variable> mounted(String path, Yaml container, List<Yaml> volumes) {
-        var slash = path.lastIndexOf('/');
-        var file = path.substring(slash + 1);
         return container.listAt("volumeMounts").stream()
-                .filter(mount -> mount.textAt("mountPath")
-                        .orElse("")
-                        .replaceFirst("/$", "")
-                        .equals(path.substring(0, Math.max(0, slash))))
-                .flatMap(mount ->
-                        volumes.stream().filter(volume -> volume.textAt("name").equals(mount.textAt("name"))))
-                .flatMap(volume -> Stream.concat(Stream.of(volume), volume.listAt("projected", "sources").stream()))
-                .flatMap(source -> source.at("secret").stream())
-                .flatMap(secret -> secret.textAt("secretName").or(() -> secret.textAt("name")).stream()
-                        .map(name -> entry("Secret", name, keyOf(file, secret))))
+                .flatMap(mount -> fileIn(mount, path).stream()
+                        .flatMap(file -> volumes.stream()
+                                .filter(volume -> volume.textAt("name").equals(mount.textAt("name")))
+                                .flatMap(volume -> Stream.concat(
+                                        Stream.of(volume), volume.listAt("projected", "sources").stream()))
+                                .flatMap(source -> source.at("secret").stream())
+                                .flatMap(secret -> keyOf(file, secret).stream())))
                 .findFirst();
     }
 
-    private static String keyOf(String file, Yaml secretVolume) {
-        return secretVolume.listAt("items").stream()
-                .filter(item -> item.textAt("path").filter(file::equals).isPresent())
-                .flatMap(item -> item.textAt("key").stream())
-                .findFirst()
-                .orElse(file);
+    /** The path of a file within a mounted volume. */
+    private static Optional<String> fileIn(Yaml mount, String path) {
+        var directory = mount.textAt("mountPath").orElse("").replaceFirst("/?$", "/");
+        return (path + "/").startsWith(directory)
+                ? Optional.of((mount.textAt("subPath").orElse("") + path.substring(directory.length() - 1))
+                        .replaceFirst("^/+", ""))
+                : Optional.empty();
+    }
+
+    /** Empty if the file comes from another source of a projected volume. */
+    private Optional<Variable> keyOf(String file, Yaml secretVolume) {
+        var name = secretVolume
+                .textAt("secretName")
+                .or(() -> secretVolume.textAt("name"))
+                .orElse("");
+        var keys = manifests.data("Secret", name).keySet();
+        var key = secretVolume.listAt("items").isEmpty()
+                ? Optional.of(file).filter(any -> file.matches("[\\w.-]+") && (keys.isEmpty() || keys.contains(file)))
+                : secretVolume.listAt("items").stream()
+                        .filter(item -> item.is(file, "path"))
+                        .flatMap(item -> item.textAt("key").stream())
+                        .findFirst();
+        return key.map(found -> entry("Secret", name, found));
     }
 
     private Variable entry(String kind, String name, String key) {
@@ -107,19 +177,6 @@ final class DraftEnvironment {
                 Optional.of(name).filter(secret -> kind.equals("Secret")),
                 Optional.of(name).filter(configMap -> kind.equals("ConfigMap")),
                 key,
-                Optional.ofNullable(data(manifests, kind, name).get(key)));
-    }
-
-    static Map<String, String> data(CustomManifests manifests, String kind, String name) {
-        try {
-            return manifests.ofKind(kind).stream()
-                    .filter(object -> KubeObjects.name(object).equals(name))
-                    .findFirst()
-                    .map(object -> kind.equals("Secret") ? SecretText.of(object) : object.textsAt("data"))
-                    .orElse(Map.of());
-        } catch (IllegalArgumentException notBase64) {
-            // Placeholders are common in committed Secrets. The API server reports them when the stack is deployed.
-            return Map.of();
-        }
+                Optional.ofNullable(manifests.data(kind, name).get(key)));
     }
 }

@@ -13,10 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds the hosts that workloads connect to, and that no Service of the manifests provides. It reports no other part of a value. */
-record DraftHosts(CustomManifests manifests, String namespace) {
+record DraftHosts(CustomManifests manifests, Map<String, ManifestIndex> namespaces, String namespace) {
     private static final Pattern ADDRESS_KEY =
             Pattern.compile("(?i).*(host(name)?|addr(ess)?(es)?|server|broker|endpoint|ur[li]|dsn|upstream)s?");
 
@@ -35,10 +36,14 @@ record DraftHosts(CustomManifests manifests, String namespace) {
     /** One sentence for each host. */
     List<String> outside() {
         var users = new LinkedHashMap<String, Yaml>();
+        var own = manifests.ofKind("Ingress").stream()
+                .flatMap(ingress -> ingress.listAt("spec", "rules").stream())
+                .flatMap(rule -> rule.textAt("host").stream())
+                .collect(Collectors.toSet());
         for (var object : manifests.objects()) {
             var alias = object.textAt("spec", "externalName").filter(name -> object.is("ExternalName", "spec", "type"));
             Stream.concat(alias.stream(), settings(object).flatMap(DraftHosts::hosts))
-                    .filter(host -> !provided(host))
+                    .filter(host -> !own.contains(host) && !provided(host))
                     .forEach(host -> users.putIfAbsent(host, object));
         }
         return users.entrySet().stream()
@@ -49,8 +54,9 @@ record DraftHosts(CustomManifests manifests, String namespace) {
 
     /** A workload's variables, arguments and mounted files, line by line. */
     private Stream<String> settings(Yaml object) {
+        var index = namespaces.get(object.textAt("metadata", "namespace").orElse(namespace));
         return PodTemplates.workloadSpec(object).stream().flatMap(pod -> {
-            var variables = new DraftEnvironment(manifests, List.of(object))
+            var variables = new DraftEnvironment(index, List.of(object))
                     .variables().entrySet().stream()
                             .flatMap(variable ->
                                     variable.getValue().text().stream().map(text -> variable.getKey() + "=" + text));
@@ -65,12 +71,7 @@ record DraftHosts(CustomManifests manifests, String namespace) {
             var files = ConfigReference.in(pod)
                     .filter(reference -> !reference.field().endsWith("Ref"))
                     .flatMap(reference ->
-                            DraftEnvironment.data(
-                                    manifests,
-                                    reference.kind(),
-                                    reference.name().text())
-                                    .entrySet()
-                                    .stream())
+                            index.data(reference.kind(), reference.name().text()).entrySet().stream())
                     // JSON files are mostly dashboards, which are full of links.
                     .filter(file -> !file.getKey().endsWith(".json")
                             || STORE_URL.matcher(file.getValue()).find())
@@ -103,8 +104,22 @@ record DraftHosts(CustomManifests manifests, String namespace) {
                 .filter(host -> !NOT_REMOTE.matcher(host).matches());
     }
 
+    /** The objects whose name is one of the host's first two labels, or the start of one. */
+    private Stream<Yaml> namesakes(String host) {
+        var labels = List.of(host.split("\\.", -1));
+        return Stream.concat(Stream.of(namespace), labels.size() > 1 ? labels.stream() : namespaces.keySet().stream())
+                .flatMap(name -> Stream.ofNullable(namespaces.get(name)))
+                .flatMap(index -> labels.stream()
+                        .limit(2)
+                        .flatMap(label -> Stream.iterate(
+                                label,
+                                name -> !name.isEmpty(),
+                                name -> name.substring(0, Math.max(0, name.lastIndexOf('-')))))
+                        .flatMap(name -> index.named(name).stream()));
+    }
+
     private boolean provided(String host) {
-        return manifests.objects().stream().anyMatch(object -> {
+        return namesakes(host).anyMatch(object -> {
             var name = Pattern.quote(KubeObjects.name(object));
             var domain = "(\\."
                     + Pattern.quote(object.textAt("metadata", "namespace").orElse(namespace)) + "(\\.svc(\\..*)?)?)?";
@@ -112,7 +127,6 @@ record DraftHosts(CustomManifests manifests, String namespace) {
                 case "Service" ->
                     (object.has("spec", "selector") || object.has("spec", "externalName"))
                             && host.matches("([^.]+\\.)?" + name + domain);
-                case "Ingress" -> object.listAt("spec", "rules").stream().anyMatch(rule -> rule.is(host, "host"));
                 // Operators name their Services after the resource.
                 default ->
                     (OperatorKind.of(object).has(KindTrait.STORES_DATA) || DataOwners.hasOperatorPods(object))

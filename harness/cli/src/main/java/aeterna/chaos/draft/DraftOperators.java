@@ -4,12 +4,9 @@ import aeterna.chaos.client.protocol.TcpGreeting;
 import aeterna.chaos.manifest.DataStore;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.OperatorKind;
-import aeterna.chaos.own.deploy.CustomManifests;
-import aeterna.chaos.stackfile.ClientSection;
 import aeterna.chaos.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -17,11 +14,11 @@ import java.util.stream.Stream;
 
 /** The Services, Secrets and leader labels that well-known operators create for their custom resources. */
 final class DraftOperators {
-    private final CustomManifests manifests;
+    private final ManifestIndex manifests;
     private final List<DraftedClient> clients = new ArrayList<>();
-    private final Map<String, String> leaders = new LinkedHashMap<>();
+    private final List<DraftLeader> leaders = new ArrayList<>();
 
-    DraftOperators(CustomManifests manifests) {
+    DraftOperators(ManifestIndex manifests) {
         this.manifests = manifests;
         manifests.objects().stream().filter(KubeObjects::isCustom).forEach(this::read);
     }
@@ -30,8 +27,7 @@ final class DraftOperators {
         return clients;
     }
 
-    /** Label selectors by group name. */
-    Map<String, String> leaders() {
+    List<DraftLeader> leaders() {
         return leaders;
     }
 
@@ -40,15 +36,19 @@ final class DraftOperators {
         var kind = OperatorKind.of(resource);
         var alone = manifests.ofKind(kind.kind()).stream()
                         .filter(other -> OperatorKind.of(other) == kind)
+                        .limit(2)
                         .count()
                 == 1;
-        kind.leaderSelector(name, alone).ifPresent(selector -> leaders.put(name, selector));
+        kind.leaderSelector(name, alone)
+                .ifPresent(selector -> leaders.add(DraftLeader.byLabel(name, selector, List.of(resource))));
         switch (kind) {
             case CNPG_CLUSTER -> cloudNativePg(name + "-rw", resource);
             case CNPG_POOLER ->
-                manifests.ofKind("Cluster").stream()
-                        .filter(cluster ->
-                                cluster.textAt("metadata", "name").equals(resource.textAt("spec", "cluster", "name")))
+                manifests
+                        .object(
+                                "Cluster",
+                                resource.textAt("spec", "cluster", "name").orElse(""))
+                        .stream()
                         .filter(cluster ->
                                 resource.textAt("spec", "type").orElse("rw").equals("rw"))
                         .forEach(cluster -> cloudNativePg(name, cluster));
@@ -81,7 +81,6 @@ final class DraftOperators {
     static boolean generates(Yaml resource, String secret) {
         var name = KubeObjects.name(resource);
         return switch (OperatorKind.of(resource)) {
-            case CERTIFICATE -> resource.is(secret, "spec", "secretName");
             case CNPG_CLUSTER -> secret.matches(Pattern.quote(name) + "-(app|ca|server|replication|superuser)");
             case ZALANDO_POSTGRES -> secret.contains("." + name + ".credentials");
             case RABBITMQ -> secret.equals(name + "-default-user");
@@ -94,8 +93,7 @@ final class DraftOperators {
     }
 
     private void add(OperatedPort port, Yaml... owners) {
-        clients.add(
-                new DraftedClient(DraftPort.best(port, ClientSection.protocols().all()), List.of(owners)));
+        clients.add(new DraftedClient(DraftPort.best(port, manifests.protocols()), List.of(owners)));
     }
 
     private void readOnlyPostgres(String service, Yaml cluster) {

@@ -22,7 +22,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A port of a Service, and the protocol that its names, numbers and probes suggest. */
-record DraftPort(DraftService service, Yaml port, List<ClientProtocol> protocols) implements ServicePort {
+record DraftPort(DraftService service, Yaml port) implements ServicePort {
+    static final String METRICS = "it serves metrics";
+
+    private static final Pattern REFERENCE = Pattern.compile("\\$[({]?(\\w+)[)}]?");
+
     /** Paths that need no login, by image and port, for servers whose root path does not return 2xx. */
     private static final Map<String, String> OPEN_PATHS = Map.of(
             "minio:9000",
@@ -103,10 +107,31 @@ record DraftPort(DraftService service, Yaml port, List<ClientProtocol> protocols
     public boolean tls() {
         return declaredProbe("httpGet")
                 .map(probe -> probe.textAt("scheme").orElse("HTTP").equalsIgnoreCase("HTTPS"))
-                .orElseGet(() -> named("m?tls|ssl|wss|websecure|[689]?443")
-                        || protocols.stream()
+                .orElseGet(() -> isSearchWithTls()
+                        || named("m?tls|ssl|wss|websecure|[689]?443")
+                        || service.manifests().protocols().stream()
                                 .flatMap(protocol -> protocol.schemes().stream())
                                 .anyMatch(scheme -> scheme.tls() && words().contains(scheme.name())));
+    }
+
+    /** Elasticsearch and OpenSearch keep the port's name when they use TLS. OpenSearch's image uses it unless that is turned off. */
+    private boolean isSearchWithTls() {
+        if (!target().contains(String.valueOf(DataStore.ELASTICSEARCH.port()))) {
+            return false;
+        }
+        var openSearch = service.containers().stream()
+                .anyMatch(container -> Containers.imageName(container).equals("opensearch"));
+        return isOn("xpack.security.http.ssl.enabled")
+                || (openSearch && !isOn("DISABLE_SECURITY_PLUGIN") && !isOn("plugins.security.disabled"));
+    }
+
+    private boolean isOn(String setting) {
+        return variable(Pattern.quote(setting))
+                        .flatMap(Variable::text)
+                        .filter(Containers::isOn)
+                        .isPresent()
+                || configured(Pattern.compile(Pattern.quote(setting) + "\\W{1,4}true"))
+                        .isPresent();
     }
 
     @Override
@@ -121,8 +146,25 @@ record DraftPort(DraftService service, Yaml port, List<ClientProtocol> protocols
 
     @Override
     public Optional<Variable> variable(String... patterns) {
-        return DraftEnvironment.find(
-                new DraftEnvironment(service.manifests(), service.workloads()).variables(), patterns);
+        return service.environment().variable(patterns);
+    }
+
+    @Override
+    public Optional<MatchResult> configured(Pattern pattern) {
+        return service.environment().configured(pattern).findFirst();
+    }
+
+    @Override
+    public Optional<Variable> valueOf(String word) {
+        var reference = REFERENCE.matcher(word);
+        return reference.matches()
+                ? variable(Pattern.quote(reference.group(1)))
+                : Optional.of(service.environment().literal(word));
+    }
+
+    @Override
+    public boolean serviceHasPort(int number) {
+        return service.ports().stream().anyMatch(other -> other.number().equals(String.valueOf(number)));
     }
 
     @Override
@@ -141,9 +183,13 @@ record DraftPort(DraftService service, Yaml port, List<ClientProtocol> protocols
         if (missing.isPresent()) {
             return Optional.of("its pods have no port named " + missing.get());
         }
-        if (named(".*metrics?|exporter|telemetry|prom|monitoring|pprof")
+        if (named("gossip|memberlist")) {
+            return Optional.of("it is for the pods' own traffic");
+        }
+        // An application may serve its metrics on its main port, and name the container's port after them.
+        if ((named(".*metrics?|exporter|telemetry|prom|monitoring|servicemonitor|pprof") && !port.is("http", "name"))
                 || service.name().matches(".*-(metrics|exporter)(-service|-svc)?")) {
-            return Optional.of("it serves metrics");
+            return Optional.of(METRICS);
         }
         return named("webhooks?|admission") || service.servesApiServer()
                 ? Optional.of("it serves a webhook or the API server")
@@ -152,6 +198,7 @@ record DraftPort(DraftService service, Yaml port, List<ClientProtocol> protocols
 
     /** A data store's only port has that store's protocol, whatever its name and number. */
     ClientDraft client() {
+        var protocols = service.manifests().protocols();
         var draft = best(this, protocols);
         if (draft.match() != PortMatch.UNKNOWN) {
             return draft;
@@ -167,7 +214,7 @@ record DraftPort(DraftService service, Yaml port, List<ClientProtocol> protocols
                 .flatMap(container -> DataStore.of(container).stream())
                 .findFirst()
                 .map(store -> port.patched(Yaml.parse("port", "appProtocol: " + store.port())))
-                .map(known -> best(new DraftPort(service, known, protocols), protocols))
+                .map(known -> best(new DraftPort(service, known), protocols))
                 .orElse(draft);
     }
 

@@ -1,30 +1,41 @@
 package aeterna.chaos.draft;
 
 import aeterna.chaos.manifest.ConfigReference;
+import aeterna.chaos.manifest.Containers;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.OperatorKind;
 import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.own.deploy.CustomManifests;
 import aeterna.chaos.yaml.Yaml;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the Secrets and ConfigMaps that pods and clients need, and that the manifests lack. */
-record DraftSecrets(CustomManifests manifests, String namespace) {
+record DraftSecrets(CustomManifests manifests, Map<String, ManifestIndex> namespaces, String namespace) {
+    private static final Pattern SECRET_SETTING =
+            Pattern.compile("(?im)secret(?:[-_]?name)?[=\\n]([a-z0-9][a-z0-9.-]*)$");
+
     /** One sentence for each missing object. */
     List<String> missing(Map<String, DraftedClient> clients) {
         var users = new LinkedHashMap<String, String>();
+        var generated = generated();
         for (var object : manifests.objects()) {
             PodTemplates.workloadSpec(object).stream()
                     .flatMap(ConfigReference::in)
                     .filter(reference -> !reference.optional()
+                            && !generated.contains(reference.name().text())
                             && !provided(reference.kind(), reference.name().text(), namespaceOf(object)))
                     .forEach(reference -> users.putIfAbsent(
                             reference.kind() + " '" + reference.name().text() + "'", KubeObjects.title(object)));
         }
         clients.forEach((name, client) -> client.settings()
                 .textAt("secret")
-                .filter(secret -> !provided("Secret", secret, namespace))
+                .filter(secret -> !generated.contains(secret) && !provided("Secret", secret, namespace))
                 .ifPresent(secret -> users.putIfAbsent("Secret '" + secret + "'", "the client " + name)));
         var remedy = manifests.haveOperators() || !manifests.ofKind("Job").isEmpty()
                 ? "Add it, unless an operator or a Job creates it."
@@ -34,16 +45,39 @@ record DraftSecrets(CustomManifests manifests, String namespace) {
                 .toList();
     }
 
+    /** The Secrets that the stack's own pods seem to create: a setting such as {@code --secret-name} names them, or a Job's Role does. */
+    private Set<String> generated() {
+        var inSettings = manifests.objects().stream()
+                .flatMap(object -> PodTemplates.workloadSpec(object).stream())
+                .flatMap(PodTemplates::allContainers)
+                .flatMap(container ->
+                        SECRET_SETTING.matcher(Containers.settings(container)).results())
+                .map(found -> found.group(1));
+        var hasJobs = !manifests.ofKind("Job").isEmpty();
+        var inRoles = manifests.ofKind("Role").stream()
+                .filter(role -> hasJobs
+                        && role.listAt("rules").stream()
+                                .anyMatch(rule -> rule.textListAt("resources").contains("secrets")
+                                        && rule.textListAt("verbs").contains("create")))
+                .flatMap(role -> role.listAt("rules").stream())
+                .flatMap(rule -> rule.textListAt("resourceNames").stream());
+        return Stream.concat(inSettings, inRoles).collect(Collectors.toSet());
+    }
+
     private String namespaceOf(Yaml object) {
         return object.textAt("metadata", "namespace").orElse(namespace);
     }
 
     private boolean provided(String kind, String name, String within) {
+        var index = namespaces.get(within);
         return name.isEmpty()
                 || name.equals("kube-root-ca.crt")
-                || manifests.objects().stream()
-                        .filter(object -> namespaceOf(object).equals(within))
-                        .anyMatch(object -> KubeObjects.id(object).equals(kind + "/" + name)
-                                || (kind.equals("Secret") && DraftOperators.generates(object, name)));
+                || index.object(kind, name).isPresent()
+                || (kind.equals("Secret")
+                        && (index.certificate(name).isPresent()
+                                || Stream.of(OperatorKind.values())
+                                        .filter(known -> known.has(OperatorKind.KindTrait.STORES_DATA))
+                                        .flatMap(known -> index.ofKind(known.kind()).stream())
+                                        .anyMatch(resource -> DraftOperators.generates(resource, name))));
     }
 }

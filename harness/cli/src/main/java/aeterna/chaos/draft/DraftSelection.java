@@ -2,17 +2,15 @@ package aeterna.chaos.draft;
 
 import aeterna.chaos.client.ClientDraft;
 import aeterna.chaos.client.ClientDraft.PortMatch;
-import aeterna.chaos.client.ClientProtocol;
 import aeterna.chaos.client.ClientProtocol.Feature;
 import aeterna.chaos.client.protocol.BuiltInProtocols;
+import aeterna.chaos.draft.DraftedClient.Entrance;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.own.connect.ClientPolicies;
 import aeterna.chaos.own.connect.NodePortClaims;
 import aeterna.chaos.own.connect.ServiceRouting;
-import aeterna.chaos.own.deploy.CustomManifests;
 import aeterna.chaos.own.deploy.DataOwners;
-import aeterna.chaos.stackfile.ClientSection;
 import aeterna.chaos.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,49 +20,93 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Chooses the Services that get a client and the groups that have a leader, and records why each other Service is omitted. */
 final class DraftSelection {
-    private final List<ClientProtocol> protocols = ClientSection.protocols().all();
-    private final List<DraftPort> chosen = new ArrayList<>();
+    private final DraftRoutes routes;
+    private final boolean inCluster;
+    private final Map<Object, List<DraftPort>> chosen = new HashMap<>();
     private final List<DraftedClient> clients = new ArrayList<>();
-    private final Map<String, String> leaders = new LinkedHashMap<>();
+    private final Map<String, DraftLeader> leaders = new LinkedHashMap<>();
     private final Map<String, String> omitted = new LinkedHashMap<>();
 
-    /** @param inCluster whether clients will run in pods of an existing cluster */
-    DraftSelection(CustomManifests all, String namespace, boolean inCluster) {
-        var manifests = all.in(namespace);
+    /**
+     * Chooses among the Services of the stack's namespace.
+     *
+     * @param all the Services that may get a client, in all namespaces
+     * @param inCluster whether clients will run in pods of an existing cluster
+     */
+    DraftSelection(List<DraftService> all, ManifestIndex manifests, DraftRoutes routes, boolean inCluster) {
+        this.routes = routes;
+        this.inCluster = inCluster;
         var operators = new DraftOperators(manifests);
-        leaders.putAll(operators.leaders());
-        var services = manifests.ofKind("Service").stream()
-                .map(service -> new DraftService(service, manifests))
+        operators.leaders().forEach(leader -> leaders.put(leader.keys(), leader));
+        var operated = operators.clients().stream().map(DraftedClient::name).collect(Collectors.toSet());
+        var entrances =
+                routes.controllers().stream().map(IngressController::service).collect(Collectors.toSet());
+        var services = all.stream()
+                .filter(service -> service.manifests().equals(manifests) && !entrances.contains(service))
                 .filter(service -> !service.name().startsWith(NodePortClaims.service("")))
+                .filter(service -> !operated.contains(service.name()))
                 .sorted(Comparator.comparing((DraftService service) -> !service.forWrites())
                         .thenComparing(DraftService::selectsReplicas)
                         .thenComparing(service -> !service.exposed())
                         .thenComparing(DraftService::headless)
+                        .thenComparing(DraftService::publishesUnready)
                         .thenComparing(service -> service.leaderLabel().isEmpty()))
                 .toList();
+        var members = services.stream()
+                .filter(DraftService::selectsOnePod)
+                .collect(Collectors.groupingBy(
+                        DraftService::workloads, Collectors.mapping(DraftService::selector, Collectors.toSet())));
+        var byLeaderLabel = services.stream().collect(Collectors.groupingBy(DraftService::leaderLabel));
         for (var service : services) {
-            if (operators.clients().stream()
-                    .noneMatch(client -> client.draft().service().equals(service.name()))) {
-                consider(service, inCluster).ifPresent(reason -> omitted.put(service.name(), reason));
-                leader(service, services);
-            }
+            var member = service.addressesMember()
+                    || (service.selectsOnePod()
+                            && !service.namedForWrites()
+                            && members.get(service.workloads()).size() >= Math.max(2, service.replicas())
+                            && service.manifests()
+                                    .object("StatefulSet", service.name())
+                                    .isEmpty());
+            (member ? Optional.of("it selects a single pod") : consider(service, false))
+                    .ifPresent(reason -> omitted.put(service.name(), reason));
+            leader(service, byLeaderLabel.get(service.leaderLabel()));
         }
         clients.addAll(operators.clients());
+        if (clients.isEmpty()) {
+            fallBack(services, manifests);
+        }
+        all.stream()
+                .filter(service -> !service.manifests().equals(manifests) && !entrances.contains(service))
+                .forEach(service -> omitted.put(
+                        service.name() + "." + service.manifests().namespace(),
+                        "it is in another namespace. To test it, add a client with this name as its address"));
+    }
+
+    /** Without an application, the stack is an ingress controller, an unknown operator's resource, or an exporter. */
+    private void fallBack(List<DraftService> services, ManifestIndex manifests) {
+        routes.controllers().stream()
+                .limit(1)
+                .forEach(controller -> routes.unrouted(controller)
+                        .ifPresent(draft ->
+                                clients.add(new DraftedClient(draft, controller.service(), Optional.empty()))));
         if (clients.isEmpty()) {
             manifests.objects().stream()
                     .filter(DataOwners::hasOperatorPods)
                     .forEach(resource -> clients.add(skeleton(resource)));
         }
-        all.ofKind("Service")
-                .forEach(service -> service.textAt("metadata", "namespace")
-                        .filter(other -> !other.equals(namespace))
-                        .ifPresent(other -> omitted.put(
-                                KubeObjects.name(service) + "." + other,
-                                "it is in another namespace. To test it, add a client with this name as its address")));
+        if (clients.isEmpty()) {
+            for (var service : services) {
+                if (DraftPort.METRICS.equals(omitted.get(service.name()))) {
+                    consider(service, true)
+                            .ifPresentOrElse(
+                                    reason -> omitted.put(service.name(), reason),
+                                    () -> omitted.remove(service.name()));
+                }
+            }
+        }
     }
 
     /** A placeholder, for manifests whose only Services are those that an unknown operator creates. */
@@ -82,14 +124,15 @@ final class DraftSelection {
                 .sorted(Comparator.comparing((DraftedClient client) ->
                                 client.draft().obstacle().isPresent())
                         .thenComparing(client -> !client.writes())
+                        .thenComparing(client -> client.entrance().isEmpty())
                         .thenComparing(client -> client.owners().stream().noneMatch(DataOwners::holdsData))
                         .thenComparing(client -> client.has(Feature.RAW)))
                 .toList();
     }
 
-    /** Label selectors by group name. */
-    Map<String, String> leaders() {
-        return leaders;
+    /** The leaders that a label identifies. */
+    List<DraftLeader> leaders() {
+        return List.copyOf(leaders.values());
     }
 
     /** Reasons by Service name. */
@@ -98,48 +141,70 @@ final class DraftSelection {
     }
 
     /** Adds a client for the Service, or returns why not. */
-    private Optional<String> consider(DraftService service, boolean inCluster) {
+    private Optional<String> consider(DraftService service, boolean evenMetrics) {
         if (!service.name().matches("[a-z0-9][a-z0-9-]*")) {
             return Optional.of("its name is invalid");
-        }
-        if (service.selectsOnePod() && !service.forWrites()) {
-            return Optional.of("it selects a single pod");
         }
         if (service.selector().isEmpty() || service.withoutPods()) {
             return Optional.of("it selects no pods");
         }
-        var best = service.object().listAt("spec", "ports").stream()
-                .filter(port -> port.numberAt("port")
-                        .filter(number -> number > 0 && number <= 65_535)
-                        .isPresent())
-                .map(port -> new DraftPort(service, port, protocols))
-                .min(Comparator.comparing((DraftPort port) -> port.exclusion().isPresent())
-                        .thenComparing(port -> port.client().match().rank())
-                        .thenComparing(port -> protocols.indexOf(port.client().protocol()))
+        var protocols = service.manifests().protocols();
+        var drafts = new LinkedHashMap<DraftPort, ClientDraft>();
+        service.ports().forEach(port -> drafts.put(port, clientOf(port, evenMetrics)));
+        Function<DraftPort, Optional<String>> exclusion = port -> port.exclusion()
+                .filter(reason -> !(reason.equals(DraftPort.METRICS) && (evenMetrics || routes.leadTo(port))));
+        var best = drafts.keySet().stream()
+                .min(Comparator.comparing(
+                                (DraftPort port) -> exclusion.apply(port).isPresent())
+                        .thenComparing(port -> drafts.get(port).match().rank() > PortMatch.STORE_NAME.rank())
+                        .thenComparing(port -> !routes.leadTo(port))
+                        .thenComparing(port -> drafts.get(port).match().rank())
+                        .thenComparing(
+                                port -> protocols.indexOf(drafts.get(port).protocol()))
                         .thenComparing(port -> port.probe("httpGet").isEmpty()));
         if (best.isEmpty()) {
             return Optional.of("it has no valid port");
         }
         var port = best.get();
-        var client = port.client();
-        var reason = port.exclusion().or(() -> readOnly(service, client)).or(() -> duplicate(port));
+        var draft = drafts.get(port);
+        var reason = exclusion.apply(port).or(() -> readOnly(service, draft)).or(() -> duplicate(port));
         if (reason.isEmpty()) {
-            chosen.add(port);
-
-            clients.add(new DraftedClient(
-                    obstacle(port, inCluster)
-                            .or(() -> Optional.of("in an existing cluster, the login must be in a Secret")
-                                    .filter(any -> inCluster
-                                            && client.settings().stream()
-                                                    .anyMatch(key -> key.key().equals("configMap"))))
-                            .or(() -> Optional.of(
-                                            "with internalTrafficPolicy: Local, a client reaches only the pods on its own node")
-                                    .filter(local -> new ServiceRouting(service.object()).nodeLocal()))
-                            .map(client::blockedBy)
-                            .orElse(client),
-                    service.workloads()));
+            ManifestIndex.append(
+                    chosen,
+                    service.workloads().isEmpty()
+                            ? service.selector()
+                            : service.workloads().get(0),
+                    port);
+            var client = routes.through(port, draft).orElse(new DraftedClient(draft, service, Optional.empty()));
+            clients.add(obstacle(client, client.entrance().map(Entrance::port).orElse(port))
+                    .map(client::blockedBy)
+                    .orElse(client));
         }
         return reason;
+    }
+
+    /** A port speaks HTTP if a route leads to it, or if it serves metrics. */
+    private ClientDraft clientOf(DraftPort port, boolean metrics) {
+        var draft = port.client();
+        var unknown = draft.match() == PortMatch.UNKNOWN;
+        return (metrics
+                        ? unknown || (draft.match() == PortMatch.WEB_NAME && !port.tls())
+                        : unknown && routes.leadTo(port))
+                ? ClientDraft.of(BuiltInProtocols.named("http"), port.address() + (metrics ? "/metrics" : "/"))
+                        .guessed("a path that returns 2xx")
+                        .matchedBy(PortMatch.WEB_NAME)
+                : draft;
+    }
+
+    /** Why the client cannot run, if the port that it connects to or its login is the cause. */
+    private Optional<String> obstacle(DraftedClient client, DraftPort port) {
+        if (inCluster && client.settings().has("configMap")) {
+            return Optional.of("in an existing cluster, the login must be in a Secret");
+        }
+        return blockingPolicy(port)
+                .or(() -> Optional.of(
+                                "with internalTrafficPolicy: Local, a client reaches only the pods on its own node")
+                        .filter(local -> new ServiceRouting(port.service().object()).nodeLocal()));
     }
 
     private static Optional<String> readOnly(DraftService service, ClientDraft client) {
@@ -153,10 +218,11 @@ final class DraftSelection {
     /** A headless Service beside a regular one is for peer discovery. */
     private Optional<String> duplicate(DraftPort port) {
         var service = port.service();
-        return chosen.stream()
-                .filter(other -> samePods(other.service(), service))
+        var keys = service.workloads().isEmpty() ? List.of(service.selector()) : service.workloads();
+        return keys.stream()
+                .flatMap(key -> chosen.getOrDefault(key, List.of()).stream())
                 .filter(other -> (service.headless() && other.client().match() != PortMatch.UNKNOWN)
-                        || !Collections.disjoint(other.target(), port.target()))
+                        || (samePods(other.service(), service) && !Collections.disjoint(other.target(), port.target())))
                 .findFirst()
                 .map(other -> "the Service " + other.service().name() + " reaches the same workload");
     }
@@ -166,34 +232,29 @@ final class DraftSelection {
                 || (!one.workloads().isEmpty() && one.workloads().equals(other.workloads()));
     }
 
+    /** Adds the leader that the Service selects. {@code services} are all those with the same leader label. */
     private void leader(DraftService service, List<DraftService> services) {
-        if (service.withoutPods() || omitted.getOrDefault(service.name(), "").equals("it serves metrics")) {
+        if (service.withoutPods() || omitted.getOrDefault(service.name(), "").equals(DraftPort.METRICS)) {
             return;
         }
         service.leaderLabel().ifPresent(label -> {
-            var shared = services.stream()
-                    .anyMatch(other -> other.leaderLabel().equals(Optional.of(label)) && !samePods(service, other));
+            var shared = services.stream().anyMatch(other -> !samePods(service, other));
             var selector = shared
                     ? service.selector().entrySet().stream()
                             .map(one -> one.getKey() + "=" + one.getValue())
                             .collect(Collectors.joining(","))
                     : label;
-            if (!leaders.containsValue(selector)) {
-                leaders.putIfAbsent(service.name(), selector);
-            }
+            var leader = DraftLeader.byLabel(service.name(), selector, service.workloads());
+            leaders.putIfAbsent(leader.keys(), leader);
         });
     }
 
-    /**
-     * The reason why clients cannot connect, if any.
-     *
-     * @param inCluster whether clients run in pods of another namespace; otherwise they connect from outside the cluster
-     */
-    private static Optional<String> obstacle(DraftPort port, boolean inCluster) {
+    /** Clients in an existing cluster run in pods of another namespace. On a testbed, they connect from outside the cluster. */
+    private Optional<String> blockingPolicy(DraftPort port) {
         var service = port.service();
         var labels = new HashMap<>(service.selector());
         service.workloads().stream().findFirst().ifPresent(workload -> labels.putAll(PodTemplates.labels(workload)));
-        return ClientPolicies.blocking(service.manifests().ofKind("NetworkPolicy"), labels, port.target(), inCluster)
+        return ClientPolicies.blocking(service.manifests().policiesFor(labels), labels, port.target(), inCluster)
                 .stream()
                 .findFirst()
                 .map(policy -> "the NetworkPolicy " + policy + " admits no client from outside the "

@@ -3,21 +3,34 @@ package aeterna.chaos.draft;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.manifest.Selector;
-import aeterna.chaos.own.deploy.CustomManifests;
 import aeterna.chaos.yaml.Yaml;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** What the manifests of one namespace reveal about a Service: its pods, their role, and who can reach it. */
-record DraftService(Yaml object, CustomManifests manifests) {
-    private static final Set<String> WORKLOADS =
-            Set.of("Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Rollout");
+final class DraftService {
+    private final Yaml object;
+    private final ManifestIndex manifests;
+    private final List<Yaml> workloads;
+    private DraftEnvironment environment;
+
+    DraftService(Yaml object, ManifestIndex manifests) {
+        this.object = object;
+        this.manifests = manifests;
+        workloads = selected();
+    }
+
+    Yaml object() {
+        return object;
+    }
+
+    ManifestIndex manifests() {
+        return manifests;
+    }
 
     String name() {
         return KubeObjects.name(object);
@@ -35,46 +48,60 @@ record DraftService(Yaml object, CustomManifests manifests) {
         return selector().keySet().stream().anyMatch(PodTemplates.IDENTITY_LABELS::contains);
     }
 
-    /** The workloads whose pods it selects. Role labels are set on running pods, so a pod template may lack them. */
+    /** Whether it selects one pod, and is numbered like it. Otherwise that pod has a role, such as the primary. */
+    boolean addressesMember() {
+        return selectsOnePod() && name().matches(".*-\\d+(-[a-z]+)?") && !namedForWrites();
+    }
+
+    /** The workloads whose pods it selects. */
     List<Yaml> workloads() {
+        return workloads;
+    }
+
+    /** Role labels are set on running pods, so a pod template may lack them. */
+    private List<Yaml> selected() {
         var pod = selector().get(PodTemplates.POD_NAME);
         if (pod != null) {
-            return allWorkloads()
-                    .filter(workload ->
-                            KubeObjects.id(workload).equals("StatefulSet/" + pod.replaceFirst("-\\d+$", "")))
+            return manifests.object("StatefulSet", pod.replaceFirst("-\\d+$", "")).stream()
                     .toList();
         }
         var shared = new HashMap<>(selector());
         PodTemplates.IDENTITY_LABELS.forEach(shared::remove);
         var selector = Selector.ofLabels(shared);
-        var exact = workloadsWith(selector::matches);
-        return exact.isEmpty()
-                ? workloadsWith(labels ->
-                        selector.keys().stream().anyMatch(labels::containsKey) && selector.selectsByRole(labels))
-                : exact;
+        var exact = workloadsWith(shared, selector::matches);
+        shared.keySet().retainAll(selector.withoutRoles().orElse(selector).keys());
+        return exact.isEmpty() ? workloadsWith(shared, selector::selectsByRole) : exact;
     }
 
-    private List<Yaml> workloadsWith(Predicate<Map<String, String>> matching) {
-        return allWorkloads()
+    private List<Yaml> workloadsWith(Map<String, String> required, Predicate<Map<String, String>> matching) {
+        return manifests.candidatesFor(required).stream()
                 .filter(workload -> matching.test(PodTemplates.labels(workload)))
                 .toList();
     }
 
-    private Stream<Yaml> allWorkloads() {
-        return manifests.objects().stream().filter(one -> WORKLOADS.contains(KubeObjects.kind(one)));
+    DraftEnvironment environment() {
+        if (environment == null) {
+            environment = new DraftEnvironment(manifests, workloads);
+        }
+        return environment;
+    }
+
+    List<DraftPort> ports() {
+        return object.listAt("spec", "ports").stream()
+                .filter(port -> port.numberAt("port")
+                        .filter(number -> number > 0 && number <= 65_535)
+                        .isPresent())
+                .map(port -> new DraftPort(this, port))
+                .toList();
     }
 
     /** Whether the manifests show that it has no pods. An operator may create pods that no manifest describes. */
     boolean withoutPods() {
-        return workloads().isEmpty()
-                ? allWorkloads().findAny().isPresent() && !manifests.haveOperators()
-                : replicas() == 0;
+        return workloads().isEmpty() ? manifests.hasWorkloads() && !manifests.hasOperators() : replicas() == 0;
     }
 
     int replicas() {
-        return workloads().stream()
-                .mapToInt(workload -> workload.numberAt("spec", "replicas").orElse(1))
-                .sum();
+        return workloads().stream().mapToInt(manifests::replicas).sum();
     }
 
     List<Yaml> containers() {
@@ -95,7 +122,16 @@ record DraftService(Yaml object, CustomManifests manifests) {
 
     /** Whether its selector or its name marks it as the Service for writes. */
     boolean forWrites() {
-        return leaderLabel().isPresent() || name().matches(".*-(rw|writer?|primary|master|leader)");
+        return leaderLabel().isPresent() || namedForWrites() || (selectsOnePod() && !addressesMember());
+    }
+
+    boolean namedForWrites() {
+        return name().matches(".*-(rw|writer?|primary|master|leader)");
+    }
+
+    /** Whether it also routes to pods that are not Ready, as Services for peer discovery do. */
+    boolean publishesUnready() {
+        return object.isTrue("spec", "publishNotReadyAddresses");
     }
 
     /** The label by which it selects a leader, as {@code key=value}. */
@@ -143,23 +179,15 @@ record DraftService(Yaml object, CustomManifests manifests) {
 
     /** Whether traffic from outside the cluster reaches it, which marks the application's own Services. */
     boolean exposed() {
-        return object.textAt("spec", "type").orElse("").matches("LoadBalancer|NodePort")
-                || Stream.of("Ingress", "HTTPRoute", "Route")
-                        .flatMap(kind -> manifests.ofKind(kind).stream())
-                        .flatMap(route -> route.at("spec").stream())
-                        .anyMatch(spec -> spec.words().lines().anyMatch(name()::equals));
+        return external() || manifests.isRouted(name());
+    }
+
+    boolean external() {
+        return object.textAt("spec", "type").orElse("").matches("LoadBalancer|NodePort");
     }
 
     /** Whether the API server calls it, as an admission webhook or an aggregated API. */
     boolean servesApiServer() {
-        return name().matches(".*(webhook|admission)(-service|-svc|-server)?")
-                || manifests.objects().stream()
-                        .flatMap(one -> Stream.concat(
-                                one.listAt("webhooks").stream()
-                                        .flatMap(hook -> hook.textAt("clientConfig", "service", "name").stream()),
-                                KubeObjects.kind(one).equals("APIService")
-                                        ? one.textAt("spec", "service", "name").stream()
-                                        : Stream.empty()))
-                        .anyMatch(name()::equals);
+        return name().matches(".*(webhook|admission)(-service|-svc|-server)?") || manifests.isCalledByApiServer(name());
     }
 }

@@ -2,8 +2,6 @@ package aeterna.chaos.draft;
 
 import aeterna.chaos.client.ClientDraft;
 import aeterna.chaos.client.protocol.ClientKeys;
-import aeterna.chaos.own.deploy.CustomManifests;
-import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.yaml.YamlText;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -39,10 +37,11 @@ final class DraftTls {
     }
 
     /** For the certificate in a Secret. */
-    static ClientDraft addTo(ClientDraft draft, CustomManifests manifests, String secret) {
+    static ClientDraft addTo(ClientDraft draft, ManifestIndex manifests, String secret) {
         var service = draft.service();
         var data = data(manifests, secret);
-        var names = certificate(manifests, secret)
+        var names = manifests
+                .certificate(secret)
                 .map(requested -> requested.listAt("spec", "dnsNames").stream()
                         .flatMap(name -> name.textAt().stream())
                         .toList())
@@ -69,20 +68,20 @@ final class DraftTls {
                                 + "'; otherwise add serverName");
     }
 
-    private static boolean isCertificate(CustomManifests manifests, String secret) {
-        return certificate(manifests, secret).isPresent()
+    private static boolean isCertificate(ManifestIndex manifests, String secret) {
+        return manifests.certificate(secret).isPresent()
                 || data(manifests, secret).containsKey("tls.crt");
     }
 
-    /** The cert-manager Certificate that creates the Secret. */
-    private static Optional<Yaml> certificate(CustomManifests manifests, String secret) {
-        return manifests.ofKind("Certificate").stream()
-                .filter(certificate -> certificate.textAt("spec", "secretName").equals(Optional.of(secret)))
-                .findFirst();
+    /** The keys of {@code tls} that trust the certificate in a Secret; empty if the manifests do not contain it. */
+    static Optional<String> trusting(ManifestIndex manifests, String secret) {
+        var data = data(manifests, secret);
+        return Optional.of("ca: " + YamlText.of(secret) + (data.containsKey("ca.crt") ? "" : ", caKey: tls.crt"))
+                .filter(keys -> data.containsKey("tls.crt"));
     }
 
-    private static Map<String, String> data(CustomManifests manifests, String secret) {
-        return DraftEnvironment.data(manifests, "Secret", secret);
+    private static Map<String, String> data(ManifestIndex manifests, String secret) {
+        return manifests.data("Secret", secret);
     }
 
     private static List<String> names(String pem) {

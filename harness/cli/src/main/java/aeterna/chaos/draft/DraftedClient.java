@@ -5,14 +5,38 @@ import aeterna.chaos.client.ClientProtocol.Feature;
 import aeterna.chaos.extension.Arguments;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
  * A proposed client, and what it would show.
  *
  * @param owners the workloads or custom resources whose pods answer it
+ * @param service the Service of those pods; empty if an operator creates it
+ * @param entrance present if it does not connect to that Service itself
  */
-record DraftedClient(ClientDraft draft, List<Yaml> owners) {
+record DraftedClient(
+        ClientDraft draft, List<Yaml> owners, Optional<DraftService> service, Optional<Entrance> entrance) {
+    /** An Ingress or an HTTPRoute, and the port of its controller. */
+    record Entrance(Yaml route, DraftPort port) {}
+
+    DraftedClient(ClientDraft draft, List<Yaml> resources) {
+        this(draft, resources, Optional.empty(), Optional.empty());
+    }
+
+    DraftedClient(ClientDraft draft, DraftService service, Optional<Entrance> entrance) {
+        this(draft, service.workloads(), Optional.of(service), entrance);
+    }
+
+    DraftedClient blockedBy(String reason) {
+        return new DraftedClient(draft.blockedBy(reason), owners, service, entrance);
+    }
+
+    /** The name of the Service whose pods answer it. */
+    String name() {
+        return service.map(DraftService::name).orElse(draft.service());
+    }
+
     boolean has(Feature feature) {
         return draft.protocol().features().contains(feature);
     }

@@ -91,6 +91,12 @@ record OperatedPort(
         return Optional.empty();
     }
 
+    /** RabbitMQ's operator always adds the port of the management API. */
+    @Override
+    public boolean serviceHasPort(int number) {
+        return store == DataStore.RABBITMQ && number == 15_672;
+    }
+
     @Override
     public boolean containersMention(String text) {
         return false;

@@ -1,9 +1,11 @@
 package aeterna.chaos.draft;
 
+import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.ManifestFiles;
 import aeterna.chaos.manifest.RemoteChart;
 import aeterna.chaos.manifest.RemoteManifests;
 import aeterna.chaos.manifest.SourceFormat;
+import aeterna.chaos.model.testbed.NodeTimers;
 import aeterna.chaos.own.deploy.CustomManifests;
 import aeterna.chaos.own.deploy.RenderedSource;
 import aeterna.chaos.process.Programs;
@@ -44,8 +46,12 @@ public record SourceListDraft(
         return remote.containsKey(source) || isLocalChart(source);
     }
 
-    /** The text of the file. */
-    public String verifiedText(String schema, Programs programs) {
+    /**
+     * The text of the file.
+     *
+     * @param timers those of a testbed whose stack file names none
+     */
+    public String verifiedText(String schema, Programs programs, NodeTimers timers) {
         var entries = entries();
         var list = "[" + String.join(", ", entries) + "]";
         var rendered = new ArrayList<RenderedSource>();
@@ -53,7 +59,13 @@ public record SourceListDraft(
             rendered.add(RenderedSource.of(
                     (DeployStep.ApplyStep) step, name, name, programs, RemoteManifests::download, rendered));
         }
-        return new StackDraft(name, Optional.of(list), application(rendered))
+        var application = new ArrayList<Yaml>();
+        var platform = new ArrayList<Yaml>();
+        for (var i = 0; i < rendered.size(); i++) {
+            var objects = rendered.get(i).objects();
+            (i < rendered.size() - 1 && isPlatform(objects) ? platform : application).addAll(objects);
+        }
+        return new StackDraft(name, Optional.of(list), new CustomManifests(application), platform, timers)
                         .verifiedText(directory, schema, programs)
                         .replace(
                                 "\ndeploy: " + list + "\n",
@@ -104,15 +116,11 @@ public record SourceListDraft(
         return String.valueOf(path.getFileName()).replaceFirst("(-v?\\d.*)?\\.tgz$", "");
     }
 
-    /** An earlier source with CRDs is an operator. Its namespace is not the stack's, and its Services get no clients. */
-    private static CustomManifests application(List<RenderedSource> rendered) {
-        var objects = new ArrayList<Yaml>();
-        for (var i = 0; i < rendered.size(); i++) {
-            var all = rendered.get(i).objects();
-            var definitions = new CustomManifests(all).ofKind("CustomResourceDefinition");
-            objects.addAll(definitions.isEmpty() || i == rendered.size() - 1 ? all : definitions);
-        }
-        return new CustomManifests(objects);
+    /** An operator or an ingress controller. Its namespace is not the stack's. */
+    private static boolean isPlatform(List<Yaml> objects) {
+        return objects.stream()
+                .anyMatch(object ->
+                        KubeObjects.kind(object).matches("CustomResourceDefinition|IngressClass|GatewayClass"));
     }
 
     private String skipped(List<RenderedSource> rendered) {

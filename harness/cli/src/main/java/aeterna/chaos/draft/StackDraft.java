@@ -6,6 +6,7 @@ import aeterna.chaos.client.ClientProtocol.Feature;
 import aeterna.chaos.extension.Key;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.testbed.NodeTimers;
 import aeterna.chaos.own.deploy.CustomManifests;
 import aeterna.chaos.own.deploy.DataOwners;
 import aeterna.chaos.process.Programs;
@@ -15,6 +16,7 @@ import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.yaml.YamlText;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.commons.lang3.StringUtils;
 
 /**
@@ -30,8 +33,12 @@ import org.apache.commons.lang3.StringUtils;
  *
  * @param name the stack's name
  * @param deploy the value of the {@code deploy} key; empty for a stack that is already deployed
+ * @param manifests the objects of the application
+ * @param platform the objects of operators and controllers that are deployed before it. Their Services get no clients of their own
+ * @param timers those of a testbed whose stack file names none
  */
-public record StackDraft(String name, Optional<String> deploy, CustomManifests manifests) {
+public record StackDraft(
+        String name, Optional<String> deploy, CustomManifests manifests, List<Yaml> platform, NodeTimers timers) {
     private static final String CHECK = "# Check before running: ";
     private static final String GUESSED = "  # guessed: ";
 
@@ -52,21 +59,32 @@ public record StackDraft(String name, Optional<String> deploy, CustomManifests m
         return texts.stream().map(YamlText::of).collect(Collectors.joining(", ", "[", "]"));
     }
 
-    /** The namespace that most Services and workloads name. Add-ons in {@code kube-system} count only if there is nothing else. */
+    /**
+     * The namespace that most Services and workloads name. Those of {@code kube-system} and of an ingress controller count only if there
+     * is nothing else.
+     */
     public static Optional<String> namespaceOf(CustomManifests manifests) {
-        var objects = manifests.objects().stream()
-                .filter(object -> Set.of("Service", "Deployment", "StatefulSet").contains(KubeObjects.kind(object))
-                        || DataOwners.holdsData(object)
-                        || !new DraftOperators(new CustomManifests(List.of(object)))
-                                .clients()
-                                .isEmpty())
-                .toList();
-        var counts = objects.stream()
-                .flatMap(object -> object.textAt("metadata", "namespace").stream())
-                .collect(Collectors.groupingBy(namespace -> namespace, LinkedHashMap::new, Collectors.counting()));
-        if (counts.getOrDefault("kube-system", 0L) < objects.size()) {
-            counts.remove("kube-system");
+        var namespaces = ManifestIndex.byNamespace(manifests.objects(), "");
+        var counts = new LinkedHashMap<String, Long>();
+        namespaces.forEach((namespace, index) -> counts.put(
+                namespace,
+                new DraftOperators(index).clients().size()
+                        + index.objects().stream()
+                                .filter(object -> KubeObjects.kind(object).matches("Service|Deployment|StatefulSet")
+                                        || DataOwners.holdsData(object))
+                                .count()));
+        counts.values().removeIf(count -> count == 0);
+        var addOns = IngressController.in(namespaces.values()).stream()
+                .map(controller -> controller.service().manifests())
+                .filter(index -> index.ofKind("Ingress").isEmpty()
+                        && index.ofKind("HTTPRoute").isEmpty())
+                .map(ManifestIndex::namespace)
+                .collect(Collectors.toCollection(HashSet::new));
+        addOns.add("kube-system");
+        if (!addOns.containsAll(counts.keySet())) {
+            counts.keySet().removeAll(addOns);
         }
+        counts.remove("");
         return counts.entrySet().stream().max(Map.Entry.comparingByValue()).map(Map.Entry::getKey);
     }
 
@@ -77,10 +95,39 @@ public record StackDraft(String name, Optional<String> deploy, CustomManifests m
      */
     public String text() {
         var namespace = namespaceOf(manifests).orElse(name);
-        var selection = new DraftSelection(manifests, namespace, deploy.isEmpty());
-        var lines = new ArrayList<>(List.of("stack: " + YamlText.of(name)));
-        var several =
-                manifests.in(namespace).services().size() < manifests.services().size();
+        var everything =
+                Stream.concat(platform.stream(), manifests.objects().stream()).toList();
+        var namespaces = ManifestIndex.byNamespace(everything, namespace);
+        var routes = new DraftRoutes(namespaces, namespace);
+        var own = new HashSet<>(manifests.ofKind("Service"));
+        var services = namespaces.values().stream()
+                .flatMap(index -> index.services().stream())
+                .filter(service -> own.contains(service.object()))
+                .toList();
+        var selection = new DraftSelection(services, namespaces.get(namespace), routes, deploy.isEmpty());
+        var clientLines = new ArrayList<String>();
+        var clients = clients(selection, clientLines);
+        var leaders = leaders(selection, clients);
+        var experiments = new DraftExperiments(
+                DraftTarget.of(clients.values(), leaders, namespace), everything, deploy.isPresent(), timers);
+
+        var lines = new ArrayList<String>();
+        var hosts = new DraftHosts(manifests, namespaces, namespace).outside();
+        Stream.concat(
+                        routes.bypassed(clients.values()).stream(),
+                        new DraftGaps(manifests, namespaces.get(namespace), clients, leaders, !hosts.isEmpty())
+                                .sentences().stream())
+                .forEach(gap -> lines.add("# Not tested: " + gap));
+        hosts.forEach(host -> lines.add(CHECK + host));
+        // A running stack has its Secrets, even if the input omits them.
+        if (deploy.isPresent()) {
+            new DraftSecrets(manifests, namespaces, namespace)
+                    .missing(clients)
+                    .forEach(secret -> lines.add(CHECK + secret));
+        }
+        lines.add("stack: " + YamlText.of(name));
+        var several = services.stream()
+                .anyMatch(service -> !service.manifests().namespace().equals(namespace));
         if (several || !namespace.equals(name)) {
             lines.add("namespace: " + YamlText.of(namespace)
                     + (several ? GUESSED + "the Services are in several namespaces" : ""));
@@ -88,54 +135,59 @@ public record StackDraft(String name, Optional<String> deploy, CustomManifests m
         deploy.ifPresentOrElse(
                 source -> {
                     lines.add("deploy: " + source);
-                    lines.addAll(missingOperators());
-                    lines.add("nodeTimers: stock  # Kubernetes' default timeouts for a failed node");
+                    lines.addAll(missingOperators(everything));
+                    lines.addAll(experiments.timers());
                 },
                 () -> lines.add("# There is no 'deploy' key: the stack must already be running."));
-        var enabled = clients(selection, lines);
-        lines.addAll(0, warnings(namespace, enabled));
-        var writers = enabled.keySet().stream()
-                .filter(client -> enabled.get(client).writes())
-                .toList();
-        if (!selection.leaders().isEmpty()) {
+        lines.addAll(clientLines);
+        if (!leaders.isEmpty()) {
             lines.add("leaders:");
-            var names = new HashSet<String>();
-            selection
-                    .leaders()
-                    .forEach((group, label) ->
-                            lines.add("  " + unique(group, names) + ": {label: " + YamlText.of(label) + "}"));
+            leaders.forEach(leader -> lines.add("  " + leader.name() + ": {" + leader.keys() + "}"));
         }
-        lines.add("promises:");
-        for (var promise : PromiseCatalog.load().all()) {
-            var summary = Key.plainText(promise.description()).replaceFirst("(?s)\\.( .*)?$", "");
-            var hint = GUESSED + StringUtils.uncapitalize(summary);
-            if (promise.scope() == PromiseDescriptor.PromiseScope.REQUIRED) {
-                lines.add("  " + promise.name() + ": " + promise.example() + hint);
-            } else if (promise.name().equals("noDataLoss") && !writers.isEmpty()) {
-                lines.add("  noDataLoss: " + list(writers) + hint);
-                writers.stream()
-                        .filter(client -> !enabled.get(client).has(Feature.DURABLE))
-                        .forEach(client -> lines.add(
-                                "  # Remove " + client + " from noDataLoss if it is a cache that may lose writes."));
-            } else if (!(promise instanceof PromiseCatalog.KeyedPromise)) {
-                lines.add("  # " + promise.name() + ": " + promise.example() + "  # " + summary);
-            }
-        }
+        lines.addAll(promises(clients, experiments));
+        lines.addAll(experiments.section());
         // Comments quote names from the manifests, which may contain anything.
         return lines.stream()
                 .map(line -> line.replaceAll("\\R|\\p{Cntrl}", " ") + "\n")
                 .collect(Collectors.joining());
     }
 
-    /** The comments at the top of the file. A running stack has its Secrets, even if the input omits them. */
-    private List<String> warnings(String namespace, Map<String, DraftedClient> clients) {
-        var warnings = new ArrayList<String>();
-        new DraftGaps(manifests, namespace, clients).sentences().forEach(gap -> warnings.add("# Not tested: " + gap));
-        new DraftHosts(manifests, namespace).outside().forEach(host -> warnings.add(CHECK + host));
-        if (deploy.isPresent()) {
-            new DraftSecrets(manifests, namespace).missing(clients).forEach(secret -> warnings.add(CHECK + secret));
+    /** The leaders with valid names: those that a label identifies, and one behind each other client that can find one. */
+    private List<DraftLeader> leaders(DraftSelection selection, Map<String, DraftedClient> clients) {
+        var leaders = new ArrayList<>(selection.leaders());
+        clients.forEach((name, client) -> {
+            if (leaders.stream().allMatch(leader -> Collections.disjoint(leader.owners(), client.owners()))) {
+                DraftLeader.behind(name, client, deploy.isPresent()).ifPresent(leaders::add);
+            }
+        });
+        var names = new HashSet<String>();
+        return leaders.stream()
+                .map(leader -> new DraftLeader(unique(leader.name(), names), leader.keys(), leader.owners()))
+                .toList();
+    }
+
+    private static List<String> promises(Map<String, DraftedClient> clients, DraftExperiments experiments) {
+        var writers = clients.keySet().stream()
+                .filter(client -> clients.get(client).writes())
+                .toList();
+        var limits = Map.of("recoveryTime", experiments.recoveryTime(), "redundancyTime", experiments.redundancyTime());
+        var lines = new ArrayList<>(List.of("promises:"));
+        for (var promise : PromiseCatalog.load().all()) {
+            var summary = Key.plainText(promise.description()).replaceFirst("(?s)\\.( .*)?$", "");
+            var hint = GUESSED + StringUtils.uncapitalize(summary);
+            if (promise.scope() == PromiseDescriptor.PromiseScope.REQUIRED) {
+                lines.add("  " + promise.name() + ": " + limits.getOrDefault(promise.name(), promise.example()) + hint);
+            } else if (promise.name().equals("noDataLoss") && !writers.isEmpty()) {
+                lines.add("  noDataLoss: " + list(writers) + hint);
+                writers.stream()
+                        .filter(client -> !clients.get(client).has(Feature.DURABLE))
+                        .forEach(client -> lines.add(
+                                "  # Remove " + client + " from noDataLoss if it is a cache that may lose writes."));
+            } else if (!(promise instanceof PromiseCatalog.KeyedPromise)) {
+                lines.add("  # " + promise.name() + ": " + promise.example() + "  # " + summary);
+            }
         }
-        return warnings;
+        return lines;
     }
 
     /** Adds the {@code clients} section, and returns the enabled clients by name. */
@@ -157,13 +209,26 @@ public record StackDraft(String name, Optional<String> deploy, CustomManifests m
         var explained = false;
         for (var drafted : clients) {
             var client = drafted.draft();
-            var name = unique(client.service(), names);
+            var name = unique(drafted.name(), names);
             var obstacle = client.obstacle()
                     .or(() -> Optional.of("a stack has at most " + StackFile.MOST_CLIENTS + " clients")
                             .filter(reason -> names.size() > StackFile.MOST_CLIENTS));
             var disabled = obstacle.isPresent() && !enabled.isEmpty();
             obstacle.ifPresent(
                     reason -> lines.add("  # " + (disabled ? "Disabled: " : "Check before running: ") + reason + "."));
+            drafted.entrance()
+                    .filter(any -> !disabled)
+                    .ifPresent(
+                            entrance -> lines.add("  # Enters through " + KubeObjects.title(entrance.route()) + "."));
+            if (!disabled
+                    && drafted.entrance().isEmpty()
+                    && !drafted.has(Feature.NAMES_INSTANCE)
+                    && drafted.service()
+                            .filter(service -> service.publishesUnready() && service.replicas() > 1)
+                            .isPresent()) {
+                lines.add(
+                        "  # This Service also routes to pods that are not Ready, so requests fail while any pod is down.");
+            }
             client.lines(name).forEach(line -> lines.add((disabled ? "  # " : "  ") + line));
             if (!disabled) {
                 enabled.put(name, drafted);
@@ -180,7 +245,7 @@ public record StackDraft(String name, Optional<String> deploy, CustomManifests m
         return enabled;
     }
 
-    private static String unique(String text, Set<String> taken) {
+    static String unique(String text, Set<String> taken) {
         var name = validName(text);
         for (var number = 2; !taken.add(name); number++) {
             var suffix = "-" + number;
@@ -190,13 +255,16 @@ public record StackDraft(String name, Optional<String> deploy, CustomManifests m
         return name;
     }
 
-    private List<String> missingOperators() {
-        var defined = manifests.ofKind("CustomResourceDefinition").stream()
-                .map(definition -> definition.textAt("spec", "names", "kind").orElse("") + "."
-                        + definition.textAt("spec", "group").orElse(""))
-                .collect(Collectors.toSet());
+    private List<String> missingOperators(List<Yaml> everything) {
+        var defined = new CustomManifests(everything)
+                .ofKind("CustomResourceDefinition").stream()
+                        .map(definition ->
+                                definition.textAt("spec", "names", "kind").orElse("") + "."
+                                        + definition.textAt("spec", "group").orElse(""))
+                        .collect(Collectors.toSet());
         return manifests.objects().stream()
-                .filter(object -> KubeObjects.isCustom(object))
+                .filter(object -> KubeObjects.isCustom(object)
+                        || KubeObjects.group(object).equals("gateway.networking.k8s.io"))
                 .map(KubeObjects::type)
                 .distinct()
                 .filter(type -> !defined.contains(type))

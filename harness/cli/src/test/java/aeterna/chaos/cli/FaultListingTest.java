@@ -81,7 +81,8 @@ class FaultListingTest {
     }
 
     @Test
-    void aDraftOffersOperatorsPodsByDefaultAndDaemonSetsAndEveryRollOutByName() throws IOException {
+    void withoutItsExperimentsADraftOffersOperatorsPodsByDefaultAndDaemonSetsAndEveryRollOutByName()
+            throws IOException {
         var manifests = write("shop.yaml", """
             {apiVersion: apps/v1, kind: DaemonSet, metadata: {name: porter}}
             ---
@@ -95,6 +96,14 @@ class FaultListingTest {
                 .isZero();
 
         assertThat(list(StackFile.read(stack)))
+                .startsWith("pod-kill-books", "node-failure-books")
+                .last()
+                .asString()
+                .matches("# A run without names takes about ([5-9]|10) min after the deployment.");
+
+        Files.writeString(stack, Files.readString(stack).replaceFirst("(?s)\nexperiments:.*", ""));
+        assertThat(list(StackFile.read(stack)))
+                .filteredOn(line -> !line.startsWith("# A run"))
                 .startsWith("kill-pod-abruptly[shelf]", "kill-pod-gracefully[shelf]", "kill-leader[books]")
                 .containsSequence("control-plane-outage", "kill-pod-abruptly[books]", "kill-pod-gracefully[books]")
                 .endsWith(

@@ -2,14 +2,12 @@ package aeterna.chaos.draft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import aeterna.chaos.own.deploy.CustomManifests;
 import aeterna.chaos.stackfile.StackFile;
 import aeterna.chaos.stackfile.StackSchemaTest;
 import aeterna.chaos.yaml.Yaml;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,8 +57,7 @@ class DatabaseDraftTest {
     }
 
     private static void assertDraft(String protocol, String text, String manifests) throws IOException {
-        var draft =
-                new StackDraft("shop", Optional.of("{manifests: .}"), CustomManifests.parse("shop", manifests)).text();
+        var draft = StackDraftTest.text(manifests);
 
         assertThat(draft).contains(text);
         assertThat(StackSchemaTest.violations(draft)).isEmpty();

@@ -59,7 +59,7 @@ class SourceListDraftTest {
         var sources = List.of(directory.resolve("operator.yaml").toString(), cluster.toString());
 
         var text = new SourceListDraft("shop", sources, Map.of(), List.of(), List.of(), directory)
-                .verifiedText("schema", programs);
+                .verifiedText("schema", programs, StackDraftTest.TUNED);
 
         assertThat(text)
                 .contains("deploy:\n  - {manifests: operator.yaml}\n  - {manifests: db.yaml}\n")
@@ -78,7 +78,7 @@ class SourceListDraftTest {
         var chart = List.of(directory.resolve("chart").toString());
 
         assertThat(new SourceListDraft("shop", chart, Map.of(), List.of(), List.of("a=b"), directory)
-                        .verifiedText("schema", programs))
+                        .verifiedText("schema", programs, StackDraftTest.TUNED))
                 .contains("deploy:\n  - {helm: chart, set: [\"a=b\"]}\n");
     }
 
@@ -90,7 +90,8 @@ class SourceListDraftTest {
         var draft = new SourceListDraft(
                 "shop", List.of(directory + "/crd.yaml", "web"), Map.of("web", chart), List.of(), List.of(), directory);
 
-        assertThat(draft.verifiedText("schema", programs)).contains("{helm: web, repo: team, version: \"1.10\"}");
+        assertThat(draft.verifiedText("schema", programs, StackDraftTest.TUNED))
+                .contains("{helm: web, repo: team, version: \"1.10\"}");
         assertThat(programs.commands()).isNotEmpty().allMatch(command -> command.contains("a.io/v1/Queue"));
     }
 }

@@ -7,12 +7,14 @@ import aeterna.chaos.client.ClientProtocol;
 import aeterna.chaos.client.TestCertificates;
 import aeterna.chaos.client.protocol.ClientKeys;
 import aeterna.chaos.fakes.ExtensionPath;
+import aeterna.chaos.model.testbed.NodeTimers;
 import aeterna.chaos.own.deploy.CustomManifests;
 import aeterna.chaos.stackfile.ClientSection;
 import aeterna.chaos.stackfile.ClientSpec;
 import aeterna.chaos.stackfile.LeaderSpec;
 import aeterna.chaos.stackfile.StackFile;
 import aeterna.chaos.stackfile.StackSchemaTest;
+import aeterna.chaos.topology.NodeTimersFile;
 import aeterna.chaos.yaml.Yaml;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,12 +33,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class StackDraftTest {
-    private static String service(String name, String selector, String port) {
+    static String service(String name, String selector, String port) {
         return "{kind: Service, metadata: {name: %s}, spec: {selector: {%s}, ports: [{%s}]}}"
                 .formatted(name, selector, port);
     }
 
-    private static String workload(String app, int replicas, String container) {
+    static String workload(String app, int replicas, String container) {
         return """
             kind: StatefulSet
             metadata: {name: %s}
@@ -52,22 +54,21 @@ class StackDraftTest {
         return "{name: %s, valueFrom: {secretKeyRef: {name: login, key: %s}}}".formatted(variable, key);
     }
 
-    private static String text(String... objects) {
-        return new StackDraft(
-                        "shop",
-                        Optional.of("{manifests: .}"),
-                        CustomManifests.parse("shop", String.join("\n---\n", objects)))
-                .text();
+    static final NodeTimers TUNED = new NodeTimersFile(Path.of("kind-config/node-timers.yaml")).read("tuned");
+
+    static String text(String... objects) {
+        var manifests = CustomManifests.parse("shop", String.join("\n---\n", objects));
+        return new StackDraft("shop", Optional.of("{manifests: .}"), manifests, List.of(), TUNED).text();
     }
 
     /** Every draft must satisfy the parser and the schema. */
-    private static StackFile draft(String... objects) throws IOException {
+    static StackFile draft(String... objects) throws IOException {
         var text = text(objects);
         assertThat(StackSchemaTest.violations(text)).isEmpty();
         return StackFile.read(Yaml.parse("stack.yaml", text), Path.of("."));
     }
 
-    private static List<String> clients(StackFile file) {
+    static List<String> clients(StackFile file) {
         return file.clients().stream()
                 .map(client -> client.protocol().name() + " " + client.service() + ":" + client.port() + "/"
                         + client.address().path())
@@ -145,14 +146,14 @@ class StackDraftTest {
     }
 
     @Test
-    void usesTheNamespaceOfTheManifestsAndStockTimers() throws IOException {
+    void usesTheNamespaceOfTheManifestsAndTheDefaultTimers() throws IOException {
         var file = draft(
                 service("web, namespace: store", "app: web", "port: 80"),
                 service("api, namespace: store", "app: api", "port: 80"),
                 service("web, namespace: lobby", "app: web", "port: 8080"));
 
         assertThat(file.namespace()).isEqualTo("store");
-        assertThat(file.nodeTimers()).contains("stock");
+        assertThat(file.nodeTimers()).isEmpty();
         assertThat(clients(file)).containsExactly("http web:80/", "http api:80/");
     }
 
@@ -316,14 +317,14 @@ class StackDraftTest {
                 .hasMessageContainingAll("tally", "UDP");
     }
 
-    private static String input(String name) throws IOException {
+    static String input(String name) throws IOException {
         try (var stream = StackDraftTest.class.getResourceAsStream(name + ".yaml")) {
             return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 
     /** The comments above the first key. */
-    private static String top(String... objects) {
+    static String top(String... objects) {
         return text(objects).lines().takeWhile(line -> line.startsWith("#")).collect(Collectors.joining("\n"));
     }
 
@@ -378,7 +379,7 @@ class StackDraftTest {
 
         assertThat(draft(resource).clients()).hasSize(1);
         assertThat(text(resource))
-                .contains("the operator creates for the Grid 'cells'", "no default fault aims at the Grid 'cells'");
+                .contains("the operator creates for the Grid 'cells'", "no client connects to the Grid 'cells'");
     }
 
     @Test

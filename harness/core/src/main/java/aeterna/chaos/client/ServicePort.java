@@ -38,7 +38,10 @@ public interface ServicePort {
     /** Whether the Service selects several pods, and neither a leader nor a proxy. */
     boolean mayReachReplica();
 
-    /** The pods' first environment variable whose name matches a regular expression, in the order of the expressions. */
+    /**
+     * The pods' first environment variable whose name matches a regular expression, in the order of the expressions. Failing that, a key
+     * of a mounted Secret counts as a variable: {@code root-password} as {@code ROOT_PASSWORD}.
+     */
     Optional<Variable> variable(String... patterns);
 
     /** A probe of that type, such as {@code httpGet}, on this port; the readiness probe is preferred. */
@@ -52,6 +55,24 @@ public interface ServicePort {
     /** Whether the definition of one of its containers contains the text. */
     @API(status = INTERNAL)
     boolean containersMention(String text);
+
+    /** The first match in a line of the pods' commands or mounted files. Comments are skipped. */
+    @API(status = INTERNAL)
+    default Optional<MatchResult> configured(Pattern pattern) {
+        return Optional.empty();
+    }
+
+    /** The origin of a word that {@link #configured} found: the variable that it refers to, or a Secret that has the same value. */
+    @API(status = INTERNAL)
+    default Optional<Variable> valueOf(String word) {
+        return Optional.empty();
+    }
+
+    /** Whether its Service also has that port. */
+    @API(status = INTERNAL)
+    default boolean serviceHasPort(int number) {
+        return false;
+    }
 
     /**
      * The origin of an environment variable.

@@ -39,8 +39,8 @@ public record DeclaredExperiments(
         String location,
         Optional<String> existingNamespace,
         Function<ComponentStack, RoleTargets> roles) {
-    /** The default minimum duration of a fault. Kubernetes does not notice a node that is unreachable for less. */
-    private static final Duration DURATION = Duration.ofSeconds(30);
+    /** The default duration of a fault. Kubernetes does not notice a node that is unreachable for less. */
+    public static final Hold USUAL_HOLD = Hold.untilServed(Duration.ofSeconds(30));
 
     /** The entry that defines the fault; empty for a default fault. */
     public Optional<ExperimentSpec> entry(AimedFault fault) {
@@ -63,7 +63,7 @@ public record DeclaredExperiments(
                 .bound(spec.flatMap(ExperimentSpec::blastRadius).orElse(BlastRadiusLimit.USUAL));
         return fault instanceof HeldFault held
                 ? experiment.inject(new HeldFault.Held(
-                        held, spec.flatMap(ExperimentSpec::hold).orElseGet(() -> Hold.untilServed(DURATION))))
+                        held, spec.flatMap(ExperimentSpec::hold).orElse(USUAL_HOLD)))
                 : experiment.inject((OneShotFault) fault);
     }
 

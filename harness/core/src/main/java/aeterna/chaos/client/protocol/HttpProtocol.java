@@ -270,8 +270,22 @@ record HttpProtocol(boolean secure) implements ClientProtocol {
                 .orElseGet(() -> ClientDraft.of(this, port.address() + commandPath.orElse("/"))
                         .guessed("a path that returns 2xx"))
                 .matchedBy(probed ? PortMatch.WEB_PROBE : PortMatch.WEB_NAME);
+        if (probe.isEmpty() && port.named("9200")) {
+            draft = withSearchLogin(port, draft);
+        }
         return Optional.of(
                 !secure && port.named("h2c|http2") ? draft.withYaml("http2", "true") : port.withTlsIfNeeded(draft));
+    }
+
+    /** Elasticsearch and OpenSearch have no path that is open without a login. */
+    private ClientDraft withSearchLogin(ServicePort port, ClientDraft draft) {
+        var elastic = port.variable("ELASTIC(SEARCH)?_PASSWORD");
+        return elastic.or(() ->
+                        port.variable("OPENSEARCH_(INITIAL_ADMIN_)?PASSWORD").filter(any -> secure))
+                .filter(ServicePort.Variable::stored)
+                .map(password ->
+                        draft.withPassword(password, true).with("username", elastic.isPresent() ? "elastic" : "admin"))
+                .orElseGet(() -> secure || elastic.isPresent() ? draft.blockedBy(TcpGreeting.NO_SECRET) : draft);
     }
 
     /** Empty if the probe has a path or a header that the kubelet accepts and a client does not. */

@@ -99,11 +99,16 @@ record PostgresProtocol() implements ClientProtocol {
             return TcpGreeting.POSTGRES.draft(port.address(), TcpGreeting.REPLICA);
         }
         var known = port.variable("POSTGRES(QL)?_PASSWORD", "PATRONI_SUPERUSER_PASSWORD|PGPASSWORD_SUPERUSER");
-        var password = known.or(() -> port.variable("(?!.*REPL).*PASS(WORD)?")).filter(Variable::stored);
+        var password = known.or(() -> port.variable(
+                        ".*POSTGRES(QL)?_PASSWORD", "(?!.*(REPL|CHECK|MONITOR|EXPORTER|POOL_ADMIN)).*PASS(WORD)?"))
+                .filter(Variable::stored);
         if (password.isEmpty()) {
             return TcpGreeting.POSTGRES.draft(port.address(), TcpGreeting.NO_SECRET);
         }
-        var user = port.variable("POSTGRES(QL)?_USER(NAME)?", "PATRONI_SUPERUSER_USERNAME|PGUSER_SUPERUSER");
+        var user = port.variable(
+                "POSTGRES(QL)?_USER(NAME)?",
+                "PATRONI_SUPERUSER_USERNAME|PGUSER_SUPERUSER",
+                ".*POSTGRES(QL)?_USER(NAME)?");
         var database = port.variable("POSTGRES(QL)?_(DB|DATABASE)")
                 .flatMap(Variable::text)
                 .filter(text -> text.matches("[\\w.-]+"));

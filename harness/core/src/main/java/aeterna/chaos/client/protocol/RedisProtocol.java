@@ -17,6 +17,7 @@ import aeterna.chaos.model.Problem;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** {@code redis}: SET and GET on a Service's primary, or on those that Sentinel or Redis Cluster names. */
 record RedisProtocol() implements ClientProtocol {
@@ -33,6 +34,11 @@ record RedisProtocol() implements ClientProtocol {
     private static final Key<Integer> WAIT = Key.optional(
                     "wait", ValueType.integer(0, 100), "How many replicas must confirm each write, with `WAIT`.")
             .withDefault("0");
+
+    private static final Pattern MASTER = Pattern.compile(
+            "sentinel (?:monitor|down-after-milliseconds|failover-timeout|parallel-syncs) \"?(\\w[\\w.-]*+)\"? ");
+    private static final Pattern CLUSTERED = Pattern.compile("cluster-enabled\\W{1,3}yes");
+    private static final Pattern REQUIREPASS = Pattern.compile("(?:^\\s*|--)requirepass\\s+[\"']?([^\\s\"']+)");
 
     @Override
     public String name() {
@@ -117,8 +123,9 @@ record RedisProtocol() implements ClientProtocol {
     @Override
     public Optional<ClientDraft> draft(ServicePort port) {
         if (port.named("sentinel|26379")) {
-            var master = port.variable("(REDIS|VALKEY)_(MASTER|PRIMARY)_SET", ".*MASTER_(GROUP_)?NAME")
-                    .flatMap(Variable::text);
+            var master = port.variable("(REDIS|VALKEY)_(MASTER|PRIMARY)_SET", ".*MASTER_(GROUP|(GROUP_)?NAME)")
+                    .flatMap(Variable::text)
+                    .or(() -> port.configured(MASTER).map(found -> found.group(1)));
             var draft = ClientDraft.of(this, port.address())
                     .with(SENTINEL.name(), master.orElse("mymaster"))
                     .guessedUnless(master.isPresent(), "the name of the master");
@@ -131,7 +138,7 @@ record RedisProtocol() implements ClientProtocol {
 
     private ClientDraft client(ServicePort port) {
         var draft = ClientDraft.of(this, port.address());
-        if (port.containersMention("cluster-enabled yes")
+        if (port.configured(CLUSTERED).isPresent()
                 || port.variable("(REDIS|VALKEY)_NODES").isPresent()) {
             return withLogin(port, draft.withYaml(CLUSTER.name(), "true"));
         }
@@ -141,12 +148,15 @@ record RedisProtocol() implements ClientProtocol {
     }
 
     private static ClientDraft withLogin(ServicePort port, ClientDraft draft) {
-        var known = port.variable("(REDIS|VALKEY)_PASSWORD|REDISCLI_AUTH");
-        var password = known.or(() -> port.variable("AUTH|.*PASS(WORD)?"));
+        var required = port.configured(REQUIREPASS).flatMap(found -> port.valueOf(found.group(1)));
+        var known = required.filter(Variable::stored).or(() -> port.variable("(REDIS|VALKEY)_PASSWORD|REDISCLI_AUTH"));
+        // The client logs in as the default user, whose password a chart with ACLs keeps among those of other users.
+        var password =
+                known.or(() -> port.variable("DEFAULT(_PASSWORD)?", "AUTH|(?!.*(TLS|KEY_|SENTINEL)).*PASS(WORD)?"));
         if (password.filter(Variable::stored).isPresent()) {
             return draft.withPassword(password.get(), known.isPresent());
         }
-        return known.isPresent() || port.containersMention("requirepass")
+        return known.isPresent() || required.isPresent() || port.containersMention("requirepass")
                 ? TcpGreeting.REDIS.draft(port.address(), TcpGreeting.NO_SECRET)
                 : draft.guessed("no password is required");
     }

@@ -1,6 +1,8 @@
 package aeterna.chaos.own.plan;
 
 import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.fault.HeldFault;
+import aeterna.chaos.fault.catalog.FaultBuilder;
 import aeterna.chaos.fault.catalog.FaultCatalog;
 import aeterna.chaos.fault.spec.FaultSpec;
 import aeterna.chaos.model.Hold;
@@ -22,6 +24,7 @@ import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.stackfile.ExperimentSpec;
 import aeterna.chaos.stackfile.LeaderSpec;
 import aeterna.chaos.stackfile.StackFile;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -163,6 +166,18 @@ public final class CustomFaults implements StackFaults {
     @Override
     public List<String> dataCoverage() {
         return new SafetyWorkloads(file, file.objectives().consistency()).coverage();
+    }
+
+    /** About how long the fault's experiment takes with its promises, if it is HELD. */
+    public Duration expectedTime(AimedFault fault) {
+        var spec = declared.entry(fault);
+        var usual = FaultBuilder.unaimed().build(fault.spec()) instanceof HeldFault
+                ? DeclaredExperiments.USUAL_HOLD
+                : Hold.oneShot();
+        return ExperimentTime.of(
+                hold(fault).orElse(usual),
+                spec.map(ExperimentSpec::times).orElse(file.promises()).served(),
+                spec.map(ExperimentSpec::objectives).orElse(file.objectives()).judging());
     }
 
     @Override

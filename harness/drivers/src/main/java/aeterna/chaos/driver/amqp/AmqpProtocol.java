@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** {@code amqp}: publishes to a queue of its own, and consumes it. */
 public record AmqpProtocol() implements ClientProtocol {
@@ -143,6 +144,10 @@ public record AmqpProtocol() implements ClientProtocol {
                                         .orElse(""))
                 .with(QUEUE_TYPE.name(), "quorum")
                 .guessed("the type of the application's queues");
+        // The management API would need the same TLS settings, and 15672 is its plain port.
+        if (port.serviceHasPort(15_672) && !port.tls() && !port.named("5671|amqps")) {
+            draft = draft.withYaml(MANAGEMENT_PORT.name(), "15672");
+        }
         draft = withLogin(draft, port);
         return Optional.of(port.named("5671|amqps") ? port.withTls(draft) : port.withTlsIfNeeded(draft));
     }
@@ -151,7 +156,9 @@ public record AmqpProtocol() implements ClientProtocol {
         var user = "RABBITMQ_(DEFAULT_USER|USERNAME)";
         var password = "RABBITMQ_(DEFAULT_PASS|PASSWORD)";
         if (port.variable(user, password).isEmpty()) {
-            return draft;
+            return port.configured(Pattern.compile("^\\s*default_pass\\s*=")).isPresent()
+                    ? TcpGreeting.AMQP.draft(port.address(), TcpGreeting.NO_SECRET)
+                    : draft;
         }
         var defaultUser = port.variable("RABBITMQ_PASSWORD").isPresent() ? "user" : "guest";
         return DraftLogin.ofRoot(port, user, password)

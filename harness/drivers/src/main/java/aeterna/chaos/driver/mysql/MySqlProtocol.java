@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** {@code mysql}: inserts and selects rows in MySQL, MariaDB and their clusters. */
 public record MySqlProtocol() implements ClientProtocol {
@@ -29,6 +30,7 @@ public record MySqlProtocol() implements ClientProtocol {
             .withDefault("false");
 
     private static final TcpGreeting GREETING = new TcpGreeting("MySQL", "");
+    private static final Pattern GALERA = Pattern.compile("(?i)wsrep[-_]on\\W{1,4}(on|1|true)\\b");
     private static final String VARIABLE = "(MYSQL|MARIADB)_";
 
     @Override
@@ -124,6 +126,7 @@ public record MySqlProtocol() implements ClientProtocol {
     private ClientDraft client(ServicePort port) {
         var galera = port.containersMention("wsrep")
                 || port.containersMention("galera")
+                || port.configured(GALERA).isPresent()
                 || port.variable(".*(GALERA|WSREP).*").isPresent();
         var replica = port.variable(VARIABLE + "REPLICATION_MODE")
                 .flatMap(Variable::text)
@@ -137,6 +140,7 @@ public record MySqlProtocol() implements ClientProtocol {
                         () -> ClientDraft.of(this, port.address() + "/chaos").withYaml(CREATE_DATABASE.name(), "true"));
         return database.flatMap(granted -> DraftLogin.ofUser(port, VARIABLE + "USER", VARIABLE + "PASSWORD"))
                 .or(() -> DraftLogin.ofRoot(port, VARIABLE + "ROOT_USER", VARIABLE + "ROOT_PASSWORD"))
+                .or(() -> DraftLogin.ofRoot(port, VARIABLE + "ROOT_USER", ".*ROOT_?PASS(WORD)?"))
                 .map(login -> port.withTlsIfNeeded(login.addTo(draft)))
                 .orElseGet(() -> GREETING.draft(port.address(), TcpGreeting.NO_SECRET));
     }

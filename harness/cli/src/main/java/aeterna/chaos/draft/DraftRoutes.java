@@ -1,0 +1,264 @@
+package aeterna.chaos.draft;
+
+import aeterna.chaos.client.ClientDraft;
+import aeterna.chaos.client.protocol.BuiltInProtocols;
+import aeterna.chaos.client.protocol.ClientKeys;
+import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.yaml.Yaml;
+import aeterna.chaos.yaml.YamlText;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Leads HTTP clients through the stack's Ingresses and HTTPRoutes, and says which of them no client passes. */
+final class DraftRoutes {
+    /** Kinds that also route external traffic, and whose rules are not read. */
+    private static final Set<String> OTHER_KINDS =
+            Set.of("GRPCRoute", "TLSRoute", "TCPRoute", "Route", "IngressRoute", "HTTPProxy", "VirtualService");
+
+    private static final String RESTRICTS = ".*/(auth-(type|url|tls-secret)|(white|allow)-?list(-source-range)?)";
+
+    private final Map<String, ManifestIndex> namespaces;
+    private final ManifestIndex stack;
+    private final List<IngressController> controllers;
+    private final Map<String, List<RouteRule>> byService = new HashMap<>();
+    private final Map<List<Object>, List<RouteRule>> byHostAndPath = new HashMap<>();
+
+    /**
+     * A port of a controller that serves a route.
+     *
+     * @param host the listener's host, for a route that has none
+     * @param certificate the Secret with the certificate; empty for the controller's default
+     */
+    private record Listener(
+            IngressController controller,
+            DraftPort port,
+            boolean secure,
+            Optional<String> host,
+            Optional<String> certificate) {}
+
+    DraftRoutes(Map<String, ManifestIndex> namespaces, String namespace) {
+        this.namespaces = namespaces;
+        stack = namespaces.get(namespace);
+        controllers = IngressController.in(namespaces.values());
+        stack.objects().stream()
+                .flatMap(object -> RouteRule.of(object).stream())
+                .forEach(rule -> {
+                    ManifestIndex.append(byService, rule.service(), rule);
+                    ManifestIndex.append(byHostAndPath, List.of(rule.host(), trimmed(rule.path())), rule);
+                });
+    }
+
+    private static String trimmed(String path) {
+        return path.replaceFirst("/$", "");
+    }
+
+    List<IngressController> controllers() {
+        return controllers;
+    }
+
+    /** Whether a route leads to that port. */
+    boolean leadTo(DraftPort port) {
+        return rulesTo(port).findAny().isPresent();
+    }
+
+    private Stream<RouteRule> rulesTo(DraftPort port) {
+        return byService.getOrDefault(port.service().name(), List.of()).stream()
+                .filter(rule ->
+                        port.port().is(rule.port(), "port") || port.port().is(rule.port(), "name"));
+    }
+
+    /** The client that reaches the port as users do, in place of the direct one. A rule that routes the direct client's path is best. */
+    Optional<DraftedClient> through(DraftPort port, ClientDraft direct) {
+        if (!direct.protocol().name().matches("https?")) {
+            return Optional.empty();
+        }
+        var address = Yaml.parse("address", direct.settings().get(0).value()).text();
+        var wanted = address.substring(address.indexOf('/'));
+        return rulesTo(port)
+                .filter(rule -> !restricted(rule.route()))
+                .sorted(Comparator.comparing(rule -> request(rule, wanted).isEmpty()))
+                .flatMap(rule -> listener(rule).stream().map(listener -> {
+                    var known = request(rule, wanted);
+                    var certain = known.isPresent()
+                            && direct.settings().get(0).comment().isEmpty();
+                    var draft = client(listener, rule, known.orElse(rule.path()), certain);
+                    return new DraftedClient(
+                            draft,
+                            port.service(),
+                            Optional.of(new DraftedClient.Entrance(rule.route(), listener.port())));
+                }))
+                .findFirst();
+    }
+
+    /** Empty also if a rule with a longer path sends the request to another Service. */
+    private Optional<String> request(RouteRule rule, String atBackend) {
+        return rule.requestFor(atBackend)
+                .filter(request -> Stream.iterate(
+                                trimmed(request.replaceFirst("\\?.*", "")),
+                                prefix -> prefix.length() > trimmed(rule.path()).length(),
+                                prefix -> prefix.substring(0, prefix.lastIndexOf('/')))
+                        .flatMap(prefix -> byHostAndPath.getOrDefault(List.of(rule.host(), prefix), List.of()).stream())
+                        .noneMatch(other ->
+                                other.matches(request) && !other.service().equals(rule.service())));
+    }
+
+    private static boolean restricted(Yaml route) {
+        return route.textsAt("metadata", "annotations").keySet().stream().anyMatch(key -> key.matches(RESTRICTS));
+    }
+
+    private ClientDraft client(Listener listener, RouteRule rule, String path, boolean certain) {
+        var host = rule.host()
+                .or(listener::host)
+                .map(name -> name.replaceFirst("^\\*", "www"))
+                .filter(ClientKeys::isServerName);
+        var draft = ClientDraft.of(
+                        BuiltInProtocols.named(listener.secure() ? "https" : "http"), address(listener.port()) + path)
+                .guessedUnless(certain, "a path that returns 2xx")
+                .matchedBy(certain ? ClientDraft.PortMatch.WEB_PROBE : ClientDraft.PortMatch.WEB_NAME);
+        if (!listener.secure()) {
+            return host.map(name -> draft.withYaml("headers", "{Host: " + YamlText.of(name) + "}"))
+                    .orElse(draft);
+        }
+        var serverName = host.map(name -> ", serverName: " + YamlText.of(name)).orElse("");
+        return listener.certificate()
+                .filter(secret -> host.isPresent())
+                .flatMap(secret -> DraftTls.trusting(stack, secret))
+                .map(trust -> draft.withYaml("tls", "{" + trust + serverName + "}"))
+                .orElseGet(() -> draft.withYaml("tls", "{verify: false" + serverName + "}")
+                        .guessed("the manifests have no certificate for the host, so the controller signs its own"));
+    }
+
+    private String address(DraftPort port) {
+        var namespace = port.service().manifests().namespace();
+        return namespace.equals(stack.namespace())
+                ? port.address()
+                : port.address().replace(":", "." + namespace + ":");
+    }
+
+    private Optional<Listener> listener(RouteRule rule) {
+        return KubeObjects.kind(rule.route()).equals("Ingress") ? ofIngress(rule) : ofGateway(rule.route());
+    }
+
+    /** With TLS for the host, controllers redirect plain requests or do not route them. */
+    private Optional<Listener> ofIngress(RouteRule rule) {
+        var ingress = rule.route();
+        var tls = ingress.listAt("spec", "tls").stream()
+                .filter(entry -> entry.listAt("hosts").isEmpty()
+                        || entry.textListAt("hosts").stream().anyMatch(host -> covers(host, rule.host())))
+                .findFirst();
+        var forced = ingress.textsAt("metadata", "annotations").entrySet().stream()
+                .anyMatch(one -> (one.getKey() + "=" + one.getValue())
+                        .matches(".*/(force-ssl-redirect=true|router\\.tls=true|router\\.entrypoints=websecure)"));
+        return controllers.stream()
+                .filter(controller -> controller.servesIngress(className(ingress)))
+                .flatMap(controller -> {
+                    var secure = tls.isPresent() || forced || controller.redirects();
+                    return controller.port(secure).stream()
+                            .map(port -> new Listener(
+                                    controller,
+                                    port,
+                                    secure,
+                                    Optional.empty(),
+                                    tls.flatMap(entry -> entry.textAt("secretName"))));
+                })
+                .findFirst();
+    }
+
+    private static boolean covers(String pattern, Optional<String> host) {
+        return host.filter(name ->
+                        name.equals(pattern) || name.replaceFirst("^[^.]+", "*").equals(pattern))
+                .isPresent();
+    }
+
+    private static Optional<String> className(Yaml ingress) {
+        return ingress.textAt("spec", "ingressClassName")
+                .or(() -> ingress.textAt("metadata", "annotations", "kubernetes.io/ingress.class"))
+                .filter(name -> !name.isEmpty());
+    }
+
+    private Optional<Listener> ofGateway(Yaml route) {
+        var listeners = new ArrayList<Listener>();
+        for (var parent : route.listAt("spec", "parentRefs")) {
+            var home = namespaces.get(parent.textAt("namespace").orElse(stack.namespace()));
+            Optional.ofNullable(home)
+                    .flatMap(index ->
+                            index.object("Gateway", parent.textAt("name").orElse("")))
+                    .ifPresent(gateway -> gateway.listAt("spec", "listeners").stream()
+                            .filter(one -> one.textAt("protocol").orElse("").matches("HTTPS?"))
+                            .filter(one -> !parent.has("sectionName")
+                                    || parent.textAt("sectionName").equals(one.textAt("name")))
+                            .filter(one ->
+                                    !parent.has("port") || parent.textAt("port").equals(one.textAt("port")))
+                            .forEach(one -> listeners.addAll(serving(gateway, one, home.equals(stack)))));
+        }
+        return listeners.stream()
+                .min(Comparator.comparing(
+                        one -> one.secure() != one.controller().redirects()));
+    }
+
+    private List<Listener> serving(Yaml gateway, Yaml listener, boolean local) {
+        var certificate = listener.listAt("tls", "certificateRefs").stream()
+                .filter(reference -> local)
+                .flatMap(reference -> reference.textAt("name").stream())
+                .findFirst();
+        return controllers.stream()
+                .filter(controller -> controller.serves(
+                        "GatewayClass",
+                        gateway.textAt("spec", "gatewayClassName").orElse("")))
+                .flatMap(controller -> controller
+                        .listener(listener.textAt("port").orElse(""))
+                        .stream()
+                        .map(port -> new Listener(
+                                controller,
+                                port,
+                                listener.is("HTTPS", "protocol"),
+                                listener.textAt("hostname"),
+                                certificate)))
+                .toList();
+    }
+
+    /** A client for a controller that has nothing to route. */
+    Optional<ClientDraft> unrouted(IngressController controller) {
+        return controller
+                .port(false)
+                .map(port -> ClientDraft.of(BuiltInProtocols.named("http"), address(port) + "/")
+                        .withYaml("expect", controller.redirects() ? "{status: 301}" : "{status: 404}")
+                        .guessed("the controller's own answer, because no route matches")
+                        .matchedBy(ClientDraft.PortMatch.WEB_NAME));
+    }
+
+    /** One sentence or two for each route that none of the clients passes. */
+    List<String> bypassed(Iterable<DraftedClient> clients) {
+        var passed = new HashSet<Yaml>();
+        clients.forEach(client -> client.entrance().ifPresent(entrance -> passed.add(entrance.route())));
+        return stack.objects().stream()
+                .filter(object -> KubeObjects.kind(object).matches("Ingress|HTTPRoute")
+                        || OTHER_KINDS.contains(KubeObjects.kind(object)))
+                .filter(route -> !passed.contains(route))
+                .map(route -> "no client passes " + KubeObjects.title(route)
+                        + ", so a run can be HELD while it returns errors. " + remedy(route))
+                .toList();
+    }
+
+    private String remedy(Yaml route) {
+        var rules = RouteRule.of(route);
+        if (restricted(route)) {
+            return "It restricts access; add a client with its credentials on the controller's Service.";
+        }
+        if (rules.isEmpty() || rules.stream().anyMatch(rule -> listener(rule).isPresent())) {
+            return "Add a client on the controller's Service, with the Host header.";
+        }
+        return KubeObjects.kind(route).equals("Ingress")
+                ? "The manifests have no controller for "
+                        + className(route).map(name -> "the class " + name).orElse("an Ingress without a class")
+                        + "; pass one to init as the first source."
+                : "The manifests have no Service for its Gateway; if a controller creates one, add a client on it.";
+    }
+}

@@ -1,0 +1,109 @@
+package aeterna.chaos.draft;
+
+import static aeterna.chaos.draft.StackDraftTest.draft;
+import static aeterna.chaos.draft.StackDraftTest.service;
+import static aeterna.chaos.draft.StackDraftTest.text;
+import static aeterna.chaos.draft.StackDraftTest.top;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import aeterna.chaos.own.deploy.CustomManifests;
+import aeterna.chaos.own.plan.CustomFaults;
+import aeterna.chaos.stackfile.StackFile;
+import aeterna.chaos.yaml.Yaml;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ExperimentsDraftTest {
+    private static String pods(String kind, String name, int replicas, String container) {
+        return """
+            apiVersion: apps/v1
+            kind: %1$s
+            metadata: {name: %2$s}
+            spec: {replicas: %3$d, template: {metadata: {labels: {app: %2$s}}, spec: {containers: [{%4$s}]}}}
+            """.formatted(kind, name, replicas, container);
+    }
+
+    private static String served(String kind, String name, int replicas, String container) {
+        return pods(kind, name, replicas, container) + "---\n" + service(name, "app: " + name, "port: 80");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        Deployment  | 2 | ''                                        | 15 | 30  | to 75s.
+        DaemonSet   | 1 | ''                                        | 15 | 30  | to 75s.
+        StatefulSet | 3 | ''                                        | 30 | 40  | to 90s.
+        Deployment  | 1 | ''                                        | 30 | 65  | to 390s and observation.timeout to 9m.
+        Deployment  | 1 | 'readinessProbe: {initialDelaySeconds: 60}' | 85 | 120 | to 445s and
+        """)
+    void theLimitsFitTheTimers(String kind, int replicas, String container, long pod, long node, String stock)
+            throws IOException {
+        var manifests = served(kind, "web", replicas, container);
+        var file = draft(manifests);
+
+        assertThat(file.experiments().subList(0, 2))
+                .extracting(spec ->
+                        spec.fault().type() + " " + spec.times().served().toSeconds())
+                .containsExactly("kill-pod-abruptly " + pod, "power-off-node " + node);
+        assertThat(file.promises().served()).hasSeconds(node);
+        assertThat(text(manifests)).contains("set recoveryTime " + stock).doesNotContain("Expect BROKEN");
+    }
+
+    @Test
+    void aPodThatCannotMoveGetsAWarningAndAShortFault() throws IOException {
+        var manifests = served("StatefulSet", "web", 1, "");
+        var failure = draft(manifests).experiments().get(1);
+
+        assertThat(text(manifests)).contains("Expect BROKEN: only one pod serves web");
+        assertThat(failure.hold().orElseThrow().minimum())
+                .isGreaterThan(failure.times().served());
+    }
+
+    @Test
+    void aToolPodGetsNeitherAnExperimentNorAWarning() {
+        String[] objects = {
+            served("Deployment", "web", 2, ""),
+            pods("Deployment", "web-box", 1, ""),
+            pods("StatefulSet", "shell", 1, "command: [sleep, infinity]"),
+            pods("Deployment", "worker", 1, "command: [work]")
+        };
+
+        assertThat(text(objects)).doesNotContain("web-box", "shell", "workload: worker");
+        assertThat(top(objects).lines()).singleElement().asString().contains("the Deployment 'worker'");
+    }
+
+    @Test
+    void manyServicesStillTakeAboutTenMinutes() throws IOException {
+        var manifests = IntStream.range(0, 20)
+                .mapToObj(number -> served("Deployment", "web" + number, 2, ""))
+                .collect(Collectors.joining("\n---\n"));
+        var faults = new CustomFaults(draft(manifests), CustomManifests.parse("shop", manifests), false);
+
+        assertThat(faults.declared().stream().map(faults::expectedTime).reduce(Duration.ZERO, Duration::plus))
+                .isBetween(Duration.ofMinutes(8), Duration.ofMinutes(10));
+    }
+
+    @Test
+    void aRunningStackGetsOnlyExperimentsThatAnExistingClusterAllows() {
+        var manifests = CustomManifests.parse("shop", served("Deployment", "web", 2, ""));
+        var text = new StackDraft("shop", Optional.empty(), manifests, List.of(), StackDraftTest.TUNED).text();
+
+        assertThat(StackFile.read(Yaml.parse("stack.yaml", text), Path.of(".")).experiments())
+                .isNotEmpty()
+                .allMatch(spec -> spec.obstacleInExistingCluster("shop").isEmpty());
+    }
+
+    @Test
+    void namesAStorageClassThatTheTestbedReplaces() {
+        var claim = "{kind: PersistentVolumeClaim, metadata: {name: data}, spec: {storageClassName: gp3}}";
+
+        assertThat(top(served("Deployment", "web", 2, ""), claim)).contains("the StorageClass gp3");
+    }
+}
