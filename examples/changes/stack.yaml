@@ -19,4 +19,4 @@ experiments:
   joint-restart:
     fault: {together: {faults: [{roll-out: {workload: web}}, {roll-out: {workload: worker}}]}}
   kubelet-stops:
-    fault: {stop-kubelet: {workload: worker}, duration: 5s}
+    fault: {stop-kubelet: {workload: web}, duration: 5s}

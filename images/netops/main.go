@@ -49,6 +49,7 @@ func commands() []command {
 		{name: "traffic", synopsis: "set --tag T --wanted JSON | clear --tag T --container ID … | list --container ID …", run: runTraffic},
 		{name: "delay", synopsis: "--tag T --container ID [--pod UID] --queue N --latency 50ms [--jitter 5ms]", run: runDelay},
 		{name: "reach", synopsis: "--wanted JSON [--timeout 500ms]", run: runReach},
+		{name: "connections", synopsis: "--container ID [--container ID …]", run: runConnections},
 		{name: "burn", synopsis: "--tag T --container ID [--cores N] [--mebibytes N]", run: runBurn},
 		{name: "end", synopsis: "--tag T", run: runEnd},
 		{name: "machine", synopsis: "[--path P] [--watch 2s]", run: runMachine},

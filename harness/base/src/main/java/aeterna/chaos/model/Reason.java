@@ -83,6 +83,8 @@ public enum Reason {
     LOAD_FAILED,
     /** The history has too little to judge the promise. */
     NO_EVIDENCE,
+    /** Every promise was kept, but no client reaches the target of the fault. */
+    NOT_REACHED,
     /** The search for a linearization or a dependency cycle reached a limit. */
     SEARCH_LIMIT,
     INTERRUPTED,

@@ -2,11 +2,14 @@ package aeterna.chaos.model;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
-/** The entries that format 3 added. */
+/** The entries that format 3 and later formats added. */
 public sealed interface RunEvent extends Entry {
     /** A repeating fault was injected again. Recovery is measured from each injection. */
     record ActedAgain(long at) implements RunEvent {}
@@ -79,6 +82,48 @@ public sealed interface RunEvent extends Entry {
 
     /** The run spent that time on an activity before this experiment began, and after the one before it ended. */
     record Prepared(long at, Activity activity, Duration took) implements RunEvent {}
+
+    /**
+     * The workloads that a fault, or a step of a schedule, is about to hit. A workload is {@code namespace/name}, with the name of the
+     * pods' controller or of a bare pod.
+     *
+     * @param targets those whose pods it targets
+     * @param onNodes those with a pod on a node that it targets
+     * @param entryNode whether it targets the node at which clients enter the cluster
+     */
+    record WorkloadsHit(long at, Set<String> targets, Set<String> onNodes, boolean entryNode) implements RunEvent {
+        public WorkloadsHit {
+            targets = sorted(targets);
+            onNodes = sorted(onNodes);
+        }
+    }
+
+    /**
+     * The open and recently closed connections between workloads.
+     *
+     * @param observed false if connections could not be observed
+     * @param entered the workloads that clients connect to
+     * @param calls the workloads that each one connects to
+     * @param groups workloads that may depend on each other without a connection, such as those behind one Service
+     */
+    record ConnectionsSeen(
+            long at, boolean observed, Set<String> entered, Map<String, Set<String>> calls, List<Set<String>> groups)
+            implements RunEvent {
+        public ConnectionsSeen {
+            entered = sorted(entered);
+            var byCaller = new TreeMap<String, Set<String>>();
+            calls.forEach((caller, called) -> byCaller.put(caller, sorted(called)));
+            calls = Collections.unmodifiableMap(byCaller);
+            groups = groups.stream().map(RunEvent::sorted).toList();
+        }
+    }
+
+    /** What a HELD verdict does not cover, recorded with the findings. */
+    record NotTested(long at, String what) implements RunEvent {}
+
+    private static Set<String> sorted(Set<String> names) {
+        return Collections.unmodifiableSet(new TreeSet<>(names));
+    }
 
     /** The service levels, recorded with the findings. Missing if no fault was injected. */
     record ServiceMeasured(long at, ServiceLevels levels) implements RunEvent {}

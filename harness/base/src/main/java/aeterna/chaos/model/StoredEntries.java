@@ -23,6 +23,7 @@ public final class StoredEntries extends AbstractList<Entry> {
             RunEvent.Prepared.class,
             RunEvent.RecoveryOverdue.class,
             RunEvent.CheckEvaluated.class,
+            RunEvent.NotTested.class,
             RunEvent.ServiceMeasured.class);
 
     private final List<Entry> outline;

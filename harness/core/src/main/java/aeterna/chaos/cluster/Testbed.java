@@ -144,6 +144,11 @@ public interface Testbed extends AutoCloseable {
         return () -> {};
     }
 
+    /** The IPv4 connections that its nodes track; none if its machines are out of reach. */
+    default List<TrackedConnection> connections() {
+        return List.of();
+    }
+
     /** The volumes of its pods; refused without {@link Capability#VOLUMES}. */
     default Volumes volumes() {
         throw lacks("access to pod volumes");

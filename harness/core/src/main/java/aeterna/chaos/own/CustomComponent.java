@@ -2,10 +2,12 @@ package aeterna.chaos.own;
 
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.cluster.state.Rollout;
+import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.SteadyCheck.Look;
 import aeterna.chaos.own.connect.ClientPlacement;
+import aeterna.chaos.own.connect.ConnectionWatch;
 import aeterna.chaos.own.connect.Leaders;
 import aeterna.chaos.own.connect.NodePortClients;
 import aeterna.chaos.own.connect.PodClients;
@@ -38,6 +40,7 @@ public final class CustomComponent
     private final List<String> controllers;
     private final List<String> deployments;
     private final ClientPlacement clientSide;
+    private final Observer connections;
     private final Leaders leaders;
     private final List<SteadyCheck> proofs;
     private final Optional<Installation> installation;
@@ -59,6 +62,12 @@ public final class CustomComponent
         clientSide = context.settings().testbed().disposable()
                 ? new NodePortClients(context, file)
                 : new PodClients(context, file);
+        connections = new ConnectionWatch(
+                context.settings().testbed(),
+                StackObjects.of(context),
+                file,
+                clientSide,
+                context.settings().clock());
         var endpoints = clientSide.endpoints();
         leaders = new Leaders(StackObjects.of(context), endpoints);
 
@@ -97,6 +106,10 @@ public final class CustomComponent
 
     ClientPlacement clientSide() {
         return clientSide;
+    }
+
+    Observer connections() {
+        return connections;
     }
 
     Leaders leaders() {

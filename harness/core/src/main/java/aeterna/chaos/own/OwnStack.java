@@ -8,6 +8,7 @@ import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.fault.change.ChangeSource;
 import aeterna.chaos.fault.spec.FaultSpec;
 import aeterna.chaos.model.Nearest;
+import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Target;
@@ -31,6 +32,7 @@ import aeterna.chaos.stackfile.LeaderSpec;
 import aeterna.chaos.stackfile.ServiceObjectives;
 import aeterna.chaos.stackfile.ServiceRef;
 import aeterna.chaos.stackfile.StackFile;
+import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.workload.Workload;
 import java.util.Comparator;
 import java.util.List;
@@ -177,6 +179,14 @@ public final class OwnStack extends ComponentStack {
     /** The checks that must pass while the clients run; otherwise the verdict is VOID. */
     public SteadyCheck[] demandedOfClients() {
         return component().clientSide().required().toArray(SteadyCheck[]::new);
+    }
+
+    @Override
+    @API(status = INTERNAL)
+    public List<Observer> observers(Timekeeper time) {
+        return Stream.concat(
+                        super.observers(time).stream(), Stream.of(component().connections()))
+                .toList();
     }
 
     /** The client pods in an existing cluster; empty on a testbed. */

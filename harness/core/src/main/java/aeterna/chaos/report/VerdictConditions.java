@@ -2,6 +2,7 @@ package aeterna.chaos.report;
 
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.model.testbed.ImageIds;
@@ -23,9 +24,13 @@ public final class VerdictConditions {
 
     private VerdictConditions() {}
 
-    /** What qualifies this verdict in particular and belongs in its line: untested mounts, tuned timers and the clients' caveats. */
+    /** What qualifies this verdict and belongs in its line: untested targets and mounts, tuned timers and the clients' caveats. */
     public static List<String> notes(History history) {
-        return Stream.of(sparedMounts(history).stream(), timers(history).stream(), caveats(history).stream())
+        return Stream.of(
+                        history.all(RunEvent.NotTested.class).map(RunEvent.NotTested::what),
+                        sparedMounts(history).stream(),
+                        timers(history).stream(),
+                        caveats(history).stream())
                 .flatMap(notes -> notes)
                 .toList();
     }

@@ -1,5 +1,7 @@
 package aeterna.chaos.run;
 
+import aeterna.chaos.check.ClientReach;
+import aeterna.chaos.check.ClientReach.UnreachedTargets;
 import aeterna.chaos.check.ImplicitChecks;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
@@ -18,10 +20,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The verdicts of the promises and of the experiment. A BROKEN promise takes precedence over a VOID one. */
-record Judgement(Verdict verdict, Reason reason, String because, List<Finding> findings) {
+/**
+ * The verdicts of the promises and of the experiment. A BROKEN promise takes precedence over a VOID one.
+ *
+ * @param notTested what a HELD verdict does not cover
+ */
+record Judgement(Verdict verdict, Reason reason, String because, List<Finding> findings, Optional<String> notTested) {
     /** The time for a reaction whose promise has no limit. */
     private static final Duration USUAL_REACTION = Duration.ofSeconds(30);
+
+    private Judgement(Verdict verdict, Reason reason, String because, List<Finding> findings) {
+        this(verdict, reason, because, findings, Optional.empty());
+    }
 
     /** The declared promises in their order, then the implicit checks that failed. */
     static Judgement of(Experiment experiment, History history) {
@@ -60,7 +70,15 @@ record Judgement(Verdict verdict, Reason reason, String because, List<Finding> f
                 .or(() -> voided.or(() -> missed)
                         .map(why -> new Judgement(Verdict.VOID, reason(why), why.because(), findings)))
                 .or(() -> decidedBy(Verdict.VOID, findings))
-                .orElseGet(() -> new Judgement(Verdict.HELD, Reason.NONE, "every promise was kept", findings));
+                .orElseGet(() -> allKept(history, findings));
+    }
+
+    private static Judgement allKept(History history, List<Finding> findings) {
+        var unreached = ClientReach.unreached(history, findings);
+        var because = unreached.map(UnreachedTargets::because);
+        return unreached.filter(UnreachedTargets::provesNothing).isPresent()
+                ? new Judgement(Verdict.VOID, Reason.NOT_REACHED, because.orElseThrow(), findings)
+                : new Judgement(Verdict.HELD, Reason.NONE, "every promise was kept", findings, because);
     }
 
     private static Finding weigh(Promise promise, Finding finding, CpuStarvation starvation) {

@@ -411,6 +411,7 @@ final class Run {
         var judgement = Judgement.of(experiment, history);
         ServiceMeter.of(history).ifPresent(levels -> notes.record(new RunEvent.ServiceMeasured(time.nanos(), levels)));
         judgement.findings().forEach(notes::record);
+        judgement.notTested().ifPresent(what -> notes.record(new RunEvent.NotTested(time.nanos(), what)));
         notes.record(new Entry.Judged(time.nanos(), judgement.verdict(), judgement.because(), judgement.reason()));
 
         runContext.previous().ended(notes.history());

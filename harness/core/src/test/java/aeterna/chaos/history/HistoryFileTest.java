@@ -128,6 +128,14 @@ class HistoryFileTest {
                 .add(new RunEvent.CpuWaited(10, 11, Map.of("uid-1", seconds), Map.of("node-1", seconds)))
                 .add(new RunEvent.FaultStuck(11, "no new pod is Ready"))
                 .add(new RunEvent.RecoveryOverdue(11))
+                .add(new RunEvent.WorkloadsHit(11, Set.of("shop/edge"), Set.of("shop/web"), false))
+                .add(new RunEvent.ConnectionsSeen(
+                        11,
+                        true,
+                        Set.of("shop/web"),
+                        Map.of("shop/web", Set.of("shop/db")),
+                        List.of(Set.of("shop/db", "shop/standby"))))
+                .add(new RunEvent.NotTested(11, "no client was seen to reach edge"))
                 .add(new RunEvent.Prepared(1, Activity.DEPLOY, Duration.ofSeconds(90)))
                 .add(new RunEvent.WatchLost(11, RunEvent.WatchLost.PODS, "connection reset"))
                 .add(new RunEvent.WatchResumed(11, RunEvent.WatchLost.PODS))

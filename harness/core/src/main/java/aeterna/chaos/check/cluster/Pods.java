@@ -2,6 +2,7 @@ package aeterna.chaos.check.cluster;
 
 import aeterna.chaos.model.Entry.PodSeen;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.PodOwners;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,7 +63,6 @@ record Pods(Map<String, PodSeen> byUid) {
      * ReplicaSet, named after it and a hash.
      */
     static String workload(PodSeen pod) {
-        var name = pod.owner().substring(pod.owner().indexOf('/') + 1);
-        return pod.owner().startsWith("ReplicaSet/") ? name.substring(0, Math.max(0, name.lastIndexOf('-'))) : name;
+        return PodOwners.controller(pod.owner());
     }
 }

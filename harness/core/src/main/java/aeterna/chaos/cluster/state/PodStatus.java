@@ -1,5 +1,6 @@
 package aeterna.chaos.cluster.state;
 
+import aeterna.chaos.model.PodOwners;
 import java.util.Map;
 import java.util.Set;
 
@@ -38,9 +39,12 @@ public record PodStatus(
 
     /** The name of the Deployment or StatefulSet that it belongs to, or of another owner that replaces it; empty for a bare pod. */
     public String controller() {
-        var name = owner.substring(owner.indexOf('/') + 1);
-        // A Deployment owns its pods through a ReplicaSet, named after it and a hash.
-        return owner.startsWith("ReplicaSet/") ? name.substring(0, Math.max(0, name.lastIndexOf('-'))) : name;
+        return PodOwners.controller(owner);
+    }
+
+    /** {@code namespace/name} of its {@link #controller}, or its own {@link #id} if it has none. */
+    public String workload() {
+        return PodOwners.workload(id(), owner);
     }
 
     /** Whether a controller replaces the pod on any schedulable node. */

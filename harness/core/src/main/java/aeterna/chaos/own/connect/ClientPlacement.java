@@ -19,6 +19,11 @@ public interface ClientPlacement {
 
     Workload clients();
 
+    /** Whether a client connects to pods that it has discovered, and not only to its Service. */
+    default boolean connectsToPods() {
+        return false;
+    }
+
     /** The checks that must pass while the clients run. */
     List<SteadyCheck> required();
 }

@@ -60,6 +60,11 @@ public final class NodePortClients implements ClientPlacement {
     }
 
     @Override
+    public boolean connectsToPods() {
+        return routes.values().stream().anyMatch(RelayedRoutes::used);
+    }
+
+    @Override
     public List<SteadyCheck> required() {
         return routes.values().stream()
                 .flatMap(advertised -> advertised.check().stream())

@@ -86,6 +86,11 @@ final class RelayedRoutes implements Routes, AutoCloseable {
         }
     }
 
+    /** Whether a client has needed a route. */
+    synchronized boolean used() {
+        return current != null;
+    }
+
     /** Fails once after each failure of the relay, which must not pass for an outage of the stack; empty if no client needs a route. */
     synchronized Optional<SteadyCheck> check() {
         return Optional.ofNullable(current)

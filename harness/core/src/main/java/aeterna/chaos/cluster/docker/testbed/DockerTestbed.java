@@ -9,11 +9,13 @@ import aeterna.chaos.cluster.PodProcesses;
 import aeterna.chaos.cluster.Prober;
 import aeterna.chaos.cluster.Strain;
 import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.cluster.TrackedConnection;
 import aeterna.chaos.cluster.Traffic;
 import aeterna.chaos.cluster.UserContainers;
 import aeterna.chaos.cluster.Volumes;
 import aeterna.chaos.cluster.docker.Identity;
 import aeterna.chaos.cluster.docker.node.Netops;
+import aeterna.chaos.cluster.docker.node.NodeConnections;
 import aeterna.chaos.cluster.docker.node.NodeCpuWaits;
 import aeterna.chaos.cluster.state.Subscription;
 import aeterna.chaos.model.Problem;
@@ -25,6 +27,7 @@ import aeterna.chaos.time.Clock;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -88,6 +91,11 @@ record DockerTestbed(
     @Override
     public Subscription watchCpuWaits(Clock clock, CpuWaitListener listener) {
         return NodeCpuWaits.watch(netops, topology, clock, listener);
+    }
+
+    @Override
+    public List<TrackedConnection> connections() {
+        return NodeConnections.of(netops);
     }
 
     @Override
