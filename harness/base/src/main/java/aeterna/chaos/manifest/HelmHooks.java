@@ -20,12 +20,23 @@ public final class HelmHooks {
                 .orElse(true);
     }
 
+    /** Whether {@code helm upgrade} or the rollback after it may create an object. */
+    public static boolean isUpgraded(Yaml object) {
+        return !isAnyHook(object)
+                || words(object, "helm.sh/hook").stream().anyMatch(event -> event.matches(".*-(upgrade|rollback)"));
+    }
+
     /** Whether a hook runs only in tests, before the installation or during the uninstallation. */
     public static boolean isOutsideService(Yaml object) {
         var events = words(object, "helm.sh/hook");
         return !events.isEmpty()
                 && Set.of("test", "test-success", "test-failure", PRE_INSTALL, "pre-delete", "post-delete")
                         .containsAll(events);
+    }
+
+    /** Whether an object is a hook of any event. */
+    public static boolean isAnyHook(Yaml object) {
+        return !words(object, "helm.sh/hook").isEmpty();
     }
 
     /** Whether an object is an install hook. */

@@ -7,24 +7,19 @@ import aeterna.chaos.yaml.Yaml;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.commons.io.FileUtils;
 
 /**
  * Renders a chart as {@code helm install} would. A missing or failing Helm is a {@link Problem}.
  *
- * @param set the {@code KEY=VALUE} arguments of Helm's {@code --set}
+ * @param options further options of Helm, such as those from {@link #values}
  */
 public record HelmTemplate(
-        Programs programs,
-        String release,
-        String namespace,
-        List<Path> values,
-        List<String> set,
-        ChartCapabilities capabilities) {
+        Programs programs, String release, String namespace, List<String> options, ChartCapabilities capabilities) {
     private static final Pattern NEXT_FILE = Pattern.compile("(?m)^(?=# Source: )");
     private static final Pattern CRD_FILE = Pattern.compile("# Source: ([^/\\n]+/(charts/[^/\\n]+/)*)?crds/");
 
@@ -65,13 +60,25 @@ public record HelmTemplate(
         return withOwn.equals(capabilities) ? text : run(chart, command, withOwn, advice);
     }
 
+    /**
+     * The options that give a chart its values.
+     *
+     * @param set the {@code KEY=VALUE} arguments of Helm's {@code --set}
+     */
+    public static List<String> values(List<Path> files, List<String> set) {
+        return Stream.concat(
+                        files.stream()
+                                .flatMap(file -> Stream.of(
+                                        "--values", file.toAbsolutePath().toString())),
+                        set.stream().flatMap(pair -> Stream.of("--set", pair)))
+                .toList();
+    }
+
     private Invocation command(List<String> chart) {
-        var options = new ArrayList<>(
-                List.of("--namespace", namespace, "--include-crds", "--kube-version", capabilities.kubeVersion()));
-        values.forEach(
-                file -> options.addAll(List.of("--values", file.toAbsolutePath().toString())));
-        set.forEach(pair -> options.addAll(List.of("--set", pair)));
-        return Invocation.of("helm", "template", release).and(chart).and(options);
+        return Invocation.of("helm", "template", release)
+                .and(chart)
+                .and(List.of("--namespace", namespace, "--include-crds", "--kube-version", capabilities.kubeVersion()))
+                .and(options);
     }
 
     private String run(String chart, Invocation command, ChartCapabilities cluster, UnaryOperator<String> advice) {

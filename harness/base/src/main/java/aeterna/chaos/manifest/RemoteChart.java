@@ -76,7 +76,7 @@ public record RemoteChart(String chart, Optional<String> repo, Optional<String> 
     }
 
     /** The chart as Helm's argument, followed by the options that locate it. */
-    List<String> arguments() {
+    public List<String> arguments() {
         var arguments = new ArrayList<>(repo.filter(RemoteManifests::isUrl)
                 .map(url -> List.of(chart, "--repo", url))
                 .orElse(List.of(toString())));

@@ -82,6 +82,10 @@ public sealed interface Undo {
     record UndoCommand(String cluster, String command, String directory, String namespace, Duration timeout)
             implements Undo {}
 
+    /** Return a Helm release to that revision, if the cluster still has that UID. */
+    record RollBackRelease(String cluster, String release, String namespace, int revision, Duration timeout)
+            implements Undo {}
+
     /** Let a stalled volume take writes again. */
     record ResumeDisk(Disk disk) implements Undo {}
 

@@ -72,6 +72,8 @@ record RollbackAction(Needs needs, Consumer<Testbed> act) {
             return new RollbackAction(Needs.API, testbed -> ChangeFaults.rollBack(step, testbed));
         } else if (undo instanceof Undo.UndoCommand step) {
             return new RollbackAction(Needs.API, testbed -> ChangeFaults.rollBack(step, testbed));
+        } else if (undo instanceof Undo.RollBackRelease step) {
+            return new RollbackAction(Needs.API, testbed -> ChangeFaults.rollBack(step, testbed));
         } else if (undo instanceof Undo.CustomRollback step) {
             return new RollbackAction(Needs.API, testbed -> FaultCatalog.rollBack(step, testbed, catalog));
         }

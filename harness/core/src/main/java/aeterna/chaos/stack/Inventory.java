@@ -76,7 +76,7 @@ public final class Inventory {
         if (!fingerprint.equals(Optional.of(checksum))) {
             return Optional.of(
                     exists()
-                            ? "the deployment with other Jobs, hooks, commands or chart Secrets"
+                            ? "the deployment with other charts, Jobs, hooks or commands"
                             : "the deployment from a single source");
         }
         // The results of completed steps may have been in it.

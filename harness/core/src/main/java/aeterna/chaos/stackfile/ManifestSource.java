@@ -14,6 +14,7 @@ import aeterna.chaos.yaml.Yaml;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Manifests, a chart or a kustomization under the {@code deploy} key.
@@ -41,7 +42,7 @@ public record ManifestSource(
     public List<Yaml> objects(Programs programs, String name, String namespace, List<Yaml> earlier) {
         var objects = kind == SourceFormat.MANIFESTS
                 ? ManifestFiles.in(path).objects()
-                : KubeObjects.flatten(place.makes(rendered(programs, name, namespace, earlier))).stream()
+                : KubeObjects.flatten(place.makes(rendered(programs, name, namespace, earlier, List.of()))).stream()
                         .filter(object ->
                                 !object.isEmpty() && (kind != SourceFormat.HELM || HelmHooks.isInstalled(object)))
                         .toList();
@@ -53,20 +54,41 @@ public record ManifestSource(
         return objects;
     }
 
-    /** The objects of a chart with all its hooks, also those that an installation does not run. */
-    public List<Yaml> withHooks(Programs programs, String name, String namespace, List<Yaml> earlier) {
-        return KubeObjects.flatten(place.makes(rendered(programs, name, namespace, earlier))).stream()
-                .filter(object -> !object.isEmpty())
+    /** The objects that an upgrade to this chart is expected to have, with its hooks. */
+    public List<Yaml> upgraded(Programs programs, String name, String namespace, List<Yaml> earlier) {
+        String text;
+        try {
+            text = rendered(programs, name, namespace, earlier, List.of("--is-upgrade"));
+        } catch (Problem withoutCluster) {
+            // Some charts refuse an upgrade unless `lookup` finds their passwords.
+            text = rendered(programs, name, namespace, earlier, List.of());
+        }
+        return KubeObjects.flatten(place.makes(text)).stream()
+                .filter(object -> !object.isEmpty() && HelmHooks.isUpgraded(object))
                 .toList();
     }
 
-    private String rendered(Programs programs, String name, String namespace, List<Yaml> earlier) {
+    /** Helm's arguments that locate the chart. */
+    public List<String> location() {
+        return remote.map(RemoteChart::arguments)
+                .orElseGet(() -> List.of(path.toAbsolutePath().toString()));
+    }
+
+    /** Helm's arguments for the chart and its values. */
+    public List<String> arguments() {
+        return Stream.concat(location().stream(), HelmTemplate.values(values, set).stream())
+                .toList();
+    }
+
+    private String rendered(Programs programs, String name, String namespace, List<Yaml> earlier, List<String> more) {
         try {
             if (kind == SourceFormat.KUSTOMIZE) {
                 return RenderCommand.kustomize(programs, path);
             }
             var capabilities = ChartCapabilities.ofTestbed().after(earlier).with(apiVersions);
-            var helm = new HelmTemplate(programs, name, namespace, values, set, capabilities);
+            var options = Stream.concat(HelmTemplate.values(values, set).stream(), more.stream())
+                    .toList();
+            var helm = new HelmTemplate(programs, name, namespace, options, capabilities);
             return remote.map(helm::render).orElseGet(() -> helm.render(path));
         } catch (Problem failed) {
             throw place.problem(failed.getMessage(), failed.remedy());

@@ -71,7 +71,8 @@ class JournalTest {
                 new Undo.Uncordon(new TreeSet<>(Set.of("node-5"))),
                 new Undo.ClearTraffic("abcd"),
                 new Undo.ResumeKubelet(new TreeSet<>(Set.of("node-6"))),
-                // ChangesTest applies these two.
+                // ChangesTest and HelmUpgradeTest apply these three.
+                new Undo.RollBackRelease("an earlier cluster", "web", "shop", 1, Duration.ofMinutes(1)),
                 new Undo.RestoreObjects("abcd"),
                 new Undo.UndoCommand("an earlier cluster", "false", ".", "shop", Duration.ofMinutes(1)),
                 // CustomFaultTest applies one.

@@ -32,8 +32,7 @@ public record AuditRenderer(
                 programs,
                 name.matches(RELEASE_NAME) ? name : "release",
                 namespace,
-                values,
-                set,
+                HelmTemplate.values(values, set),
                 capabilities.after(earlier));
         return chart.path().map(helm::render).orElseGet(() -> helm.render(remote.get(chart.name())));
     }

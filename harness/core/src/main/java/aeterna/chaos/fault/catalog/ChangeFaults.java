@@ -6,6 +6,8 @@ import aeterna.chaos.extension.ValueType;
 import aeterna.chaos.fault.Fault;
 import aeterna.chaos.fault.change.ChangeSource;
 import aeterna.chaos.fault.change.CommandChange;
+import aeterna.chaos.fault.change.HelmRelease;
+import aeterna.chaos.fault.change.HelmUpgrade;
 import aeterna.chaos.fault.change.ImageChange;
 import aeterna.chaos.fault.change.ObjectBackup;
 import aeterna.chaos.fault.change.ReleaseChange;
@@ -13,6 +15,7 @@ import aeterna.chaos.fault.change.TestbedShell;
 import aeterna.chaos.fault.parts.TargetResolver;
 import aeterna.chaos.fault.spec.FaultForm;
 import aeterna.chaos.model.Undo;
+import aeterna.chaos.process.SystemPrograms;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -45,19 +48,18 @@ public final class ChangeFaults {
             FaultForm.NONE,
             "Applies manifests.",
             CHANGED,
-            args -> release("apply " + args.get(MANIFESTS), HOOKS, args),
+            args -> new ChangeFault(
+                    "apply " + args.get(MANIFESTS),
+                    HOOKS,
+                    (testbed, random) -> new ReleaseChange(testbed.cluster(), source(args), HOOKS)),
             MANIFESTS);
 
     static final FaultDescriptor UPGRADE_CHART = BuiltInFault.fault(
             "upgrade-chart",
             FaultForm.NONE,
-            "Upgrades a release to another chart or other values.",
-            CHANGED,
-            args -> release(
-                    "upgrade to the chart " + args.get(CHART)
-                            + args.find(VERSION).map(version -> " " + version).orElse(""),
-                    args.get(TIMEOUT),
-                    args),
+            "Upgrades a release to another chart or other values, with Helm.",
+            "the release has a new revision, objects differ, and their workloads have rolled out",
+            ChangeFaults::upgrade,
             CHART,
             Key.optional("repo", TEXT, "Its repository."),
             VERSION,
@@ -103,13 +105,26 @@ public final class ChangeFaults {
         }
     }
 
+    /** Rolls the release back, unless it belongs to an earlier testbed of the same name. */
+    public static void rollBack(Undo.RollBackRelease step, Testbed testbed) {
+        if (step.cluster().equals(testbed.cluster().uid())) {
+            var programs = new SystemPrograms(System.getenv().getOrDefault("PATH", ""));
+            HelmUpgrade.rollBack(
+                    new HelmRelease(programs, testbed, step.release(), step.namespace(), step.timeout()),
+                    step.revision());
+        }
+    }
+
     private static ChangeSource source(FaultArguments args) {
         return args.builder.changes().apply(args.spec);
     }
 
-    private static Fault release(String words, Duration timeout, FaultArguments args) {
+    private static Fault upgrade(FaultArguments args) {
         return new ChangeFault(
-                words, timeout, (testbed, random) -> new ReleaseChange(testbed.cluster(), source(args), timeout));
+                "upgrade to the chart " + args.get(CHART)
+                        + args.find(VERSION).map(version -> " " + version).orElse(""),
+                args.get(TIMEOUT),
+                (testbed, random) -> source(args).upgrade().orElseThrow().apply(testbed, args.get(TIMEOUT)));
     }
 
     private static Fault image(FaultArguments args) {

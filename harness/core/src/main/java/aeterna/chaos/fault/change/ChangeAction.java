@@ -18,9 +18,24 @@ public interface ChangeAction {
         return true;
     }
 
+    /** Whether the change did anything, given the objects that differ after it. */
+    default boolean tookEffect(List<ObjectId> touched) {
+        return touched.stream().anyMatch(this::isEvidence) || otherEffect().isPresent();
+    }
+
+    /** Whether this object is restored from the backup. The steps of {@link #undo} restore the others. */
+    default boolean isBackedUp(ObjectId id) {
+        return true;
+    }
+
     /** Whether its effect outside the objects is present; empty if it has none. */
     default Optional<Boolean> otherEffect() {
         return Optional.empty();
+    }
+
+    /** The evidence for a value of {@link #otherEffect}. */
+    default String describe(boolean otherEffect) {
+        return "the witness command exits with " + (otherEffect ? 0 : 1);
     }
 
     /** The steps that reverse its {@link #otherEffect}. */

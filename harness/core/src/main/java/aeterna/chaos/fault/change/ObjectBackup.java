@@ -77,6 +77,9 @@ public record ObjectBackup(Cluster cluster, String tag) {
                     failures.add(refused.getMessage());
                 }
             }
+            before.keySet().stream()
+                    .filter(id -> id.kind().equals("StatefulSet"))
+                    .forEach(id -> deleteWithdrawnPods(id, before.get(id)));
             if (!failures.isEmpty()) {
                 throw new Problem(String.join("; ", failures), "Delete these objects, and run ./chaos heal.");
             }
@@ -96,20 +99,16 @@ public record ObjectBackup(Cluster cluster, String tag) {
         // A write takes over the fields that it changes. The second changes none, and so restores their managers for
         // later deployments.
         cluster.objects().put(before);
-        if (now != null
-                && id.kind().equals("StatefulSet")
-                && !before.at("/spec/template").equals(now.at("/spec/template"))) {
-            // A StatefulSet waits for ever for an unready pod, even after its revision was withdrawn.
-            cluster
-                    .pods(
-                            id.namespace(),
-                            Map.of(
-                                    "controller-revision-hash",
-                                    now.at("/status/updateRevision").asString("")))
-                    .stream()
-                    .filter(pod -> !pod.ready())
-                    .forEach(pod -> cluster.deletePod(pod.namespace(), pod.name(), pod.uid(), Optional.empty()));
-        }
+    }
+
+    /** A StatefulSet waits for ever for an unready pod, even after its revision was withdrawn. */
+    private void deleteWithdrawnPods(ObjectId id, ObjectNode before) {
+        var restored = before.at("/status/updateRevision").asString("");
+        cluster.pods(id.namespace(), Map.of()).stream()
+                .filter(pod -> pod.owner().equals(id.toString())
+                        && !pod.ready()
+                        && !restored.equals(pod.labels().get("controller-revision-hash")))
+                .forEach(pod -> cluster.deletePod(pod.namespace(), pod.name(), pod.uid(), Optional.empty()));
     }
 
     private static BackupContent content(ObjectNode secret) {

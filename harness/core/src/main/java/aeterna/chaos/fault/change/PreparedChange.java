@@ -13,6 +13,7 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Undo;
 import aeterna.chaos.model.Witness;
 import aeterna.chaos.time.Timekeeper;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,7 +49,7 @@ public final class PreparedChange implements PreparedFault {
     public void inject(Timekeeper time) throws InterruptedException {
         var scope = action.scope();
         var original = scope.read(cluster.objects());
-        backup.save(scope, original);
+        save(scope, original);
         action.perform(time);
         var now = scope.read(cluster.objects());
         var edited = scope.changed(original, now);
@@ -59,14 +60,14 @@ public final class PreparedChange implements PreparedFault {
                 .toList();
         // The rollback must leave alone what others change from now on.
         original.keySet().retainAll(touched);
-        backup.save(ChangeScope.of(touched), original);
+        save(ChangeScope.of(touched), original);
         stale.forEach((id, workload) -> {
             now.put(id, ConfigurationReaders.restarted(workload, backup.tag()));
             cluster.objects().put(now.get(id));
         });
         before = original;
         changed = touched.stream().filter(action::isEvidence).toList();
-        if (changed.isEmpty() && action.otherEffect().isEmpty()) {
+        if (!action.tookEffect(touched)) {
             throw new Problem(
                     "the change did not take effect: it changed no object",
                     "Make it differ from what is deployed. A command that changes something else needs 'witness' and 'undo'.");
@@ -74,6 +75,15 @@ public final class PreparedChange implements PreparedFault {
         changed.stream()
                 .filter(id -> id.isWorkload() && original.containsKey(id) && now.containsKey(id))
                 .forEach(id -> requireRolling(id, now.get(id)));
+    }
+
+    private void save(ChangeScope scope, Map<ObjectId, ObjectNode> objects) {
+        var saved = new LinkedHashMap<>(objects);
+        saved.keySet().removeIf(id -> !action.isBackedUp(id));
+        backup.save(
+                new ChangeScope(
+                        scope.named().stream().filter(action::isBackedUp).toList(), scope.namespaces()),
+                saved);
     }
 
     private void requireRolling(ObjectId id, ObjectNode now) {
@@ -102,8 +112,7 @@ public final class PreparedChange implements PreparedFault {
                 .toList();
         var other = action.otherEffect();
         var evidence = "changed objects: " + BlastRadiusCheck.some(different)
-                + other.map(seen -> "; the witness command exits with " + (seen ? 0 : 1))
-                        .orElse("");
+                + other.map(seen -> "; " + action.describe(seen)).orElse("");
         if (different.isEmpty() && !other.orElse(false)) {
             return new Observation(Extent.NOTHING, evidence);
         }

@@ -4,6 +4,7 @@ import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.ConfigurationChecksum;
 import aeterna.chaos.cluster.ObjectId;
 import aeterna.chaos.fault.parts.StuckFault;
+import aeterna.chaos.manifest.HelmHooks;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.yaml.Yaml;
@@ -13,18 +14,17 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Applies manifests, and deletes the objects that a new release no longer has.
+ * Applies manifests.
  *
  * @param timeout the limit of each Helm hook
  */
 public record ReleaseChange(Cluster cluster, ChangeSource source, Duration timeout) implements ChangeAction {
     @Override
     public ChangeScope scope() {
-        return ChangeScope.of(Stream.concat(source.objects().keySet().stream(), source.removed().stream())
-                .toList());
+        return ChangeScope.of(source.objects().keySet());
     }
 
-    /** Hooks run in every upgrade, also in one that changes nothing. */
+    /** Hooks in rendered manifests run even if nothing else changes. */
     @Override
     public boolean isEvidence(ObjectId id) {
         return !isHook(id);
@@ -32,7 +32,7 @@ public record ReleaseChange(Cluster cluster, ChangeSource source, Duration timeo
 
     private boolean isHook(ObjectId id) {
         return source.objects().containsKey(id)
-                && source.objects().get(id).has("metadata", "annotations", "helm.sh/hook");
+                && HelmHooks.isAnyHook(source.objects().get(id));
     }
 
     @Override
@@ -44,7 +44,6 @@ public record ReleaseChange(Cluster cluster, ChangeSource source, Duration timeo
                 await(id, time);
             }
         }
-        source.removed().forEach(cluster.objects()::delete);
     }
 
     /** The deployment added this annotation. Dropping it would restart the pods of a manifest that has not changed. */

@@ -20,16 +20,22 @@ import tools.jackson.databind.json.JsonMapper;
 public record TestbedShell(Testbed testbed, Path directory, String namespace, Duration timeout) {
     /** The command with its directory, environment and time limit. */
     public Invocation invocation(String command) {
-        return Invocation.of("sh", "-c", command)
+        return against(testbed, Invocation.of("sh", "-c", command))
                 .in(directory)
-                .with("KUBECONFIG", testbed.kubeconfig().toAbsolutePath().toString())
                 .with("CHAOS_TESTBED", testbed.name())
                 .with("CHAOS_NAMESPACE", namespace)
-                // Inherited values would point Helm at another cluster in spite of KUBECONFIG.
-                .with("HELM_KUBECONTEXT", "")
-                .with("HELM_KUBEAPISERVER", "")
-                .with("HELM_KUBETOKEN", "")
                 .atMost(timeout);
+    }
+
+    /** Points kubectl and Helm at the testbed. Inherited variables would select another cluster or user in spite of KUBECONFIG. */
+    static Invocation against(Testbed testbed, Invocation command) {
+        var pointed =
+                command.with("KUBECONFIG", testbed.kubeconfig().toAbsolutePath().toString());
+        for (var setting :
+                List.of("CONTEXT", "APISERVER", "TOKEN", "CAFILE", "ASUSER", "ASGROUPS", "TLS_SERVER_NAME")) {
+            pointed = pointed.with("HELM_KUBE" + setting, "");
+        }
+        return pointed;
     }
 
     /** Runs a command with the namespace as its default, and returns its exit code. A code above the given one is a failure. */

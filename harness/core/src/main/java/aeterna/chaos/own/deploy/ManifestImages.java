@@ -1,5 +1,6 @@
 package aeterna.chaos.own.deploy;
 
+import aeterna.chaos.manifest.HelmHooks;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.model.testbed.Image;
@@ -10,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** How the manifests of a custom stack use images. */
 public record ManifestImages(CustomManifests manifests) {
@@ -42,16 +44,34 @@ public record ManifestImages(CustomManifests manifests) {
                 .images();
     }
 
+    /** Helm 3 does not pass hooks to a post-renderer, so the nodes also get their substitutes under the original tags. */
+    private Stream<Image> asHooksNameThem(Map<String, Image> images) {
+        var served =
+                images.values().stream().map(image -> path(image.reference())).toList();
+        return manifests.includingChanges().filter(HelmHooks::isAnyHook).images().stream()
+                .filter(written ->
+                        images.containsKey(written) && !written.contains("@") && !served.contains(path(written)))
+                .map(written -> new Image(
+                        written,
+                        images.get(written).flavour(),
+                        written,
+                        images.get(written).id()));
+    }
+
+    /** The testbed's registry does not tell registries apart. */
+    private static String path(String reference) {
+        var parsed = ImageReference.parse(reference);
+        return parsed.repository() + ":" + parsed.tag();
+    }
+
     /** What the pods need of these images, whose keys are the references as written. */
     public ImageUse use(Map<String, Image> images, boolean deployedByHarness) {
         var lasting = manifests.filter(
                 object -> !Set.of("Deployment", "DaemonSet", "CronJob").contains(KubeObjects.kind(object)));
+        var mentioned = new ManifestImages(manifests.includingChanges())
+                .mentioned().stream().filter(images::containsKey).map(images::get);
         return new ImageUse(
-                new ManifestImages(manifests.includingChanges())
-                        .mentioned().stream()
-                                .filter(images::containsKey)
-                                .map(images::get)
-                                .toList(),
+                Stream.concat(mentioned, asHooksNameThem(images)).toList(),
                 lasting.images().stream()
                         .filter(images::containsKey)
                         .map(written ->

@@ -22,12 +22,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.codec.digest.DigestUtils;
 
-/** Carries out the {@code deploy} key on a testbed. Each entry is ready before the next one starts. */
-public record OrderedInstallation(StackFile file, CustomManifests manifests, StackSettings settings)
+/**
+ * Carries out the {@code deploy} key on a testbed. Each entry is ready before the next one starts.
+ *
+ * @param releases the charts as Helm has installed them, by their entry
+ */
+public record OrderedInstallation(
+        StackFile file, CustomManifests manifests, StackSettings settings, Map<Yaml, RenderedSource> releases)
         implements Installation {
     private Cluster cluster() {
         return settings.testbed().cluster();
@@ -39,30 +46,29 @@ public record OrderedInstallation(StackFile file, CustomManifests manifests, Sta
 
     @Override
     public Optional<String> outdated(Inventory inventory) {
-        if (manifests.ordered()) {
-            return inventory.outdated(fingerprint());
+        if (!isTracked()) {
+            return Optional.of("the deployment from a list or a chart").filter(any -> inventory.exists());
         }
-        return inventory.exists() ? Optional.of("the deployment from a list") : changedSecret();
+        return inventory
+                .outdated(fingerprint())
+                .or(() -> sources()
+                        .filter(source -> source.isChart() && ChartInstaller.isUnfinished(source, inventory))
+                        .findFirst()
+                        .map(source -> "the deployment with the unfinished release " + source.release()));
     }
 
-    /** Many charts generate new passwords at each rendering, but a database keeps its first password. */
-    private Optional<String> changedSecret() {
-        return manifests.ofKind("Secret").stream()
-                .filter(secret -> sources().anyMatch(RenderedSource::isChart))
-                .filter(secret -> cluster()
-                        .manifest("v1", "Secret", file.namespace(), KubeObjects.name(secret))
-                        .filter(live -> !SecretText.of(live)
-                                .entrySet()
-                                .containsAll(SecretText.of(secret).entrySet()))
-                        .isPresent())
-                .findFirst()
-                .map(secret -> "the deployment with another Secret " + KubeObjects.name(secret));
+    private boolean isTracked() {
+        return manifests.ordered() || sources().anyMatch(RenderedSource::isChart);
     }
 
-    /** A checksum of the steps that run only once. */
+    /** A checksum of the steps that run only once. A release keeps the images that it was installed with. */
     private String fingerprint() {
-        return DigestUtils.sha256Hex(manifests.steps().stream()
-                .flatMap(step -> step.fingerprint().stream())
+        var images = new TreeMap<>(manifests.substitutes());
+        var charts = sources().filter(RenderedSource::isChart).flatMap(source -> source.objects().stream());
+        images.keySet().retainAll(new ManifestImages(new CustomManifests(charts.toList())).mentioned());
+        return DigestUtils.sha256Hex(Stream.concat(
+                        manifests.steps().stream().flatMap(step -> step.fingerprint().stream()),
+                        images.values().stream())
                 .collect(Collectors.joining()));
     }
 
@@ -71,6 +77,7 @@ public record OrderedInstallation(StackFile file, CustomManifests manifests, Sta
         var ready = SteadyCheck.named(
                 "the deployed objects are ready",
                 () -> sources()
+                        .map(source -> releases.getOrDefault(source.place(), source))
                         .flatMap(source -> new SourceReadiness(cluster(), source).resources().stream())
                         .findFirst()
                         .map(pending -> new Look(false, pending))
@@ -83,7 +90,7 @@ public record OrderedInstallation(StackFile file, CustomManifests manifests, Sta
         settings.testbed().requireDisposable();
 
         cluster().apply(stackNamespace().document());
-        if (manifests.ordered()) {
+        if (isTracked()) {
             inventory.track(objects(), fingerprint());
         }
         new NodePortClaims(cluster()).take(file);
@@ -151,34 +158,29 @@ public record OrderedInstallation(StackFile file, CustomManifests manifests, Sta
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    /** What is applied for each object but the definitions. A pod may read a ConfigMap or a Secret of another source. */
+    /** What is applied for each object but definitions and charts. A pod may read a ConfigMap or a Secret of another source. */
     Map<ObjectId, String> texts() {
         var objects = new LinkedHashMap<ObjectId, Yaml>();
         sources()
+                .filter(source -> !source.isChart())
                 .forEach(source -> source.objects().stream()
                         .filter(object -> !KubeObjects.isDefinition(object))
                         .forEach(object -> objects.put(
                                 source.id(object),
                                 CustomManifests.prepared(
-                                        withoutExpiry(source, object), file.namespace(), manifests.substitutes()))));
+                                        source.awaits(object) ? RunningTask.withoutExpiry(object) : object,
+                                        file.namespace(),
+                                        manifests.substitutes()))));
         var annotate = ConfigurationChecksum.among(objects.values());
         var texts = new LinkedHashMap<ObjectId, String>();
         objects.forEach((id, object) -> texts.put(id, annotate.apply(object).document()));
         return texts;
     }
 
-    /** A Job that deletes itself leaves no result to wait for. */
-    private static Yaml withoutExpiry(RenderedSource source, Yaml object) {
-        return source.awaits(object)
-                        && object.at("spec", "ttlSecondsAfterFinished").isPresent()
-                ? object.patched(Yaml.parse("job", "spec: {ttlSecondsAfterFinished: null}"))
-                : object;
-    }
-
     /** Empty if the stack is already deployed. */
     public static Optional<Installation> of(StackFile file, CustomManifests manifests, StackSettings settings) {
         return manifests.steps().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new OrderedInstallation(file, manifests, settings));
+                : Optional.of(new OrderedInstallation(file, manifests, settings, new ConcurrentHashMap<>()));
     }
 }

@@ -2,20 +2,25 @@ package aeterna.chaos.own.deploy;
 
 import aeterna.chaos.cluster.ObjectId;
 import aeterna.chaos.fault.change.ChangeSource;
+import aeterna.chaos.fault.change.HelmChart;
+import aeterna.chaos.fault.change.HelmRelease;
+import aeterna.chaos.fault.change.HelmUpgrade;
 import aeterna.chaos.stackfile.ChangeSpec;
 import aeterna.chaos.yaml.Yaml;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * A change of an experiment, with its manifests.
  *
  * @param objects in the order in which they are applied
- * @param removed the deployed objects that it deletes
+ * @param release the deployed chart that it upgrades; Helm then renders the objects again
  */
-public record RenderedChange(String experiment, ChangeSpec spec, Map<ObjectId, Yaml> objects, List<ObjectId> removed) {
+public record RenderedChange(
+        String experiment, ChangeSpec spec, Map<ObjectId, Yaml> objects, Optional<RenderedSource> release) {
     /** Its objects, and a pod for each image that it names directly. */
     Stream<Yaml> imageUsers() {
         return Stream.concat(
@@ -30,6 +35,20 @@ public record RenderedChange(String experiment, ChangeSpec spec, Map<ObjectId, Y
     public ChangeSource source(String namespace, Map<String, String> substitutes) {
         var manifests = new LinkedHashMap<ObjectId, Yaml>();
         objects.forEach((id, object) -> manifests.put(id, CustomManifests.prepared(object, namespace, substitutes)));
-        return new ChangeSource(namespace, spec.directory(), substitutes, manifests, removed);
+        return new ChangeSource(
+                namespace,
+                spec.directory(),
+                substitutes,
+                manifests,
+                release.map(deployed -> (testbed, timeout) -> upgrade(deployed.on(testbed, timeout), substitutes)));
+    }
+
+    private HelmUpgrade upgrade(HelmRelease deployed, Map<String, String> substitutes) {
+        var chart = spec.manifests().orElseThrow().source().orElseThrow();
+        return HelmUpgrade.of(
+                deployed,
+                new HelmChart(chart.arguments(), PostRenderer.invocation(substitutes)),
+                List.copyOf(objects.values()),
+                chart.place());
     }
 }

@@ -1,6 +1,8 @@
 package aeterna.chaos.own.deploy;
 
 import aeterna.chaos.cluster.ObjectId;
+import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.fault.change.HelmRelease;
 import aeterna.chaos.manifest.HelmHooks;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.PodTemplates;
@@ -22,11 +24,13 @@ import org.apache.commons.codec.digest.DigestUtils;
 /**
  * The objects of one source under {@code deploy}.
  *
+ * @param release the name of a chart's release
  * @param namespace the stack's namespace
  * @param objects in source order; those that belong in a namespace other than the stack's name it
  * @param ordered false if the objects are applied all at once; Jobs and hooks are then ordinary objects
  */
-public record RenderedSource(ApplyStep step, String namespace, List<Yaml> objects, boolean ordered)
+public record RenderedSource(
+        ApplyStep step, Programs programs, String release, String namespace, List<Yaml> objects, boolean ordered)
         implements RenderedStep {
     static final Set<String> WEBHOOKS = Set.of("MutatingWebhookConfiguration", "ValidatingWebhookConfiguration");
 
@@ -67,7 +71,24 @@ public record RenderedSource(ApplyStep step, String namespace, List<Yaml> object
                         Nearest.remedy(key, known));
             }
         });
-        return new RenderedSource(step, namespace, objects, true);
+        return new RenderedSource(step, programs, step.release().orElse(stack), namespace, objects, true);
+    }
+
+    /** The same source with other objects. */
+    RenderedSource with(List<Yaml> others) {
+        var placed = others.stream()
+                .map(object -> KubeObjects.inNamespace(object, releaseNamespace()))
+                .toList();
+        return new RenderedSource(step, programs, release, namespace, placed, ordered);
+    }
+
+    String releaseNamespace() {
+        return step.namespace().orElse(namespace);
+    }
+
+    /** The chart's release on a testbed. */
+    HelmRelease on(Testbed testbed, Duration hookTimeout) {
+        return new HelmRelease(programs, testbed, release, releaseNamespace(), hookTimeout);
     }
 
     static List<RenderedSource> among(List<RenderedStep> steps) {
@@ -117,7 +138,7 @@ public record RenderedSource(ApplyStep step, String namespace, List<Yaml> object
     }
 
     /** Whether an object runs to completion: a Job that is not suspended, or a Pod that is a hook. */
-    private static boolean isTask(Yaml object) {
+    static boolean isTask(Yaml object) {
         return switch (KubeObjects.kind(object)) {
             case "Job" ->
                 object.textAt("apiVersion").orElse("").startsWith("batch/") && !object.isTrue("spec", "suspend");
@@ -131,9 +152,9 @@ public record RenderedSource(ApplyStep step, String namespace, List<Yaml> object
         return ordered && isTask(object);
     }
 
-    /** Whether a later deployment applies this object over the existing one. */
+    /** Whether the harness applies this object over the existing one. Helm decides for itself what it accepts. */
     boolean updates(Yaml object) {
-        return !ordered || !(isTask(object) || HelmHooks.isHook(object));
+        return !isChart() && (!ordered || !(isTask(object) || HelmHooks.isHook(object)));
     }
 
     boolean isChart() {
@@ -153,7 +174,7 @@ public record RenderedSource(ApplyStep step, String namespace, List<Yaml> object
 
     /** What is applied between the pre-install and the post-install hooks. */
     List<Yaml> resources() {
-        if (!ordered) {
+        if (!ordered && !isChart()) {
             return objects.stream()
                     .filter(object -> !KubeObjects.isDefinition(object))
                     .toList();
@@ -190,18 +211,18 @@ public record RenderedSource(ApplyStep step, String namespace, List<Yaml> object
         return step.timeout();
     }
 
-    /** Any object may affect a Job or a hook. A chart may generate new passwords, but a database keeps its first one. */
+    /** Any object may affect a Job or a hook. A chart's upgrade may differ from its installation. */
     @Override
     public Optional<String> fingerprint() {
-        var once = objects.stream().anyMatch(object -> isTask(object) || HelmHooks.isHook(object));
-
-        return Optional.of(objects.stream()
-                        .filter(object -> once
-                                ? !KubeObjects.isDefinition(object)
-                                : isChart() && KubeObjects.kind(object).equals("Secret"))
+        if (isChart()) {
+            return Optional.of(releaseNamespace() + "/" + release
+                    + ChartChecksum.of(step.source().orElseThrow(), objects));
+        }
+        return objects.stream().anyMatch(object -> isTask(object) || HelmHooks.isHook(object))
+                ? Optional.of(DigestUtils.sha256Hex(objects.stream()
+                        .filter(object -> !KubeObjects.isDefinition(object))
                         .map(Yaml::document)
-                        .collect(Collectors.joining()))
-                .filter(text -> !text.isEmpty())
-                .map(DigestUtils::sha256Hex);
+                        .collect(Collectors.joining())))
+                : Optional.empty();
     }
 }

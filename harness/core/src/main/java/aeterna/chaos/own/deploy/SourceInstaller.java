@@ -30,12 +30,21 @@ record SourceInstaller(
     }
 
     void install() {
-        var namespace = stack.file().namespace();
-        var readiness = new SourceReadiness(cluster(), source);
         source.step()
                 .namespace()
                 .filter(name -> cluster().namespaceAnnotations(name).isEmpty())
                 .ifPresent(name -> cluster().apply(ObjectId.ofNamespace(name).manifest()));
+        if (source.isChart()) {
+            preflight();
+            stack.releases().put(source.place(), new ChartInstaller(stack, source, inventory, waiting).install());
+        } else {
+            applyManifests();
+        }
+    }
+
+    private void applyManifests() {
+        var namespace = stack.file().namespace();
+        var readiness = new SourceReadiness(cluster(), source);
         source.definitions().stream()
                 .filter(object -> !source.id(object).equals(ObjectId.ofNamespace(namespace)))
                 .forEach(object -> apply(object, object.document()));

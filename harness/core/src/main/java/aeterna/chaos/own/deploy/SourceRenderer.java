@@ -30,7 +30,9 @@ record SourceRenderer(String stack, String namespace, Programs programs, RemoteM
             // Only an ordered installation waits for workloads in other namespaces.
             if (all.in(namespace).controllers().containsAll(all.controllers())) {
                 return new CustomManifests(
-                        objects, List.of(new RenderedSource(only, namespace, objects, false)), Map.of());
+                        objects,
+                        List.of(new RenderedSource(only, programs, stack, namespace, objects, false)),
+                        Map.of());
             }
         }
         return render(deploy.steps());

@@ -21,7 +21,6 @@ import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.testbed.Image;
 import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.own.plan.CustomFaults;
-import aeterna.chaos.process.Output;
 import aeterna.chaos.run.Result;
 import aeterna.chaos.stack.StackSettings;
 import aeterna.chaos.stackfile.StackFile;
@@ -34,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,7 +58,6 @@ class ChangesTest {
 
     private final FakePrograms programs = new FakePrograms().installed("helm");
     private int updated = 1;
-    private String deploy = "";
     private Runnable onList = () -> {};
     private final FakeWorld world = new FakeWorld() {
         @Override
@@ -108,7 +105,7 @@ class ChangesTest {
     }
 
     private StackFile file(String fault) throws IOException {
-        return StackFile.read(write("stack.yaml", deploy + """
+        return StackFile.read(write("stack.yaml", """
             stack: aeterna
             clients: {web: {tcp: "web:80"}}
             promises: {recoveryTime: 30s, redundancyTime: 3m}
@@ -255,41 +252,6 @@ class ChangesTest {
             prepared.planned().undo().forEach(Healer.through(world.testbed())::heal);
             assertThat(state()).isEqualTo(before);
         }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"web:2, Complete, HELD", "web:2, Failed, BROKEN", "web:1, Complete, VOID"})
-    void aChartRunsItsHooksAndKeepsGeneratedPasswords(String image, String hookEnds, Verdict verdict)
-            throws IOException {
-        var hook =
-                "{apiVersion: batch/v1, kind: Job, metadata: {name: migrate, annotations: {helm.sh/hook: pre-upgrade}},"
-                        + " status: {conditions: [{type: " + hookEnds + ", status: 'True'}]}}";
-        chart(WEB, WEB.replace("web:1", image) + "---\n" + hook);
-        var result = run("{upgrade-chart: {helm: ., set: next=1}}");
-        assertThat(result.verdict()).as(result.because()).isEqualTo(verdict);
-    }
-
-    @Test
-    void anObjectThatTheChartDropsIsDeletedAndRestored() throws IOException {
-        world.apply(MAP);
-        chart(WEB + "---\n" + MAP, WEB);
-        assertThat(run("{upgrade-chart: {helm: ., set: next=1}}").verdict()).isEqualTo(Verdict.HELD);
-    }
-
-    private void chart(String installed, String next) throws IOException {
-        deploy = "deploy: {helm: .}\n";
-        write("Chart.yaml", "name: web");
-        var renderings = new AtomicInteger(2);
-        programs.when(
-                "helm",
-                call -> new Output(
-                        0,
-                        String.join(
-                                "\n---\n",
-                                "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {a: b}, ports: [{port: 80}]}}",
-                                SECRET.replace("hunter2", "hunter" + renderings.getAndIncrement()),
-                                call.toString().contains("next=1") ? next : installed),
-                        ""));
     }
 
     @ParameterizedTest

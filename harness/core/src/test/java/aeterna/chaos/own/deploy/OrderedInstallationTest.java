@@ -15,6 +15,7 @@ import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.own.OwnStack;
+import aeterna.chaos.process.Output;
 import aeterna.chaos.stack.Component;
 import aeterna.chaos.stack.ComponentSpec;
 import aeterna.chaos.stack.ComponentStack;
@@ -36,6 +37,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OrderedInstallationTest {
     private static final String OPERATOR = """
@@ -115,7 +118,8 @@ class OrderedInstallationTest {
         }
         var healthy = "{conditions: [{type: Established, status: 'True'}, {type: Ready, status: 'True'},"
                 + " {type: Complete, status: 'True'}]}";
-        cluster.objects.put(key, text + "\nstatus: " + statuses.getOrDefault(key, healthy));
+        var status = Yaml.parse("status", "status: " + statuses.getOrDefault(key, healthy));
+        cluster.objects.put(key, object.patched(status).document());
         note("+" + key);
     }
 
@@ -408,20 +412,85 @@ class OrderedInstallationTest {
         }
     }
 
+    /** A chart whose password differs in each rendering, and which installs a Cluster where it renders a Job. */
+    private void chart() throws IOException {
+        Files.createDirectory(directory.resolve("chart"));
+        write("chart/Chart.yaml", "name: shop");
+        var hook =
+                "{apiVersion: batch/v1, kind: Job, metadata: {name: migrate, annotations: {helm.sh/hook: pre-install}}}";
+        var secret = "{apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {password: p%d}}";
+        programs.when(
+                        "helm template",
+                        call -> new Output(0, String.join("\n---\n", JOB, hook, secret.formatted(time.nanos())), ""))
+                .prints("helm version", "v3.19.0")
+                .prints("helm get manifest", DATABASE)
+                .when(
+                        "helm history",
+                        call -> cluster.objects.containsKey("Cluster/db")
+                                ? new Output(0, "[{\"revision\": 4, \"status\": \"deployed\"}]", "")
+                                : new Output(1, "", "Error: release: not found"))
+                .when("helm upgrade shop", call -> {
+                    apply(DATABASE.replace("name: db", "name: db, namespace: shop"));
+                    apply(hook.replace("name: migrate", "name: migrate, namespace: shop"));
+                    return new Output(0, "", "");
+                });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{helm: chart}", "[chart]"})
+    void helmInstallsAChartOnceUntilItsFilesChange(String entry) throws IOException {
+        chart();
+        assertThat(deploy(entry).everythingReady().look().steady()).isTrue();
+        assertThat(changes).containsExactly("+Namespace/shop", "+Cluster/db", "+Job/migrate");
+        assertThat(programs.commands("helm upgrade shop --install"))
+                .singleElement()
+                .asString()
+                .contains("--namespace shop", "--post-renderer-args=built/postgres:15");
+
+        programs.forget();
+        deploy(entry);
+        assertThat(changes).containsExactly("+Namespace/shop");
+        assertThat(programs.commands("helm rollback shop 4 --no-hooks=true")).hasSize(1);
+
+        write("chart/values.yaml", "replicas: 2");
+        deploy(entry);
+        assertThat(changes).containsSubsequence("-Namespace/shop", "+Cluster/db");
+    }
+
     @Test
-    void aSingleChartWithAnotherSecretIsReinstalled() {
-        programs.prints(
-                "helm template", "{apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {password: a}}");
-        deploy("{helm: .}");
-        deploy("{helm: .}");
-        assertThat(changes).doesNotContain("-Namespace/shop");
+    void aFailedHookOfAChartShowsItsLogAndTheNextDeploymentStartsAgain() throws IOException {
+        chart();
+        statuses.put("Job/migrate", "{conditions: [{type: Failed, status: 'True'}]}");
+        cluster.pods.put(
+                "migrate-1",
+                new PodStatus(
+                        "shop",
+                        "migrate-1",
+                        "node-1",
+                        "Failed",
+                        false,
+                        false,
+                        "1",
+                        0,
+                        "",
+                        Map.of(),
+                        "Job/migrate",
+                        ""));
+        cluster.logs.put("migrate-1", "column already exists");
+        assertThatThrownBy(() -> deploy("[chart]")).hasMessageContainingAll("stack.yaml:3", "column already exists");
 
-        cluster.objects.put("Secret/login", "data: {password: b3RoZXI=}");
-        deploy("{helm: .}");
-        assertThat(changes).startsWith("-Namespace/shop");
+        statuses.clear();
+        cluster.pods.clear();
+        deploy("[chart]");
+        assertThat(changes).containsSubsequence("-Namespace/shop", "+Cluster/db");
+    }
 
-        cluster.objects.remove("Secret/login");
-        deploy("{helm: .}");
-        assertThat(changes).doesNotContain("-Namespace/shop");
+    @Test
+    void helmsErrorIsShownWithoutItsWarnings() throws IOException {
+        chart();
+        programs.fails("helm upgrade shop", "WARNING: old API\nError: INSTALLATION FAILED: spec.prots is unknown");
+
+        assertThatThrownBy(() -> deploy("[chart]"))
+                .hasMessage("stack.yaml:3: helm upgrade failed for the release shop: spec.prots is unknown");
     }
 }

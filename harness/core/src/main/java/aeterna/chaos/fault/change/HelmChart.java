@@ -1,0 +1,57 @@
+package aeterna.chaos.fault.change;
+
+import aeterna.chaos.process.Invocation;
+import aeterna.chaos.yaml.YamlText;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * What Helm installs.
+ *
+ * @param arguments the chart and its values
+ * @param postRenderer the program through which Helm passes the rendered objects
+ */
+public record HelmChart(List<String> arguments, Invocation postRenderer) {
+    private static final String PLUGIN = "aeterna-chaos";
+
+    /** Adds the chart to a command of Helm 3, which takes any program as a post-renderer. */
+    Invocation addTo(Invocation helm) {
+        return addTo(helm, postRenderer.program());
+    }
+
+    /**
+     * Adds the chart to a command of Helm 4, which takes only a plugin.
+     *
+     * @param directory an empty directory for the plugin
+     * @param plugins the user's plugin path, which a download may need
+     */
+    Invocation addTo(Invocation helm, Path directory, String plugins) throws IOException {
+        Files.writeString(
+                Files.createDirectory(directory.resolve("post.renderer")).resolve("plugin.yaml"),
+                """
+                apiVersion: v1
+                type: postrenderer/v1
+                name: %s
+                version: 1.0.0
+                runtime: subprocess
+                runtimeConfig: {platformCommand: [{command: %s}]}
+                """.formatted(PLUGIN, YamlText.of(postRenderer.program())));
+        return addTo(helm, PLUGIN).with("HELM_PLUGINS", directory + File.pathSeparator + plugins);
+    }
+
+    private Invocation addTo(Invocation helm, String renderer) {
+        var command = helm.and(arguments)
+                .and(List.of("--post-renderer", renderer))
+                .and(postRenderer.command().stream()
+                        .skip(1)
+                        .map(argument -> "--post-renderer-args=" + argument)
+                        .toList());
+        for (var variable : postRenderer.environment().entrySet()) {
+            command = command.with(variable.getKey(), variable.getValue());
+        }
+        return command;
+    }
+}

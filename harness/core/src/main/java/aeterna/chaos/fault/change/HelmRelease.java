@@ -1,0 +1,145 @@
+package aeterna.chaos.fault.change;
+
+import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.process.Invocation;
+import aeterna.chaos.process.Programs;
+import aeterna.chaos.yaml.Yaml;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.commons.io.FileUtils;
+import org.apache.commons.lang3.StringUtils;
+
+/**
+ * A release on a testbed, managed by the user's Helm 3 or 4. A failing Helm is a {@link Problem}.
+ *
+ * @param timeout the limit of each hook
+ */
+public record HelmRelease(Programs programs, Testbed testbed, String name, String namespace, Duration timeout) {
+    private static final int ERROR_LINES = 8;
+    private static final int ERROR_WIDTH = 400;
+
+    /** An entry of the release's history. */
+    public record Revision(int number, boolean deployed) {}
+
+    /** Empty if there is no such release. */
+    public Optional<Revision> latest() {
+        var history = programs.capture(helm("history", name, "--max", "1", "--output", "json"));
+        if (!history.ok() && history.err().contains("release: not found")) {
+            return Optional.empty();
+        }
+        if (!history.ok()) {
+            throw failure("history", history.err());
+        }
+        return Yaml.parse("helm history", history.out()).list().stream()
+                .map(entry -> new Revision(entry.numberAt("revision").orElseThrow(), entry.is("deployed", "status")))
+                .reduce((earlier, later) -> later);
+    }
+
+    /** The objects of the latest revision, without hooks. They differ from a rendering if the chart uses {@code lookup} or random names. */
+    public List<Yaml> objects(Yaml place) {
+        return KubeObjects.flatten(place.makes(run(helm("get", "manifest", name)))).stream()
+                .filter(Yaml::isMapping)
+                .toList();
+    }
+
+    /** The hooks of a revision. */
+    List<Yaml> hooks(int revision) {
+        return KubeObjects.flatten(
+                Yaml.parseAll("helm get hooks", run(helm("get", "hooks", name, "--revision", "" + revision))));
+    }
+
+    /** The objects in a chart's {@code crds} directories. */
+    public List<Yaml> definitions(List<String> location) {
+        return KubeObjects.flatten(
+                Yaml.parseAll("helm show crds", run(helm("show", "crds").and(location))));
+    }
+
+    /** Installs a chart, or upgrades the release to it. It takes over objects that an earlier stack has left, such as CRDs. */
+    public void install(HelmChart chart) {
+        withChart(
+                changing("upgrade", name, "--install", "--reset-values")
+                        .and(supported("upgrade", "--take-ownership", "--force-conflicts")),
+                chart);
+    }
+
+    /** Upgrades the release as a user would. Values of the earlier revision are not reused. */
+    void upgrade(HelmChart chart, String description) {
+        withChart(changing("upgrade", name, "--description", description, "--reset-values"), chart);
+    }
+
+    /** Applies the stored objects of a revision, which renders nothing. */
+    public void rollBack(int revision, boolean hooks) {
+        run(changing("rollback", name, "" + revision, "--no-hooks=" + !hooks)
+                .and(supported("rollback", "--force-conflicts")));
+    }
+
+    /** Removes the release. Its hooks may need pods that never started, so they do not run. */
+    public void uninstall() {
+        run(changing("uninstall", name, "--no-hooks", "--wait"));
+    }
+
+    private List<String> supported(String command, String... options) {
+        var help = run(Invocation.of("helm", command, "--help"));
+        return Stream.of(options).filter(help::contains).toList();
+    }
+
+    private void withChart(Invocation command, HelmChart chart) {
+        try {
+            var directory = Files.createTempDirectory("aeterna-chaos-helm");
+            try {
+                // Helm would prefer a local path to a remote chart of the same name.
+                var elsewhere = command.in(directory);
+                run(
+                        run(Invocation.of("helm", "version", "--short")).startsWith("v3.")
+                                ? chart.addTo(elsewhere)
+                                : chart.addTo(elsewhere, directory, run(Invocation.of("helm", "env", "HELM_PLUGINS"))));
+            } finally {
+                FileUtils.deleteQuietly(directory.toFile());
+            }
+        } catch (IOException failed) {
+            throw new Problem(
+                    "cannot write to a temporary directory: " + failed.getMessage(), "Make it writable.", failed);
+        }
+    }
+
+    private Invocation changing(String... arguments) {
+        return helm(arguments).and(List.of("--timeout", timeout.toMillis() + "ms"));
+    }
+
+    /** With the Secret driver, a release is removed with its namespace. */
+    private Invocation helm(String... arguments) {
+        return TestbedShell.against(testbed, Invocation.of("helm").and(List.of(arguments)))
+                .and(List.of("--namespace", namespace))
+                .with("HELM_DRIVER", "secret");
+    }
+
+    private String run(Invocation command) {
+        var output = programs.capture(command);
+        if (!output.ok()) {
+            throw failure(command.command().get(1), output.err());
+        }
+        return output.out();
+    }
+
+    /** Helm prints warnings before its error. */
+    private Problem failure(String command, String errors) {
+        var said = errors.substring(Math.max(0, errors.indexOf("Error: ")))
+                .replaceFirst("^Error: ([A-Z ]+FAILED: )?", "")
+                .lines()
+                .limit(ERROR_LINES)
+                .map(line -> StringUtils.abbreviateMiddle(line, "…", ERROR_WIDTH))
+                .collect(Collectors.joining("\n    "));
+        return new Problem(
+                "helm " + command + " failed for the release " + name + ": " + said,
+                said.matches("(?is).*(too long: m|entity too large).*")
+                        ? "Helm stores every file of the chart's directory. List the unrelated ones in .helmignore."
+                        : "Fix the chart or its values.");
+    }
+}

@@ -1,0 +1,62 @@
+package aeterna.chaos.own.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import aeterna.chaos.model.testbed.Image;
+import aeterna.chaos.process.Invocation;
+import aeterna.chaos.process.SystemPrograms;
+import aeterna.chaos.yaml.Yaml;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PostRendererTest {
+    private static final String CHART = """
+        ---
+        # Source: nothing.yaml
+        ---
+        {apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {empty: , text: "grüße"}}
+        ---
+        apiVersion: batch/v1
+        kind: Job
+        metadata: {name: seed}
+        spec: {ttlSecondsAfterFinished: 0, template: {spec: {containers: [{name: main, image: "app:1"}]}}}
+        """;
+
+    @Test
+    void theProgramChangesOnlyImagesAndExpiry(@TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("in.yaml"), CHART);
+        var program = PostRenderer.invocation(Map.of("app:1", "built/app:2"));
+        var command = Invocation.of("sh", "-c", "exec \"$@\" <in.yaml", "sh").and(program.command());
+
+        var output = new SystemPrograms(System.getenv("PATH"))
+                .capture(new Invocation(
+                        command.command(), Optional.of(directory), program.environment(), Optional.empty()));
+
+        var objects = Yaml.parseAll("out", output.out());
+        assertThat(objects).as(output.err()).hasSize(2);
+        assertThat(objects.get(0).get("stringData").map()).containsOnlyKeys("empty", "text");
+        assertThat(objects.get(0).textAt("stringData", "text")).contains("grüße");
+        assertThat(objects.get(1).document())
+                .contains("built/app:2", "IfNotPresent")
+                .doesNotContain("ttlSeconds", "namespace");
+    }
+
+    @Test
+    void theNodesGetTheSubstituteOfAHookUnderBothNames() {
+        var images = Map.of("app:1", new Image("app", Image.Flavour.OFFLINE, "built/app:2", "sha256:a"));
+        var hook = CHART.replace("{name: seed}", "{name: seed, annotations: {helm.sh/hook: pre-install}}");
+
+        assertThat(List.of(CHART, hook))
+                .extracting(text -> new ManifestImages(CustomManifests.parse("chart", text))
+                        .use(images, true).inPods().stream()
+                                .map(image -> image.reference() + " " + image.id())
+                                .toList())
+                .containsExactly(List.of("built/app:2 sha256:a"), List.of("built/app:2 sha256:a", "app:1 sha256:a"));
+    }
+}

@@ -1,0 +1,25 @@
+apiVersion: batch/v1
+kind: Job
+metadata: {name: migrate, annotations: {helm.sh/hook: "pre-install,pre-upgrade"}}
+spec:
+  backoffLimit: 0
+  template:
+    spec:
+      restartPolicy: Never
+      terminationGracePeriodSeconds: 0
+      containers:
+        - name: migrate
+          image: busybox:1.37.0
+          command: [sh, -c, {{ ternary .Values.migration "true" .Release.IsUpgrade | quote }}]
+---
+# Its name differs from that in `helm template`.
+apiVersion: helm.test/v1
+kind: Note
+metadata: {name: {{ if lookup "v1" "Namespace" "" .Release.Namespace }}installed{{ else }}rendered{{ end }}}
+{{- if .Values.claim }}
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: spare}
+spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 16Mi}}}
+{{- end }}

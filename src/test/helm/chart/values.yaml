@@ -1,0 +1,4 @@
+version: one
+keepPassword: true
+migration: "true"
+claim: true
