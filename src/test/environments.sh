@@ -8,11 +8,12 @@ scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 
 # Prints the output of the commands in a checkout, with the given environment variables.
-answers() {
-  local checkout=$1
+# Suggested commands name the launcher by a path that works in the current directory, so each run starts in its checkout.
+answers() (
+  cd "$1"
   shift
-  env "$@" "$checkout/chaos" list && env "$@" "$checkout/chaos" audit manifests
-}
+  env "$@" "$PWD/chaos" list && env "$@" "$PWD/chaos" audit manifests
+)
 
 # Compares that output with the output under the default settings.
 same() {
