@@ -6,6 +6,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -16,6 +17,20 @@ import java.util.List;
  */
 public record HelmChart(List<String> arguments, Invocation postRenderer) {
     private static final String PLUGIN = "aeterna-chaos";
+
+    /** The same chart, as Helm should read it. A local chart has an absolute path. */
+    HelmChart withoutReports(Path scratch) throws IOException {
+        if (!arguments.get(0).startsWith(File.separator)) {
+            return this;
+        }
+        var changed = new ArrayList<>(arguments);
+        changed.set(
+                0,
+                new ChartDirectory(Path.of(arguments.get(0)))
+                        .withoutReports(scratch)
+                        .toString());
+        return new HelmChart(changed, postRenderer);
+    }
 
     /** Adds the chart to a command of Helm 3, which takes any program as a post-renderer. */
     Invocation addTo(Invocation helm) {

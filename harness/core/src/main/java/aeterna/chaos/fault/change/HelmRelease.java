@@ -95,11 +95,13 @@ public record HelmRelease(Programs programs, Testbed testbed, String name, Strin
             var directory = Files.createTempDirectory("aeterna-chaos-helm");
             try {
                 // Helm would prefer a local path to a remote chart of the same name.
-                var elsewhere = command.in(directory);
+                var empty = Files.createDirectory(directory.resolve("empty"));
+                var elsewhere = command.in(empty);
+                var clean = chart.withoutReports(directory);
                 run(
                         run(Invocation.of("helm", "version", "--short")).startsWith("v3.")
-                                ? chart.addTo(elsewhere)
-                                : chart.addTo(elsewhere, directory, run(Invocation.of("helm", "env", "HELM_PLUGINS"))));
+                                ? clean.addTo(elsewhere)
+                                : clean.addTo(elsewhere, empty, run(Invocation.of("helm", "env", "HELM_PLUGINS"))));
             } finally {
                 FileUtils.deleteQuietly(directory.toFile());
             }

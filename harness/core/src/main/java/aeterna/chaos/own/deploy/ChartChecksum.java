@@ -1,5 +1,6 @@
 package aeterna.chaos.own.deploy;
 
+import aeterna.chaos.fault.change.ChartDirectory;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.stackfile.ManifestSource;
 import aeterna.chaos.yaml.Yaml;
@@ -29,7 +30,9 @@ final class ChartChecksum {
             if (chart.remote().isPresent()) {
                 rendered.forEach(object -> add(digest, object.document()));
             } else {
-                addFiles(digest, chart.path());
+                for (var entry : new ChartDirectory(chart.path()).entries()) {
+                    addFiles(digest, chart.path(), entry);
+                }
             }
         } catch (IOException | UncheckedIOException unreadable) {
             throw new Problem(
@@ -40,8 +43,8 @@ final class ChartChecksum {
         return Hex.encodeHexString(digest.digest());
     }
 
-    private static void addFiles(MessageDigest digest, Path chart) throws IOException {
-        try (var files = Files.walk(chart, FileVisitOption.FOLLOW_LINKS)) {
+    private static void addFiles(MessageDigest digest, Path chart, Path entry) throws IOException {
+        try (var files = Files.walk(entry, FileVisitOption.FOLLOW_LINKS)) {
             for (var file : files.filter(Files::isRegularFile).sorted().toList()) {
                 var name = chart.relativize(file).toString();
                 if (!name.startsWith(".git")) {

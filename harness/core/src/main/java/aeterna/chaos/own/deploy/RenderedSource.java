@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.commons.codec.digest.DigestUtils;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * The objects of one source under {@code deploy}.
@@ -120,7 +121,10 @@ public record RenderedSource(
         if (object.textAt("apiVersion").isEmpty()
                 || KubeObjects.kind(object).isEmpty()
                 || (KubeObjects.name(object).isEmpty() && prefix.isEmpty())) {
-            throw object.problem("an object needs apiVersion, kind and metadata.name", "Fix the manifest.");
+            throw object.problem(
+                    "an object needs apiVersion, kind and metadata.name: "
+                            + StringUtils.abbreviate(StringUtils.normalizeSpace(object.document()), 120),
+                    "Fix the manifest.");
         }
         return KubeObjects.name(object).isEmpty()
                 ? object.patched(Yaml.parse("name", "metadata: {name: " + prefix.orElseThrow() + "chaos}"))
