@@ -108,11 +108,23 @@ public final class KubeObjects {
                 && (object.has("items") || kind(object).equals("List"));
     }
 
+    /** In a list of one kind, as the API server returns it, the items do not repeat their type. */
+    private static List<Yaml> items(Yaml list) {
+        var kind = kind(list).replaceFirst("List$", "");
+        var type = "{apiVersion: %s, kind: %s}"
+                .formatted(YamlText.of(list.textAt("apiVersion").orElse("")), YamlText.of(kind));
+        return list.listAt("items").stream()
+                .map(item -> kind.isEmpty() || !item.isMapping() || item.has("kind") || item.has("apiVersion")
+                        ? item
+                        : item.patched(Yaml.parse("type", type)))
+                .toList();
+    }
+
     /** The objects in documents, as kubectl reads them. Each list is replaced by its items. */
     public static List<Yaml> flatten(List<Yaml> objects) {
         return objects.stream()
                 .map(Yaml::expanded)
-                .flatMap(object -> isList(object) ? flatten(object.listAt("items")).stream() : Stream.of(object))
+                .flatMap(object -> isList(object) ? flatten(items(object)).stream() : Stream.of(object))
                 .map(object -> object.is("", "metadata", "namespace")
                         ? object.patched(Yaml.parse("namespace", "metadata: {namespace: null}"))
                         : object)

@@ -29,7 +29,11 @@ public record ManifestJson(KubernetesFields fields) {
             var object = NODES.objectNode();
             var entries =
                     schema.flatMap(known -> known.at("additionalProperties")).filter(Yaml::isMapping);
-            value.map().forEach((key, inner) -> {
+            var values = value.map();
+            for (var written : value.keys()) {
+                var inner = values.get(written.text());
+                // A key is a scalar too: `on` becomes "true".
+                var key = scalar(written, "").asString();
                 var field = schema.flatMap(known -> known.at("properties", key)).or(() -> entries);
                 if (inner.has()) {
                     object.set(key, convert(inner, field.map(fields::resolved)));
@@ -37,7 +41,7 @@ public record ManifestJson(KubernetesFields fields) {
                     // A pod may need this key of a ConfigMap or Secret to exist.
                     object.put(key, "");
                 }
-            });
+            }
             return object;
         }
         if (value.isList()) {

@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -17,6 +19,9 @@ final class Parser {
     /** The limit per document after alias expansion, about ten times the largest real files. */
     private static final long MAX_VALUES = 1_000_000;
 
+    /** Each repair parses the text again. */
+    private static final int MAX_REPAIRS = 1000;
+
     private Parser() {}
 
     /**
@@ -26,6 +31,21 @@ final class Parser {
      * @param label see {@link NodePlace}
      */
     static List<Node> roots(String file, String label, String text) {
+        var readable = KubectlSyntax.separated(text);
+        for (int repairs = 0; ; repairs++) {
+            try {
+                return compose(file, label, readable);
+            } catch (YamlEngineException malformed) {
+                var repaired = malformed instanceof MarkedYamlEngineException marked && repairs < MAX_REPAIRS
+                        ? KubectlSyntax.repaired(readable, marked)
+                        : Optional.<String>empty();
+                readable = repaired.orElseThrow(() -> Malformed.text(
+                        file, label.equals(NodePlace.MADE) ? 0 : NodePlace.above(label), text, malformed));
+            }
+        }
+    }
+
+    private static List<Node> compose(String file, String label, String text) {
         var settings = LoadSettings.builder()
                 // The reader copies its window at every refill, so a small buffer makes one long value cost quadratic
                 // time.
@@ -43,8 +63,6 @@ final class Parser {
                 roots.forEach(root -> requireFinite(file, root));
             }
             return roots;
-        } catch (YamlEngineException malformed) {
-            throw Malformed.text(file, label.equals(NodePlace.MADE) ? 0 : NodePlace.above(label), text, malformed);
         } catch (StackOverflowError tooDeep) {
             throw new Problem(file + " is nested thousands of levels deep", "Reduce the nesting.", tooDeep);
         }
