@@ -7,6 +7,8 @@ import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.model.Nearest;
 import aeterna.chaos.yaml.ValidationErrors;
 import aeterna.chaos.yaml.Yaml;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -33,11 +35,13 @@ record MissingReferences(CustomManifests manifests, Cluster cluster, String name
     /** Reports each missing object. */
     void objectTo(ValidationErrors objections) {
         var createdLater = manifests.haveOperators() || !manifests.ofKind("Job").isEmpty();
+        var creatable = creatable();
         for (var object : manifests.objects()) {
             var within = object.textAt("metadata", "namespace").orElse(namespace);
             references(object)
                     .filter(one ->
                             !one.name().text().isEmpty() && !(createdLater && OFTEN_CREATED.contains(one.kind())))
+                    .filter(one -> !creatable.contains(one.kind()))
                     .filter(one -> !EVERYWHERE.contains(one.name().text()) && !exists(one, within))
                     .forEach(one -> objections.add(
                             one.name(),
@@ -45,6 +49,19 @@ record MissingReferences(CustomManifests manifests, Cluster cluster, String name
                                     + one.name().text() + "', which is neither in the manifests nor in the cluster",
                             remedy(one)));
         }
+    }
+
+    /** The kinds that the stack's roles let its pods create, such as the Secret with a webhook's certificate. */
+    private List<String> creatable() {
+        var resources = Stream.of("Role", "ClusterRole")
+                .flatMap(kind -> manifests.ofKind(kind).stream())
+                .flatMap(role -> role.listAt("rules").stream())
+                .filter(rule -> rule.textListAt("verbs").stream().anyMatch(verb -> verb.matches("create|\\*")))
+                .flatMap(rule -> rule.textListAt("resources").stream())
+                .toList();
+        return OFTEN_CREATED.stream()
+                .filter(kind -> resources.contains("*") || resources.contains(kind.toLowerCase(Locale.ROOT) + "s"))
+                .toList();
     }
 
     private boolean exists(Mentioned one, String within) {

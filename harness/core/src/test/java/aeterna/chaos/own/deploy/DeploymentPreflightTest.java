@@ -107,6 +107,27 @@ class DeploymentPreflightTest {
     }
 
     @Test
+    void aSecretIsNotMissingIfTheStackMayCreateIt() {
+        var manifests = """
+            apiVersion: apps/v1
+            kind: Deployment
+            metadata: {name: hook}
+            spec: {template: {spec: {volumes: [{name: tls, secret: {secretName: certificate}}]}}}
+            ---
+            apiVersion: rbac.authorization.k8s.io/v1
+            kind: Role
+            metadata: {name: control}
+            rules: [{resources: [%s], verbs: [%s]}]
+            """;
+
+        assertThatCode(() -> require(manifests.formatted("secrets", "create"))).doesNotThrowAnyException();
+        assertThatThrownBy(() -> require(manifests.formatted("secrets", "get")))
+                .hasMessageContaining("needs the Secret");
+        assertThatThrownBy(() -> require(manifests.formatted("configmaps", "create")))
+                .hasMessageContaining("needs the Secret");
+    }
+
+    @Test
     void whatCannotBeChangedIsToBeDeletedFirst() {
         cluster.refusals.put(
                 "kind: Job", new Refusal("spec.template", "Invalid value: {\"Spec\":{\"a\":[1]}}: field is immutable"));
