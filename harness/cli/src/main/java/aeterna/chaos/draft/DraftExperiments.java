@@ -81,7 +81,10 @@ final class DraftExperiments {
         others.forEach(this::nodeFailure);
         // For a pod that cannot move, these would only repeat the node failure's result.
         if (targets.stream().noneMatch(this::isStuck)) {
-            add("drain", "drain-node", first, DeclaredExperiments.USUAL_HOLD, limit, List.of());
+            // A drain leaves the pods of a DaemonSet alone.
+            if (!first.is("DaemonSet")) {
+                add("drain", "drain-node", first, DeclaredExperiments.USUAL_HOLD, limit, List.of());
+            }
             add("zone-failure", "power-off-zone", first, DeclaredExperiments.USUAL_HOLD, limit, List.of());
         }
     }

@@ -45,6 +45,9 @@ record DraftGaps(
             }
             gaps.addAll(shallowClients());
         }
+        if (clients.values().stream().allMatch(DraftedClient::pollsMetrics)) {
+            gaps.add("the clients only read metrics, which may succeed while the pods do no work.");
+        }
         var reached = new HashSet<Yaml>();
         for (var client : clients.values()) {
             reached.addAll(client.owners());

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 record DraftPort(DraftService service, Yaml port) implements ServicePort {
     static final String METRICS = "it serves metrics";
 
+    private static final Pattern TLS_PORT = Pattern.compile("\\btls-port[\\s=]+(\\d+)");
     private static final Pattern REFERENCE = Pattern.compile("\\$[({]?(\\w+)[)}]?");
 
     /** Paths that need no login, by image and port, for servers whose root path does not return 2xx. */
@@ -108,10 +109,20 @@ record DraftPort(DraftService service, Yaml port) implements ServicePort {
         return declaredProbe("httpGet")
                 .map(probe -> probe.textAt("scheme").orElse("HTTP").equalsIgnoreCase("HTTPS"))
                 .orElseGet(() -> isSearchWithTls()
+                        || isTlsPort()
                         || named("m?tls|ssl|wss|websecure|[689]?443")
                         || service.manifests().protocols().stream()
                                 .flatMap(protocol -> protocol.schemes().stream())
                                 .anyMatch(scheme -> scheme.tls() && words().contains(scheme.name())));
+    }
+
+    /** Redis and Valkey keep their port's name and number, and name it in another setting. */
+    private boolean isTlsPort() {
+        return variable(".*_TLS_PORT(_NUMBER)?")
+                .flatMap(Variable::text)
+                .or(() -> configured(TLS_PORT).map(found -> found.group(1)))
+                .filter(target()::contains)
+                .isPresent();
     }
 
     /** Elasticsearch and OpenSearch keep the port's name when they use TLS. OpenSearch's image uses it unless that is turned off. */

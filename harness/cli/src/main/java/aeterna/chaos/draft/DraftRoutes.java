@@ -255,6 +255,9 @@ final class DraftRoutes {
         if (rules.isEmpty() || rules.stream().anyMatch(rule -> listener(rule).isPresent())) {
             return "Add a client on the controller's Service, with the Host header.";
         }
+        if (KubeObjects.kind(route).equals("Ingress") && className(route).isEmpty() && !controllers.isEmpty()) {
+            return "No controller serves it, because it has no class and no IngressClass is the default; set its ingressClassName.";
+        }
         return KubeObjects.kind(route).equals("Ingress")
                 ? "The manifests have no controller for "
                         + className(route).map(name -> "the class " + name).orElse("an Ingress without a class")

@@ -2,6 +2,7 @@ package aeterna.chaos.draft;
 
 import aeterna.chaos.manifest.ConfigReference;
 import aeterna.chaos.manifest.Containers;
+import aeterna.chaos.manifest.HelmHooks;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.OperatorKind;
 import aeterna.chaos.manifest.PodTemplates;
@@ -11,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,19 +25,19 @@ record DraftSecrets(CustomManifests manifests, Map<String, ManifestIndex> namesp
     /** One sentence for each missing object. */
     List<String> missing(Map<String, DraftedClient> clients) {
         var users = new LinkedHashMap<String, String>();
-        var generated = generated();
+        var generated = createdByHooks().or(generated()::contains);
         for (var object : manifests.objects()) {
             PodTemplates.workloadSpec(object).stream()
                     .flatMap(ConfigReference::in)
                     .filter(reference -> !reference.optional()
-                            && !generated.contains(reference.name().text())
+                            && !generated.test(reference.name().text())
                             && !provided(reference.kind(), reference.name().text(), namespaceOf(object)))
                     .forEach(reference -> users.putIfAbsent(
                             reference.kind() + " '" + reference.name().text() + "'", KubeObjects.title(object)));
         }
         clients.forEach((name, client) -> client.settings()
                 .textAt("secret")
-                .filter(secret -> !generated.contains(secret) && !provided("Secret", secret, namespace))
+                .filter(secret -> !generated.test(secret) && !provided("Secret", secret, namespace))
                 .ifPresent(secret -> users.putIfAbsent("Secret '" + secret + "'", "the client " + name)));
         var remedy = manifests.haveOperators() || !manifests.ofKind("Job").isEmpty()
                 ? "Add it, unless an operator or a Job creates it."
@@ -53,15 +55,33 @@ record DraftSecrets(CustomManifests manifests, Map<String, ManifestIndex> namesp
                 .flatMap(container ->
                         SECRET_SETTING.matcher(Containers.settings(container)).results())
                 .map(found -> found.group(1));
-        var hasJobs = !manifests.ofKind("Job").isEmpty();
-        var inRoles = manifests.ofKind("Role").stream()
-                .filter(role -> hasJobs
-                        && role.listAt("rules").stream()
-                                .anyMatch(rule -> rule.textListAt("resources").contains("secrets")
-                                        && rule.textListAt("verbs").contains("create")))
+        var inRoles = creatingRoles()
                 .flatMap(role -> role.listAt("rules").stream())
                 .flatMap(rule -> rule.textListAt("resourceNames").stream());
         return Stream.concat(inSettings, inRoles).collect(Collectors.toSet());
+    }
+
+    /** The Roles that let a Job create Secrets. */
+    private Stream<Yaml> creatingRoles() {
+        var hasJobs = !manifests.ofKind("Job").isEmpty();
+        return manifests.ofKind("Role").stream()
+                .filter(role -> hasJobs
+                        && role.listAt("rules").stream()
+                                .anyMatch(rule -> rule.textListAt("resources").contains("secrets")
+                                        && rule.textListAt("verbs").contains("create")));
+    }
+
+    /** A hook whose Role names no Secret probably creates those that are named after its release. */
+    private Predicate<String> createdByHooks() {
+        var releases = creatingRoles()
+                .filter(HelmHooks::isHook)
+                .map(role -> firstWord(KubeObjects.name(role)))
+                .collect(Collectors.toSet());
+        return name -> releases.contains(firstWord(name));
+    }
+
+    private static String firstWord(String name) {
+        return name.replaceFirst("-.*", "");
     }
 
     private String namespaceOf(Yaml object) {

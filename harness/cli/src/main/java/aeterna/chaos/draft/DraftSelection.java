@@ -74,6 +74,13 @@ final class DraftSelection {
                     .ifPresent(reason -> omitted.put(service.name(), reason));
             leader(service, byLeaderLabel.get(service.leaderLabel()));
         }
+        // One client that fails from the start would end every run.
+        if (clients.stream().anyMatch(client -> client.draft().match() == PortMatch.WEB_PROBE)) {
+            clients.replaceAll(client ->
+                    client.guessesInternalPort() && client.draft().obstacle().isEmpty()
+                            ? client.blockedBy("its pods are probed on another port, so no path is known for this one")
+                            : client);
+        }
         clients.addAll(operators.clients());
         if (clients.isEmpty()) {
             fallBack(services, manifests);
@@ -125,6 +132,8 @@ final class DraftSelection {
                                 client.draft().obstacle().isPresent())
                         .thenComparing(client -> !client.writes())
                         .thenComparing(client -> client.entrance().isEmpty())
+                        .thenComparing(client ->
+                                client.service().filter(DraftService::exposed).isEmpty())
                         .thenComparing(client -> client.owners().stream().noneMatch(DataOwners::holdsData))
                         .thenComparing(client -> client.has(Feature.RAW)))
                 .toList();
@@ -169,12 +178,7 @@ final class DraftSelection {
         var draft = drafts.get(port);
         var reason = exclusion.apply(port).or(() -> readOnly(service, draft)).or(() -> duplicate(port));
         if (reason.isEmpty()) {
-            ManifestIndex.append(
-                    chosen,
-                    service.workloads().isEmpty()
-                            ? service.selector()
-                            : service.workloads().get(0),
-                    port);
+            podsOf(service).forEach(pods -> ManifestIndex.append(chosen, pods, port));
             var client = routes.through(port, draft).orElse(new DraftedClient(draft, service, Optional.empty()));
             clients.add(obstacle(client, client.entrance().map(Entrance::port).orElse(port))
                     .map(client::blockedBy)
@@ -218,13 +222,20 @@ final class DraftSelection {
     /** A headless Service beside a regular one is for peer discovery. */
     private Optional<String> duplicate(DraftPort port) {
         var service = port.service();
-        var keys = service.workloads().isEmpty() ? List.of(service.selector()) : service.workloads();
-        return keys.stream()
+        return podsOf(service).stream()
                 .flatMap(key -> chosen.getOrDefault(key, List.of()).stream())
-                .filter(other -> (service.headless() && other.client().match() != PortMatch.UNKNOWN)
-                        || (samePods(other.service(), service) && !Collections.disjoint(other.target(), port.target())))
+                .filter(other -> Collections.disjoint(other.target(), port.target())
+                        ? service.headless()
+                                && other.service().workloads().size()
+                                        <= service.workloads().size()
+                                && other.client().match() != PortMatch.UNKNOWN
+                        : service.headless() || samePods(other.service(), service))
                 .findFirst()
                 .map(other -> "the Service " + other.service().name() + " reaches the same workload");
+    }
+
+    private static List<?> podsOf(DraftService service) {
+        return service.workloads().isEmpty() ? List.of(service.selector()) : service.workloads();
     }
 
     private static boolean samePods(DraftService one, DraftService other) {

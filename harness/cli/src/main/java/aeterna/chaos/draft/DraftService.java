@@ -182,6 +182,13 @@ final class DraftService {
         return external() || manifests.isRouted(name());
     }
 
+    /** Whether the kubelet sends HTTP requests to any port of its pods. */
+    boolean hasHttpProbe() {
+        return containers().stream()
+                .anyMatch(container ->
+                        container.has("readinessProbe", "httpGet") || container.has("livenessProbe", "httpGet"));
+    }
+
     boolean external() {
         return object.textAt("spec", "type").orElse("").matches("LoadBalancer|NodePort");
     }

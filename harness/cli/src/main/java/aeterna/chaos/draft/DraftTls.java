@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Proposes the {@code tls} key of a client, from the Secret with the server's certificate. It never turns verification off. */
+/** Proposes the {@code tls} key of a client, from the Secret with the server's certificate. It sends no login to an unverified server. */
 final class DraftTls {
     private DraftTls() {}
 
@@ -32,8 +32,17 @@ final class DraftTls {
                 .min(Comparator.comparing((String secret) -> !isCertificate(manifests, secret))
                         .thenComparing(secret -> secret.contains("client")))
                 .map(secret -> addTo(draft, manifests, secret))
-                .orElse(draft.withYaml("tls", "true")
-                        .guessed("a public CA signs the certificate; otherwise use {ca: SECRET} or {verify: false}"));
+                .orElseGet(() -> withoutCertificate(draft));
+    }
+
+    /** Such a server usually signs its own certificate, which the kubelet's probes do not verify either. */
+    private static ClientDraft withoutCertificate(ClientDraft draft) {
+        return !draft.protocol().name().matches("https|grpc")
+                        || draft.settings().stream()
+                                .anyMatch(setting -> setting.key().matches("secret|configMap|headers"))
+                ? draft.withYaml("tls", "true")
+                        .guessed("a public CA signs the certificate; otherwise use {ca: SECRET} or {verify: false}")
+                : draft.withYaml("tls", "{verify: false}").guessed("the server signs its own certificate");
     }
 
     /** For the certificate in a Secret. */

@@ -56,6 +56,18 @@ record DraftedClient(
                 .writes(Arguments.among(settings(), draft.protocol().keys()));
     }
 
+    /** Whether it only reads the metrics of its pods. */
+    boolean pollsMetrics() {
+        return draft.protocol().name().matches("https?")
+                && draft.settings().get(0).value().endsWith("/metrics\"");
+    }
+
+    /** Whether it connects to a Service that only other pods use, and only the port's name or number suggests HTTP. */
+    boolean guessesInternalPort() {
+        return draft.match() == ClientDraft.PortMatch.WEB_NAME
+                && service.filter(one -> !one.exposed() && one.hasHttpProbe()).isPresent();
+    }
+
     /** All that it does if it does not write. Follows "only" in a sentence. */
     String activity() {
         if (has(Feature.RAW)) {

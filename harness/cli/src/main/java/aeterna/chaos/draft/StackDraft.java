@@ -225,6 +225,7 @@ public record StackDraft(
                     && !drafted.has(Feature.NAMES_INSTANCE)
                     && drafted.service()
                             .filter(service -> service.publishesUnready() && service.replicas() > 1)
+                            .filter(service -> service.leaderLabel().isEmpty() && !service.selectsOnePod())
                             .isPresent()) {
                 lines.add(
                         "  # This Service also routes to pods that are not Ready, so requests fail while any pod is down.");
@@ -234,6 +235,7 @@ public record StackDraft(
                 enabled.put(name, drafted);
                 if (!explained
                         && !drafted.writes()
+                        && !drafted.pollsMetrics()
                         && !client.protocol().writeExample().isEmpty()) {
                     explained = true;
                     lines.add("  # To check data, give " + name + " keys like these, and list it under noDataLoss:");

@@ -35,6 +35,12 @@ class ExperimentsDraftTest {
         return pods(kind, name, replicas, container) + "---\n" + service(name, "app: " + name, "port: 80");
     }
 
+    @Test
+    void aDaemonSetGetsNoDrain() {
+        assertThat(text(served("Deployment", "web", 2, ""))).contains("drain-node");
+        assertThat(text(served("DaemonSet", "web", 2, ""))).doesNotContain("drain-node");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         Deployment  | 2 | ''                                        | 15 | 30  | to 75s.

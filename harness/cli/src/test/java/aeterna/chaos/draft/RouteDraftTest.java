@@ -114,7 +114,7 @@ class RouteDraftTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         ''                    | ingressClassName: alb  | no controller for the class alb
-        ''                    | tls: []                | an Ingress without a class
+        ''                    | tls: []                | set its ingressClassName
         a.io/auth-type: basic | ingressClassName: edge | restricts access
         """)
     void saysWhyItBypassesAnIngress(String annotations, String spec, String reason) throws IOException {

@@ -240,6 +240,9 @@ class StackDraftTest {
         assertThat(file.clients())
                 .extracting(client ->
                         client.tls().filter(tls -> tls.get(ClientKeys.VERIFY)).isPresent())
+                .containsExactly(true, false, false, false);
+        assertThat(file.clients())
+                .extracting(client -> client.tls().isPresent())
                 .containsExactly(true, true, false, true);
     }
 

@@ -104,6 +104,48 @@ class StoreDraftTest {
     }
 
     @Test
+    void aSecretThatIsNamedAfterAHookIsNotMissing() {
+        var hook = """
+            {kind: Job, metadata: {name: sign}}
+            ---
+            kind: Role
+            metadata: {name: %s-signer, annotations: {helm.sh/hook: pre-install}}
+            rules: [{resources: [secrets], verbs: [create]}]
+            """;
+        var web = service("web", "app: web", "port: 80");
+
+        assertThat(text(web, workload("web", 2, ""), hook.formatted("mounted"))).doesNotContain("manifests lack");
+        assertThat(text(web, workload("web", 2, ""), hook.formatted("other"))).contains("needs the Secret 'mounted'");
+    }
+
+    @Test
+    void aHeadlessServiceGetsNoClientIfAnotherServiceSelectsItsPodsAmongOthers() throws IOException {
+        String[] objects = {
+            workload("broker", 2, "image: kafka").replace("{app: broker}", "{app: broker, part: log}"),
+            workload("db", 3, "image: kafka").replace("{app: db}", "{app: db, part: log}"),
+            service("log", "part: log", "port: 9092"),
+            headless("port: 9092")
+        };
+
+        assertThat(clients(draft(objects))).containsExactly("kafka log:9092/");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        args: [--tls-port, '6379']                   | true
+        env: [{name: REDIS_TLS_PORT, value: '6379'}] | true
+        args: [--tls-port, '6380']                   | false
+        """)
+    void usesTlsIfASettingNamesThePort(String container, boolean tls) {
+        var text = text(
+                workload("db", 1, "image: redis, " + container),
+                service("db", "app: db", "port: 6379"),
+                secret("tls.crt: a"));
+
+        assertThat(text.contains("tls: {ca: mounted")).isEqualTo(tls);
+    }
+
+    @Test
     void aSecretThatAJobCreatesIsNotMissing() {
         var job =
                 "{kind: Job, metadata: {name: sign}, spec: {template: {spec: {containers: [{args: [--secret-name=mounted]}]}}}}";

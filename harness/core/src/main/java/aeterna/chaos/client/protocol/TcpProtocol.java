@@ -67,9 +67,11 @@ record TcpProtocol() implements ClientProtocol {
                     .draft(port.address(), "the protocol inside it is unknown")
                     .matchedBy(PortMatch.TLS_ONLY));
         }
+        // Few servers send first, but most answer a request that they do not understand.
         return Optional.of(ClientDraft.of(this, port.address())
-                .guessed("the server sends first")
-                .blockedBy("its protocol is unknown. Use http, or add 'send' with a request that the server answers")
+                .with(SEND.name(), "OPTIONS / HTTP/1.0\r\n\r\n")
+                .guessed("the server answers this, if only with an error")
+                .blockedBy("its protocol is unknown. Use http, or set 'send' to a request that the server answers")
                 .matchedBy(PortMatch.UNKNOWN));
     }
 
