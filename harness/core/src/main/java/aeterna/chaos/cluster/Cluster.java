@@ -11,6 +11,7 @@ import aeterna.chaos.cluster.state.NodeStatus;
 import aeterna.chaos.cluster.state.PodImages;
 import aeterna.chaos.cluster.state.PodListener;
 import aeterna.chaos.cluster.state.PodParts;
+import aeterna.chaos.cluster.state.PodStartup;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.cluster.state.PodView;
 import aeterna.chaos.cluster.state.Rollout;
@@ -19,6 +20,7 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.model.testbed.Residue;
 import aeterna.chaos.yaml.Yaml;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +38,16 @@ public interface Cluster extends AutoCloseable {
     /** The images of the pods with these labels, in all namespaces; none in an existing cluster. */
     default List<PodImages> podImages(Map<String, String> labels) {
         return List.of();
+    }
+
+    /** How far the pods of a namespace have come in starting; none in an existing cluster. */
+    default List<PodStartup> startups(String namespace) {
+        return List.of();
+    }
+
+    /** Whether a request that failed in this way may succeed later, as after a lost connection. A parse error never passes. */
+    default boolean isTransient(RuntimeException failure) {
+        return failure instanceof UncheckedIOException;
     }
 
     /** One pod; empty when there is none of that name. */
@@ -189,6 +201,11 @@ public interface Cluster extends AutoCloseable {
      * @return empty if there is no such pod or no previous container
      */
     String log(String namespace, String pod, boolean previous, int lines);
+
+    /** As {@link #log}, for one container or init container; empty if the log cannot be read. */
+    default String containerLog(String namespace, String pod, String container, boolean previous, int lines) {
+        return log(namespace, pod, previous, lines);
+    }
 
     /**
      * Follows the logs of a pod's containers, starting with their last {@code lines} lines.

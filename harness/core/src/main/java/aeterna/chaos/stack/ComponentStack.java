@@ -295,7 +295,8 @@ public class ComponentStack {
             deployer.makeRoom(software, steps.orElseThrow().outdated(inventory), inventory);
             steps.orElseThrow().install(inventory, progress, timeout);
             // Each step had its own time limit.
-            new StackDeployer(definition, settings, progress, timeout, known).awaitSteady(components, usable());
+            new StackDeployer(definition, settings, progress, timeout, known)
+                    .awaitSteady(components, usable(), steps.orElseThrow().scope());
             return;
         }
         deployer.makeRoom(software, replacesList ? Optional.of("the deployment from a list") : outdated(), inventory);

@@ -17,6 +17,9 @@ public interface Installation {
      */
     void install(Inventory inventory, Progress progress, Duration timeout);
 
+    /** The pods of all steps. */
+    StartupScope scope();
+
     /** Checks what the pods in the stack's namespace do not show, such as an operator or the status of its resources. */
     Optional<SteadyCheck> ready();
 }

@@ -178,8 +178,7 @@ public final class Inventory {
             } else if (id.exists(cluster)) {
                 cluster.delete(id.manifest());
                 if (id.isCustom()
-                        && clock.eventually(DELETION, INTERVAL, () -> id.exists(cluster), there -> !there)
-                                .isEmpty()) {
+                        && !new ClusterPolling(cluster, clock).until(DELETION, INTERVAL, () -> !id.exists(cluster))) {
                     throw new Problem(
                             id + " of the earlier deployment was not deleted within " + DELETION.toMinutes()
                                     + " minutes",

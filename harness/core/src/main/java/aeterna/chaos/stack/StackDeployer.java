@@ -1,6 +1,9 @@
 package aeterna.chaos.stack;
 
 import aeterna.chaos.cluster.Cluster;
+import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.cluster.state.PodStatus;
+import aeterna.chaos.model.Issue;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.SteadyCheck;
@@ -13,7 +16,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -47,6 +49,8 @@ final class StackDeployer {
     private final RefusedPods refused;
     private final ImagePulls pulls;
     private final ExpectedIssues known;
+    private final Testbed testbed;
+    private final ClusterPolling polling;
 
     /** @param known the known issues, which do not prevent steady state */
     StackDeployer(
@@ -58,10 +62,11 @@ final class StackDeployer {
         this.definition = definition;
         this.known = known;
         profile = settings.profile();
-        var testbed = settings.testbed();
+        testbed = settings.testbed();
         cluster = testbed.cluster();
         namespace = definition.namespace();
         clock = settings.clock();
+        polling = new ClusterPolling(cluster, clock);
         this.progress = progress;
         this.timeout = timeout;
         began = clock.nanos();
@@ -84,17 +89,18 @@ final class StackDeployer {
         }
         var operated = !operators.isEmpty() || manifests.stream().anyMatch(text -> text.contains(OPERATED));
         apply(manifests, operated ? OPERATORS_READY : Duration.ZERO, !operators.isEmpty());
-        awaitSteady(components, steady);
+        awaitSteady(components, steady, new StartupScope(List.of(namespace), Set.of(), operated));
     }
 
     /** Sets up the components of a stack whose manifests are applied, and returns when it is steady. */
-    void awaitSteady(List<Component> components, List<SteadyCheck> steady) {
+    void awaitSteady(List<Component> components, List<SteadyCheck> steady, StartupScope scope) {
+        var stuck = new StuckPods(testbed, scope, clock);
         try (var step = progress.begin("stack: waiting for steady state", USUALLY)) {
             try {
-                settle(step, components);
-                await(step, components::size, components.size(), () -> {
+                settle(step, stuck, components);
+                await(step, stuck, components::size, components.size(), () -> {
                     var unsteady = firstUnsteady(steady);
-                    unsteady.ifPresent(still -> help(components));
+                    unsteady.ifPresent(still -> help(components, stuck));
                     return unsteady;
                 });
                 components.forEach(component -> {
@@ -109,8 +115,11 @@ final class StackDeployer {
         }
     }
 
-    private void help(List<Component> components) {
-        NeedsRepair.repairAll(components).forEach(done -> progress.tell("stack: " + done));
+    private void help(List<Component> components, StuckPods stuck) {
+        NeedsRepair.repairAll(components).forEach(done -> {
+            progress.tell("stack: " + done);
+            stuck.progressed();
+        });
     }
 
     /**
@@ -193,32 +202,36 @@ final class StackDeployer {
         try {
             act.run();
         } catch (Problem refused) {
-            var again = clock.eventually(
-                    timeout,
-                    POLL_INTERVAL,
-                    () -> {
-                        act.run();
-                        return true;
-                    },
-                    done -> done);
-            if (again.isEmpty()) {
+            if (!polling.until(timeout, POLL_INTERVAL, () -> succeeds(act))) {
                 throw refused;
             }
         }
     }
 
+    private static boolean succeeds(Runnable act) {
+        try {
+            act.run();
+            return true;
+        } catch (Problem notYet) {
+            return false;
+        }
+    }
+
     /** Sets up the components independently, because one's pods may only become Ready after another's setup. */
-    private void settle(Progress.Step step, List<Component> components) {
+    private void settle(Progress.Step step, StuckPods stuck, List<Component> components) {
         var unsettled = new ArrayList<>(components);
-        await(step, () -> components.size() - unsettled.size(), components.size(), () -> {
+        await(step, stuck, () -> components.size() - unsettled.size(), components.size(), () -> {
             var readiness = Readiness.take(cluster, namespace, known);
             var unsteady = new ArrayList<Unsteady>();
             for (var component : List.copyOf(unsettled)) {
                 firstUnsteady(List.of(rolledOut(component, readiness), settled(component)))
-                        .ifPresentOrElse(unsteady::add, () -> unsettled.remove(component));
+                        .ifPresentOrElse(unsteady::add, () -> {
+                            unsettled.remove(component);
+                            stuck.progressed();
+                        });
             }
             // A pod may be unable to start until an administrator acts, and the setup waits for it.
-            help(unsettled.stream().filter(NeedsSetup.class::isInstance).toList());
+            help(unsettled.stream().filter(NeedsSetup.class::isInstance).toList(), stuck);
             return unsteady.stream().findFirst();
         });
     }
@@ -250,33 +263,37 @@ final class StackDeployer {
         return Optional.empty();
     }
 
-    private void await(Progress.Step step, IntSupplier done, int total, Supplier<Optional<Unsteady>> looking) {
+    private void await(
+            Progress.Step step, StuckPods stuck, IntSupplier done, int total, Supplier<Optional<Unsteady>> looking) {
         var left = timeout.plus(pulls.counted()).minus(clock.since(began));
-        var fatal = new AtomicReference<Optional<Problem>>(Optional.empty());
-        var steady = clock.eventually(
-                left,
-                POLL_INTERVAL,
-                () -> {
-                    var unsteady = looking.get();
-                    unsteady.ifPresent(found -> {
-                        failing.is(found);
-                        step.at(done.getAsInt(), total, failing.now());
-                        fatal.set(refused.lasting());
-                    });
-                    return unsteady;
-                },
-                unsteady -> unsteady.isEmpty() || fatal.get().isPresent());
-        fatal.get().ifPresent(problem -> {
-            throw problem;
+        var login = new RefusedLogin(clock);
+        var steady = polling.until(left, POLL_INTERVAL, () -> {
+            var unsteady = looking.get();
+            unsteady.ifPresent(found -> {
+                failing.is(found);
+                var fatal = refused.lasting()
+                        .or(() -> stuck.hopeless(this::isAwaited))
+                        .or(() -> login.lasting(found.seen(), stuck.idle()));
+                if (fatal.isPresent()) {
+                    throw fatal.orElseThrow();
+                }
+                step.at(done.getAsInt(), total, stuck.explained(failing.now()));
+            });
+            return unsteady.isEmpty();
         });
-        if (steady.isEmpty() && pulls.recount()) {
-            await(step, done, total, looking);
-        } else if (steady.isEmpty()) {
+        if (!steady && pulls.recount()) {
+            await(step, stuck, done, total, looking);
+        } else if (!steady) {
             throw new Problem(
                     "the stack was not steady after " + DurationText.of(timeout) + ": " + failing + "\n"
                             + diagnosis(cluster, namespace, known),
                     "Fix the reported cause and run again.");
         }
+    }
+
+    /** Other namespaces may hold the pods of other stacks, so those only count as progress. */
+    private boolean isAwaited(PodStatus pod) {
+        return pod.namespace().equals(namespace) && !known.has(Issue.Kind.PENDING, pod.controller());
     }
 
     /** The last log lines of the pods that are not Ready, and the last warning events. */

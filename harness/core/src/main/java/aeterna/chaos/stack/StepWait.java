@@ -1,14 +1,15 @@
 package aeterna.chaos.stack;
 
+import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.time.DurationText;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -25,17 +26,18 @@ public final class StepWait {
     private final long began;
     private final ImagePulls pulls;
     private final List<RefusedPods> refused;
+    private final StuckPods stuck;
+    private final Set<String> ignored;
 
     /**
      * Starts the step's clock.
      *
-     * @param namespaces where the step's pods run
      * @param place the step's position in the stack file
      */
-    public StepWait(
-            StackSettings settings, Collection<String> namespaces, Yaml place, Duration limit, Progress.Step shown) {
+    public StepWait(StackSettings settings, StartupScope scope, Yaml place, Duration limit, Progress.Step shown) {
         this.settings = settings;
-        this.namespaces = List.copyOf(namespaces);
+        namespaces = scope.namespaces();
+        ignored = scope.ignored();
         this.place = place;
         this.limit = limit;
         this.shown = shown;
@@ -46,17 +48,18 @@ public final class StepWait {
         refused = namespaces.stream()
                 .map(namespace -> new RefusedPods(settings.testbed().cluster(), namespace, clock))
                 .toList();
+        stuck = new StuckPods(settings.testbed(), scope, clock);
     }
 
     /**
      * Polls until nothing is pending.
      *
-     * @param pending what is still missing; a {@link Problem} that it throws ends the wait
-     * @throws Problem with logs and events when the time is up
+     * @param pending what is still missing; an exception that it throws ends the wait, unless the cluster was unavailable
+     * @throws Problem with logs and events when the time is up, or with the cause when a pod will never start
      */
     public void until(Supplier<Optional<String>> pending) {
         for (var still = poll(pending); still.isPresent(); still = poll(pending)) {
-            shown.at(0, 1, still.orElseThrow());
+            shown.at(0, 1, stuck.explained(still.orElseThrow()));
             if (clock.since(began).compareTo(limit.plus(pulls.counted())) >= 0 && !pulls.recount()) {
                 throw place.problem(
                         place.text() + " was not ready after " + DurationText.of(limit) + ": " + still.orElseThrow()
@@ -78,13 +81,26 @@ public final class StepWait {
                 refused.forEach(pods -> pods.lasting().ifPresent(problem -> {
                     throw problem;
                 }));
+                stuck.hopeless(pod -> isAwaited(pod, still.orElseThrow())).ifPresent(problem -> {
+                    throw problem;
+                });
             }
             return still;
         } catch (Problem lasting) {
             throw lasting;
         } catch (RuntimeException unanswered) {
+            if (!settings.testbed().cluster().isTransient(unanswered)) {
+                throw unanswered;
+            }
             return Optional.of("the check failed: " + unanswered.getMessage());
         }
+    }
+
+    /** An older pod may belong to a later step, which will update it. */
+    private boolean isAwaited(PodStatus pod, String pending) {
+        return !ignored.contains(pod.controllerKind() + "/" + pod.controller())
+                && (!stuck.inherited(pod)
+                        || PodDependencies.hasName(pending, pod.owner().isEmpty() ? pod.name() : pod.controller()));
     }
 
     /** Repeats a check until it passes, and throws its last {@link Problem} after the given time. */

@@ -18,6 +18,7 @@ import aeterna.chaos.cluster.state.NodeStatus;
 import aeterna.chaos.cluster.state.PodImages;
 import aeterna.chaos.cluster.state.PodListener;
 import aeterna.chaos.cluster.state.PodParts;
+import aeterna.chaos.cluster.state.PodStartup;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.cluster.state.Rollout;
 import aeterna.chaos.cluster.state.Subscription;
@@ -36,6 +37,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** A Kubernetes API that exists in memory alone, and the processes of its pods; remembers the acts. */
 public final class FakeCluster implements Cluster, PodProcesses {
@@ -75,6 +77,9 @@ public final class FakeCluster implements Cluster, PodProcesses {
 
     /** What happens when a namespace is deleted. */
     public Consumer<String> namespaceDeleted = name -> {};
+
+    /** How far the pods have come in starting. */
+    public Supplier<List<PodStartup>> startups = List::of;
 
     public ChangeListener<EndpointsStatus> endpoints;
     public ChangeListener<LeaseStatus> leases;
@@ -156,6 +161,11 @@ public final class FakeCluster implements Cluster, PodProcesses {
     @Override
     public List<PodStatus> pods() {
         return List.copyOf(pods.values());
+    }
+
+    @Override
+    public List<PodStartup> startups(String namespace) {
+        return startups.get();
     }
 
     @Override

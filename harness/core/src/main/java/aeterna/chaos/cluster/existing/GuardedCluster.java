@@ -181,6 +181,11 @@ public final class GuardedCluster implements Cluster {
     }
 
     @Override
+    public boolean isTransient(RuntimeException failure) {
+        return cluster.isTransient(failure);
+    }
+
+    @Override
     public void deleteNamespace(String namespace) {
         throw refused("delete namespaces");
     }

@@ -15,6 +15,7 @@ import aeterna.chaos.cluster.state.NodeStatus;
 import aeterna.chaos.cluster.state.PodImages;
 import aeterna.chaos.cluster.state.PodListener;
 import aeterna.chaos.cluster.state.PodParts;
+import aeterna.chaos.cluster.state.PodStartup;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.cluster.state.PodView;
 import aeterna.chaos.cluster.state.Rollout;
@@ -114,6 +115,23 @@ public final class KubeCluster implements Cluster {
         return Parts.of(client.pods().inNamespace(namespace).withLabels(labels))
                 .map(PodReader::status)
                 .toList();
+    }
+
+    @Override
+    public List<PodStartup> startups(String namespace) {
+        return Parts.of(client.pods().inNamespace(namespace))
+                .map(StartupReader::read)
+                .toList();
+    }
+
+    @Override
+    public boolean isTransient(RuntimeException failure) {
+        return TransientErrors.includes(failure);
+    }
+
+    @Override
+    public String containerLog(String namespace, String pod, String container, boolean previous, int lines) {
+        return new PodLogs(client).ofContainer(namespace, pod, container, previous, lines);
     }
 
     @Override
@@ -388,6 +406,8 @@ public final class KubeCluster implements Cluster {
     public void deleteNamespace(String namespace) {
         var deleted = client.namespaces().withName(namespace);
         deleted.delete();
+        // The pods' data is deleted too, so their grace periods would only delay the end.
+        client.pods().inNamespace(namespace).withGracePeriod(1).delete();
         if (!time.eventually(Duration.ofMinutes(2), () -> deleted.get() == null)) {
             throw new Problem(
                     "namespace " + namespace + " was not deleted within 2 minutes",

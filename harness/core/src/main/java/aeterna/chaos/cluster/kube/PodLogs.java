@@ -19,9 +19,10 @@ record PodLogs(KubernetesClient client) {
         if (found == null) {
             return "";
         }
-        // A sidecar is an init container that goes on running.
+        // Sidecars, and an init container that is running or keeps failing.
         var sidecars = found.getStatus().getInitContainerStatuses().stream()
-                .filter(container -> Boolean.TRUE.equals(container.getStarted()));
+                .filter(container -> Boolean.TRUE.equals(container.getStarted())
+                        || (container.getRestartCount() > 0 && !Boolean.TRUE.equals(container.getReady())));
         return Stream.concat(sidecars, found.getStatus().getContainerStatuses().stream())
                 .filter(container -> !previous || container.getRestartCount() > 0)
                 .map(container -> log(namespace, pod, container.getName(), previous, lines))
@@ -29,14 +30,29 @@ record PodLogs(KubernetesClient client) {
     }
 
     private String log(String namespace, String pod, String container, boolean previous, int lines) {
-        var source = client.pods().inNamespace(namespace).withName(pod).inContainer(container);
         try {
-            return previous
-                    ? source.terminated().tailingLines(lines).getLog()
-                    : source.tailingLines(lines).getLog();
+            return fetch(namespace, pod, container, previous, lines);
         } catch (KubernetesClientException refused) {
             return container + " has no log: " + refused.getMessage();
         }
+    }
+
+    String ofContainer(String namespace, String pod, String container, boolean previous, int lines) {
+        try {
+            var log = fetch(namespace, pod, container, previous, lines);
+            // The kubelet's answer for a container that it has just removed.
+            return log.startsWith("unable to retrieve container logs") ? "" : log;
+        } catch (KubernetesClientException refused) {
+            return "";
+        }
+    }
+
+    private String fetch(String namespace, String pod, String container, boolean previous, int lines) {
+        // By default the client first waits for the pod to be Ready, which a failing pod never is.
+        var source = client.pods().inNamespace(namespace).withName(pod).inContainer(container);
+        return (previous ? source.terminated().tailingLines(lines) : source.tailingLines(lines))
+                .withReadyWaitTimeout(0)
+                .getLog();
     }
 
     Subscription follow(String namespace, String pod, int lines, Consumer<byte[]> sink) {

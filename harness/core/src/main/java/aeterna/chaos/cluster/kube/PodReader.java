@@ -73,7 +73,7 @@ final class PodReader {
                 .orElse("");
     }
 
-    private static String said(String reason, String message) {
+    static String said(String reason, String message) {
         return Stream.of(reason, message).filter(Objects::nonNull).collect(Collectors.joining(": "));
     }
 

@@ -12,6 +12,7 @@ import aeterna.chaos.own.connect.NodePortClaims;
 import aeterna.chaos.stack.Installation;
 import aeterna.chaos.stack.Inventory;
 import aeterna.chaos.stack.StackSettings;
+import aeterna.chaos.stack.StartupScope;
 import aeterna.chaos.stack.StepWait;
 import aeterna.chaos.stackfile.StackFile;
 import aeterna.chaos.yaml.Yaml;
@@ -106,7 +107,7 @@ public record OrderedInstallation(
             try (var shown = progress.begin(title, Duration.ofSeconds(20))) {
                 try {
                     if (step instanceof RenderedSource source) {
-                        var wait = new StepWait(settings, namespaces(source), step.place(), limit, shown);
+                        var wait = new StepWait(settings, scope(source), step.place(), limit, shown);
                         new SourceInstaller(this, source, inventory, name, wait).install();
                     } else if (step instanceof SetupCommand command && !inventory.isDone(name)) {
                         command.run(settings.testbed(), file.namespace(), limit, line -> shown.at(0, 1, line));
@@ -149,6 +150,27 @@ public record OrderedInstallation(
                                 .map(source::id)))
                 .distinct()
                 .toList();
+    }
+
+    @Override
+    public StartupScope scope() {
+        var namespaces = sources().flatMap(source -> namespaces(source).stream());
+        return new StartupScope(
+                Stream.concat(Stream.of(file.namespace()), namespaces).toList(), Set.of(), isOperated());
+    }
+
+    private StartupScope scope(RenderedSource source) {
+        var ignored = source.step().waitFor().entrySet().stream()
+                .filter(entry -> entry.getValue().text().equals("none"))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+        return new StartupScope(List.copyOf(namespaces(source)), ignored, isOperated());
+    }
+
+    private boolean isOperated() {
+        return sources()
+                .anyMatch(source -> source.resources().stream()
+                        .anyMatch(object -> source.id(object).isCustom()));
     }
 
     private Set<String> namespaces(RenderedSource source) {

@@ -5,6 +5,7 @@ import aeterna.chaos.cluster.state.PodImages;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
+import aeterna.chaos.stack.ClusterPolling;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
 import java.util.Collection;
@@ -64,24 +65,19 @@ record ImageLoaderPods(Cluster cluster, Timekeeper clock) {
                 }
             });
             var lastActive = new AtomicLong(clock.nanos());
-            clock.eventually(
-                    TIMEOUT,
-                    INTERVAL,
-                    () -> {
-                        cluster.podImages(LABELS)
-                                .forEach(pod -> update(
-                                        pod, pending.getOrDefault(pod.pod().name(), new HashMap<>()), failed));
-                        var left = pending.values().stream()
-                                .flatMap(states -> states.values().stream())
-                                .toList();
-                        step.at(pulls.size() - (long) left.size(), pulls.size(), "");
-                        if (!left.stream()
-                                .allMatch(state -> FAILING.matcher(state).lookingAt())) {
-                            lastActive.set(clock.nanos());
-                        }
-                        return left.isEmpty() || clock.since(lastActive.get()).compareTo(RETRIES) > 0;
-                    },
-                    over -> over);
+            new ClusterPolling(cluster, clock).until(TIMEOUT, INTERVAL, () -> {
+                cluster.podImages(LABELS)
+                        .forEach(pod ->
+                                update(pod, pending.getOrDefault(pod.pod().name(), new HashMap<>()), failed));
+                var left = pending.values().stream()
+                        .flatMap(states -> states.values().stream())
+                        .toList();
+                step.at(pulls.size() - (long) left.size(), pulls.size(), "");
+                if (!left.stream().allMatch(state -> FAILING.matcher(state).lookingAt())) {
+                    lastActive.set(clock.nanos());
+                }
+                return left.isEmpty() || clock.since(lastActive.get()).compareTo(RETRIES) > 0;
+            });
             pending.values()
                     .forEach(states -> states.forEach((pull, state) ->
                             failed.put(pull, state.isEmpty() ? "the kubelet did not respond" : state)));

@@ -9,6 +9,7 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.testbed.Image;
 import aeterna.chaos.model.testbed.ImageReference;
+import aeterna.chaos.stack.ClusterPolling;
 import aeterna.chaos.stack.Inventory;
 import aeterna.chaos.stack.images.ImageLoaderPods.LoaderPlace;
 import aeterna.chaos.stack.images.ImageLoaderPods.NodePull;
@@ -252,8 +253,7 @@ public final class TestbedImages {
         try (var step = progress.begin("stack: replacing the pods that run an earlier build", Duration.ofSeconds(5))) {
             pods.forEach(pod -> cluster.deletePod(pod.namespace(), pod.name(), pod.uid(), Optional.empty()));
             for (var pod : pods) {
-                if (clock.eventually(TERMINATION, INTERVAL, () -> exists(pod), there -> !there)
-                        .isEmpty()) {
+                if (!new ClusterPolling(cluster, clock).until(TERMINATION, INTERVAL, () -> !exists(pod))) {
                     step.failed("see below");
                     throw new Problem(
                             "the pod " + pod.id() + " runs an earlier build, and did not terminate within "
