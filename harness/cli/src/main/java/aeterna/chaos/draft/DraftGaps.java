@@ -31,7 +31,7 @@ record DraftGaps(
         List<DraftLeader> leaders,
         boolean usesOutsideHosts) {
     private static final Pattern IDLE = Pattern.compile("sleep\\s+(inf|\\d{4,})|tail\\s+-f\\s+/dev/null");
-    private static final int MOST_NAMES = 5;
+    static final int MOST_NAMES = 5;
 
     /** One sentence or two for each gap. */
     List<String> sentences() {

@@ -4,16 +4,19 @@ import aeterna.chaos.client.ClientDraft;
 import aeterna.chaos.client.protocol.BuiltInProtocols;
 import aeterna.chaos.client.protocol.ClientKeys;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.model.Words;
 import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.yaml.YamlText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Leads HTTP clients through the stack's Ingresses and HTTPRoutes, and says which of them no client passes. */
@@ -234,7 +237,7 @@ final class DraftRoutes {
                         .matchedBy(ClientDraft.PortMatch.WEB_NAME));
     }
 
-    /** One sentence or two for each route that none of the clients passes. */
+    /** One sentence or two for the routes that none of the clients passes, grouped by the remedy. */
     List<String> bypassed(Iterable<DraftedClient> clients) {
         var passed = new HashSet<Yaml>();
         clients.forEach(client -> client.entrance().ifPresent(entrance -> passed.add(entrance.route())));
@@ -242,8 +245,13 @@ final class DraftRoutes {
                 .filter(object -> KubeObjects.kind(object).matches("Ingress|HTTPRoute")
                         || OTHER_KINDS.contains(KubeObjects.kind(object)))
                 .filter(route -> !passed.contains(route))
-                .map(route -> "no client passes " + KubeObjects.title(route)
-                        + ", so a run can be HELD while it returns errors. " + remedy(route))
+                .collect(Collectors.groupingBy(
+                        this::remedy, LinkedHashMap::new, Collectors.mapping(KubeObjects::title, Collectors.toList())))
+                .entrySet()
+                .stream()
+                .map(same -> "no client passes " + Words.first(DraftGaps.MOST_NAMES, same.getValue())
+                        + ", so a run can be HELD while " + (same.getValue().size() == 1 ? "it" : "one")
+                        + " returns errors. " + same.getKey())
                 .toList();
     }
 

@@ -51,6 +51,13 @@ class RouteDraftTest {
             """.formatted(annotations, spec, path);
     }
 
+    @Test
+    void bypassedRoutesWithOneRemedyShareALine() {
+        assertThat(top(WEB, ingress(), ingress().replace("name: shop", "name: admin")))
+                .hasLineCount(1)
+                .contains("passes the Ingress 'shop', the Ingress 'admin', so");
+    }
+
     private static String ingress() {
         return ingress("", "ingressClassName: edge", "path: /");
     }
