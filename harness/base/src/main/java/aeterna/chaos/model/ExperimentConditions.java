@@ -23,6 +23,7 @@ import java.util.TreeMap;
  * @param experimentsFile the value of {@code --experiments}; empty if there was none
  * @param images the ids of the stack's images by reference; empty if unknown, as in an existing cluster
  * @param host the speed of the testbed's machine; empty for an existing cluster, and in histories that lack it
+ * @param adaptations what the testbed supplied because manifests need it, such as a StorageClass
  */
 public record ExperimentConditions(
         String nodeTimers,
@@ -37,7 +38,8 @@ public record ExperimentConditions(
         List<String> leftOut,
         String experimentsFile,
         Map<String, String> images,
-        Optional<HostSpeed> host) {
+        Optional<HostSpeed> host,
+        List<String> adaptations) {
     /** For histories of formats 1 and 2, which record no conditions. */
     public static final ExperimentConditions UNKNOWN =
             new ExperimentConditions("", Duration.ZERO, Duration.ZERO, List.of(), "", "");
@@ -50,6 +52,7 @@ public record ExperimentConditions(
         leftOut = leftOut == null ? List.of() : List.copyOf(leftOut);
         experimentsFile = experimentsFile == null ? "" : experimentsFile;
         images = images == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(images));
+        adaptations = adaptations == null ? List.of() : List.copyOf(adaptations);
     }
 
     public ExperimentConditions(
@@ -74,7 +77,8 @@ public record ExperimentConditions(
                 List.of(),
                 "",
                 Map.of(),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
     }
 
     public ExperimentConditions(
@@ -101,7 +105,8 @@ public record ExperimentConditions(
                 absent,
                 experimentsFile,
                 images,
-                host);
+                host,
+                adaptations);
     }
 
     public ExperimentConditions withExperiments(String file) {
@@ -118,7 +123,8 @@ public record ExperimentConditions(
                 leftOut,
                 file,
                 images,
-                host);
+                host,
+                adaptations);
     }
 
     public ExperimentConditions withImages(Map<String, String> ids) {
@@ -135,7 +141,8 @@ public record ExperimentConditions(
                 leftOut,
                 experimentsFile,
                 ids,
-                host);
+                host,
+                adaptations);
     }
 
     public ExperimentConditions withHost(HostSpeed speed) {
@@ -152,6 +159,25 @@ public record ExperimentConditions(
                 leftOut,
                 experimentsFile,
                 images,
-                Optional.of(speed));
+                Optional.of(speed),
+                adaptations);
+    }
+
+    public ExperimentConditions withAdaptations(List<String> supplied) {
+        return new ExperimentConditions(
+                nodeTimers,
+                laterDetection,
+                laterEviction,
+                substitutes,
+                stackFile,
+                context,
+                probeImage,
+                stopConditions,
+                deployed,
+                leftOut,
+                experimentsFile,
+                images,
+                host,
+                supplied);
     }
 }

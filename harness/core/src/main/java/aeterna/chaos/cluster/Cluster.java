@@ -231,6 +231,11 @@ public interface Cluster extends AutoCloseable {
     /** Cordons or uncordons a node. Idempotent. */
     void cordon(String node, boolean cordoned);
 
+    /** Writes a node's status unchanged, so that admission policies apply to it. An idle kubelet writes it only every five minutes. */
+    default void resubmitNodeStatus(String node) {
+        throw new Problem("nodes cannot be changed in this cluster", "Use a testbed created by `./chaos up`.");
+    }
+
     /** Evicts a pod through the Eviction API, which respects PDBs. A replacement with another UID is not touched. */
     Eviction evict(String namespace, String pod, String uid);
 

@@ -93,6 +93,7 @@ public final class VerdictConditions {
         add(parts, "context", conditions.context());
         add(parts, "node timers", conditions.nodeTimers());
         add(parts, "substitutes", String.join(", ", conditions.substitutes()));
+        add(parts, "supplied by the testbed", String.join(", ", conditions.adaptations()));
         if (!conditions.leftOut().isEmpty()) {
             add(parts, "deployed", String.join(", ", conditions.deployed()));
             add(parts, "not deployed", String.join(", ", conditions.leftOut()));

@@ -348,6 +348,11 @@ public final class FakeCluster implements Cluster, PodProcesses {
     }
 
     @Override
+    public void resubmitNodeStatus(String node) {
+        acts.add("resubmit " + node);
+    }
+
+    @Override
     public void cordon(String node, boolean cordoned) {
         acts.add((cordoned ? "cordon " : "uncordon ") + node);
     }

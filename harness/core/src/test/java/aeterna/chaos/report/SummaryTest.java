@@ -75,7 +75,7 @@ class SummaryTest {
                 "text": "kept in 0 of 1: the failure rate is at least 5 % (95 % confidence)"},
               "reason": "late", "service": null,
                "conditions": {"node_timers": null, "stock_detection_adds_ms": null, "stock_eviction_adds_ms": null,
-                "flavours": {"postgres": "offline"}, "images": {}, "substitutes": [], "deployed": [], "left_out": [],
+                "flavours": {"postgres": "offline"}, "images": {}, "substitutes": [], "adaptations": [], "deployed": [], "left_out": [],
                 "stack_file": null, "context": null, "notes": [], "host": null}},
               {"name": "Other.died", "verdict": "VOID", "expected": "HELD",
                "because": "the history ends before the verdict, in the phase: none",
@@ -92,7 +92,7 @@ class SummaryTest {
               "evidence": {"kept": 0, "counted": 1, "failure_rate_at_most": 1.0, "text": "kept in 0 of 1: nothing is proven"},
               "reason": "none", "service": null,
                "conditions": {"node_timers": null, "stock_detection_adds_ms": null, "stock_eviction_adds_ms": null,
-                "flavours": {"postgres": "offline"}, "images": {}, "substitutes": [], "deployed": [], "left_out": [],
+                "flavours": {"postgres": "offline"}, "images": {}, "substitutes": [], "adaptations": [], "deployed": [], "left_out": [],
                 "stack_file": null, "context": null, "notes": [], "host": null}}]}
             """));
     }

@@ -306,6 +306,16 @@ public final class KubeCluster implements Cluster {
     }
 
     @Override
+    public void resubmitNodeStatus(String node) {
+        change(
+                "update the status of " + node,
+                () -> client.nodes()
+                        .withName(node)
+                        .subresource("status")
+                        .patch(PatchContext.of(PatchType.JSON_MERGE), "{}"));
+    }
+
+    @Override
     public Optional<PodParts> parts(String namespace, String pod) {
         return PodReader.find(client, namespace, pod).map(PodReader::parts);
     }

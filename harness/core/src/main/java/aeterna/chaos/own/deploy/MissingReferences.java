@@ -23,8 +23,7 @@ record MissingReferences(CustomManifests manifests, Cluster cluster, String name
     private static final Set<String> OFTEN_CREATED =
             Set.of("ConfigMap", "PersistentVolumeClaim", "Secret", "ServiceAccount");
 
-    private static final Map<String, String> VERSIONS =
-            Map.of("PriorityClass", "scheduling.k8s.io/v1", "StorageClass", "storage.k8s.io/v1");
+    private static final Map<String, String> VERSIONS = Map.of("PriorityClass", "scheduling.k8s.io/v1");
 
     /** Kubernetes creates these in every new namespace. */
     private static final Set<String> EVERYWHERE = Set.of("default", "kube-root-ca.crt");
@@ -75,9 +74,6 @@ record MissingReferences(CustomManifests manifests, Cluster cluster, String name
     }
 
     private String remedy(Mentioned one) {
-        if (one.kind().equals("StorageClass")) {
-            return "Remove storageClassName to use the testbed's default StorageClass.";
-        }
         var known = manifests.names(one.kind());
         return Nearest.to(one.name().text(), known).isEmpty()
                 ? "Add it to the manifests. Dummy values are enough on a testbed."
@@ -85,12 +81,7 @@ record MissingReferences(CustomManifests manifests, Cluster cluster, String name
     }
 
     private static Stream<Mentioned> references(Yaml object) {
-        var claims = Stream.concat(
-                object.listAt("spec", "volumeClaimTemplates").stream(),
-                Stream.of(object).filter(one -> KubeObjects.kind(one).equals("PersistentVolumeClaim")));
-        return Stream.concat(
-                claims.flatMap(claim -> at("StorageClass", claim, "spec", "storageClassName")),
-                PodTemplates.workloadSpec(object).stream().flatMap(MissingReferences::ofPods));
+        return PodTemplates.workloadSpec(object).stream().flatMap(MissingReferences::ofPods);
     }
 
     private static Stream<Mentioned> ofPods(Yaml pod) {

@@ -14,6 +14,7 @@ import aeterna.chaos.stack.Inventory;
 import aeterna.chaos.stack.StackSettings;
 import aeterna.chaos.stack.StartupScope;
 import aeterna.chaos.stack.StepWait;
+import aeterna.chaos.stack.adapt.TestbedAdapter;
 import aeterna.chaos.stackfile.StackFile;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
@@ -96,10 +97,15 @@ public record OrderedInstallation(
         }
         new NodePortClaims(cluster()).take(file);
         var steps = manifests.steps();
+        var adapter = new TestbedAdapter(settings.testbed());
+        var adaptBefore = adaptBefore(adapter);
         // Entries that can be repeated do not count, so adding one does not change the names of completed tasks.
         var task = 0;
         for (var i = 0; i < steps.size(); i++) {
             var step = steps.get(i);
+            if (i == adaptBefore) {
+                adapt(adapter, step, progress, timeout);
+            }
             var limit = step.timeout().orElse(timeout);
             var name = step.fingerprint().isPresent() ? "task-" + ++task : "";
             var title = "stack: step " + (i + 1) + " of " + steps.size() + ", "
@@ -113,6 +119,37 @@ public record OrderedInstallation(
                         command.run(settings.testbed(), file.namespace(), limit, line -> shown.at(0, 1, line));
                         inventory.done(name);
                     }
+                } catch (RuntimeException failed) {
+                    shown.failed("see below");
+                    throw failed;
+                }
+            }
+        }
+    }
+
+    /** The index of the step before which the testbed is adapted. A command may create a class or a label that a later source needs. */
+    private int adaptBefore(TestbedAdapter adapter) {
+        var steps = manifests.steps();
+        var afterCommands = 0;
+        for (var i = 0; i < steps.size(); i++) {
+            if (!(steps.get(i) instanceof RenderedSource source)) {
+                afterCommands = i + 1;
+            } else if (adapter.concerns(source.objects())) {
+                return afterCommands;
+            }
+        }
+        return 0;
+    }
+
+    private void adapt(TestbedAdapter adapter, RenderedStep next, Progress progress, Duration timeout) {
+        var adaptations = adapter.adaptTo(manifests.objects());
+        adaptations.statements().forEach(one -> progress.tell("stack: the testbed supplies " + one));
+        if (adapter.pending(adaptations).isPresent()) {
+            try (var shown = progress.begin("stack: adapting the testbed", Duration.ofSeconds(3))) {
+                try {
+                    var noPods = new StartupScope(List.of(), Set.of(), false);
+                    new StepWait(settings, noPods, next.place(), timeout, shown)
+                            .until(() -> adapter.pending(adaptations));
                 } catch (RuntimeException failed) {
                     shown.failed("see below");
                     throw failed;

@@ -6,13 +6,14 @@ import aeterna.chaos.floor.StockTimerDelay;
 import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.results.Substitutes;
 import aeterna.chaos.plan.StackConditions;
+import aeterna.chaos.stack.adapt.Adaptations;
 import java.util.ArrayList;
 
 /** Collects the conditions that a run's verdicts depend on. */
 public final class RunConditions {
     private RunConditions() {}
 
-    /** The conditions on a testbed, with the node timers that its cluster records. */
+    /** The conditions on a testbed, with the node timers and adaptations that its cluster records. */
     public static ExperimentConditions onTestbed(Testbed testbed, StackConditions stack) {
         var substitutes = new ArrayList<String>();
         if (testbed.substituteNodes()) {
@@ -23,6 +24,7 @@ public final class RunConditions {
         var stock = StockTimerDelay.over(timers);
         return new ExperimentConditions(
                         timers.name(), stock.detection(), stock.eviction(), substitutes, stack.file(), "")
-                .withComponents(stack.deployed(), stack.leftOut());
+                .withComponents(stack.deployed(), stack.leftOut())
+                .withAdaptations(Adaptations.of(testbed.cluster()).statements());
     }
 }

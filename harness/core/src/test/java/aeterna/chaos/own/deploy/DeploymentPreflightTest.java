@@ -99,7 +99,7 @@ class DeploymentPreflightTest {
                 .hasMessageContaining("shop.yaml:15: the Deployment 'web' needs the PriorityClass 'gold'")
                 .hasMessageContaining("shop.yaml:20: the Deployment 'web' needs the Secret 'logni', which is neither in"
                         + " the manifests nor in the cluster. Did you mean login?")
-                .hasMessageContaining("shop.yaml:35: the StatefulSet 'db' needs the StorageClass 'gp3'")
+                .hasMessageNotContaining("StorageClass")
                 .hasMessageContaining("shop.yaml:18: the Deployment 'web' was rejected: ")
                 .hasMessageContaining(
                         "shop.yaml:39: the ConfigMap 'notes' was rejected: namespaces \"nowhere\" not found."
@@ -170,7 +170,6 @@ class DeploymentPreflightTest {
 
     @Test
     void whatOperatorsAndJobsMakeIsNotMissed() {
-        cluster.objects.put("StorageClass/gp3", "{}");
         cluster.objects.put("PriorityClass/gold", "{}");
 
         assertThatCode(() -> require(MANIFESTS + "---\n{apiVersion: batch/v1, kind: Job, metadata: {name: logins}}"))

@@ -299,6 +299,25 @@ class OrderedInstallationTest {
     }
 
     @Test
+    void theClassesThatASourceNamesAreSuppliedBeforeIt() throws IOException {
+        write("db.yaml", DATABASE.replace("imageName", "storage: {storageClass: gp3}, imageName"));
+
+        deploy("[db.yaml]");
+
+        assertThat(changes).containsSubsequence("+StorageClass/gp3", "+Cluster/db");
+    }
+
+    @Test
+    void anEarlierCommandMayCreateAClassItself() throws IOException {
+        write("db.yaml", DATABASE.replace("imageName", "storage: {storageClass: gp3}, imageName"));
+        programs.fails("sh", "stops here");
+
+        assertThatThrownBy(() -> deploy("[job.yaml, {run: ./create-class}, db.yaml]"))
+                .hasMessageContaining("stops here");
+        assertThat(changes).contains("+Job/seed").doesNotContain("+StorageClass/gp3");
+    }
+
+    @Test
     void aFailedCommandStopsWithItsOutput() {
         programs.fails("sh", "no such table");
 

@@ -45,7 +45,8 @@ class ServiceReportTest {
     private static final String TIMERS =
             "tuned timers: Kubernetes defaults add 40 s to node failure detection and 320 s to pod eviction";
     private static final String CAVEAT = "client db: proves <connections> only";
-    private static final String CONDITIONS = "node timers: tuned; substitutes: node image; offline flavour: web";
+    private static final String CONDITIONS =
+            "node timers: tuned; substitutes: node image; supplied by the testbed: StorageClass gp3; offline flavour: web";
 
     @TempDir
     private Path folder;
@@ -53,7 +54,13 @@ class ServiceReportTest {
     /** Its only finding is of a check that was not promised. */
     private static History history(BlastRadius hit, String... sparedMounts) {
         var conditions = new ExperimentConditions(
-                "tuned", Duration.ofSeconds(40), Duration.ofSeconds(320), List.of("node image"), "shop/stack.yaml", "");
+                        "tuned",
+                        Duration.ofSeconds(40),
+                        Duration.ofSeconds(320),
+                        List.of("node image"),
+                        "shop/stack.yaml",
+                        "")
+                .withAdaptations(List.of("StorageClass gp3"));
         var setting = new Setting(
                 "run",
                 "shop.power-off-node",
@@ -206,7 +213,7 @@ class ServiceReportTest {
                     """));
         assertThat(scenario.get("conditions")).isEqualTo(json.readTree("""
             {"node_timers": "tuned", "stock_detection_adds_ms": 40000, "stock_eviction_adds_ms": 320000, "flavours": {"web": "offline"},
-             "images": {}, "substitutes": ["node image"], "deployed": [], "left_out": [],
+             "images": {}, "substitutes": ["node image"], "adaptations": ["StorageClass gp3"], "deployed": [], "left_out": [],
              "stack_file": "shop/stack.yaml", "context": null, "notes": ["%s", "%s"], "host": null}
             """.formatted(TIMERS, CAVEAT)));
         assertThat(scenario.get("promises").findValuesAsString("id")).containsExactly("healthyAtEnd", "recoveryTime");

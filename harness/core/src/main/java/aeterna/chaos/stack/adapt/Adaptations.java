@@ -1,0 +1,62 @@
+package aeterna.chaos.stack.adapt;
+
+import aeterna.chaos.cluster.Cluster;
+import aeterna.chaos.cluster.ObjectId;
+import aeterna.chaos.yaml.YamlText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * What a testbed supplies at present. The testbed keeps this record, so a result also states what an earlier stack has left.
+ *
+ * @param storageClasses those that the harness created
+ * @param localClasses StorageClasses of the manifests whose provisioner is replaced
+ * @param nodeLabels the added labels, by node
+ * @param allocatable whether the nodes' allocatable resources are raised
+ */
+public record Adaptations(
+        List<String> storageClasses,
+        List<String> localClasses,
+        List<String> priorityClasses,
+        Map<String, Map<String, String>> nodeLabels,
+        boolean allocatable) {
+    private static final ObjectId RECORD = new ObjectId("v1", "ConfigMap", "kube-system", "aeterna-chaos-adaptations");
+
+    /** Reads a testbed's record. */
+    public static Adaptations of(Cluster testbed) {
+        return RECORD.read(testbed)
+                .flatMap(stored -> stored.textAt("data", "json"))
+                .map(json -> JsonMapper.shared().readValue(json, Adaptations.class))
+                .orElseGet(() -> new Adaptations(List.of(), List.of(), List.of(), Map.of(), false));
+    }
+
+    void save(Cluster testbed) {
+        testbed.apply(RECORD.manifest() + "data: "
+                + YamlText.of(Map.of("json", JsonMapper.shared().writeValueAsString(this))) + "\n");
+    }
+
+    /** One phrase for each adaptation. */
+    public List<String> statements() {
+        var statements = new ArrayList<String>();
+        storageClasses.forEach(name -> statements.add("StorageClass " + name + " (node-local volumes)"));
+        localClasses.forEach(
+                name -> statements.add("StorageClass " + name + " (node-local volumes in place of its provisioner's)"));
+        priorityClasses.forEach(name -> statements.add("PriorityClass " + name + " (value 0)"));
+        var labelled = new TreeMap<String, List<String>>();
+        new TreeMap<>(nodeLabels)
+                .forEach((node, labels) -> labels.forEach(
+                        (key, value) -> labelled.computeIfAbsent(key + "=" + value, any -> new ArrayList<>())
+                                .add(node)));
+        labelled.forEach((label, nodes) ->
+                statements.add("node label " + label + nodes.stream().collect(Collectors.joining(", ", " (", ")"))));
+        if (allocatable) {
+            statements.add(MutatingPolicy.CPUS + " CPUs and " + MutatingPolicy.MEMORY
+                    + " allocatable on each node (capacity is not tested)");
+        }
+        return statements;
+    }
+}
