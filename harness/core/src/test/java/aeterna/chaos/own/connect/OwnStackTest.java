@@ -159,7 +159,7 @@ class OwnStackTest {
                 .hasMessageContaining("stack.yaml:3")
                 .hasMessageContaining("the Service 'web' does not exist in the namespace shop")
                 .extracting(problem -> ((Problem) problem).remedy())
-                .isEqualTo("List the Services with: kubectl get services -n shop.");
+                .isEqualTo("List the Services with: kubectl --context staging get services -n shop.");
         assertThat(applied).isEmpty();
     }
 
