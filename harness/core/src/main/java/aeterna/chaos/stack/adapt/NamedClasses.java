@@ -3,8 +3,8 @@ package aeterna.chaos.stack.adapt;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -20,7 +20,7 @@ record NamedClasses(List<Yaml> objects) {
     private static final Pattern DRIVER = Pattern.compile(".*csi.*|kubernetes\\.io/(?!no-provisioner).*");
 
     /** The StorageClasses that are used but not defined. A dynamic volume would hide a static one that does not fit its claim. */
-    SortedSet<String> storage() {
+    NavigableSet<String> storage() {
         var names = undefined(
                 "StorageClass",
                 field -> Stream.of(
@@ -34,14 +34,14 @@ record NamedClasses(List<Yaml> objects) {
     }
 
     /** The PriorityClasses that are used but not defined. Kubernetes reserves the prefix {@code system-}. */
-    SortedSet<String> priority() {
+    NavigableSet<String> priority() {
         return undefined(
                 "PriorityClass",
                 field -> field.textAt("priorityClassName").filter(name -> !name.startsWith("system-")).stream());
     }
 
     /** The StorageClasses that are defined with a driver that is not among the objects. */
-    SortedSet<String> withoutDriver() {
+    NavigableSet<String> withoutDriver() {
         var drivers = ofKind("CSIDriver").map(KubeObjects::name).collect(Collectors.toSet());
         return ofKind("StorageClass")
                 .filter(defined -> defined.textAt("provisioner")
@@ -52,7 +52,7 @@ record NamedClasses(List<Yaml> objects) {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private SortedSet<String> undefined(String kind, Function<Yaml, Stream<String>> named) {
+    private NavigableSet<String> undefined(String kind, Function<Yaml, Stream<String>> named) {
         var names = objects.stream()
                 .flatMap(Fields::spec)
                 .flatMap(Fields::within)
