@@ -39,6 +39,7 @@ record DeploySection(Path directory) {
             "set",
             "release",
             "namespace",
+            "wait",
             "waitFor",
             "timeout");
 
@@ -61,7 +62,8 @@ record DeploySection(Path directory) {
                 && steps.size() == 1
                 && steps.get(0) instanceof ApplyStep only
                 && only.source().filter(source -> source.remote().isEmpty()).isPresent()
-                && Stream.of("namespace", "release", "waitFor", "timeout").noneMatch(Section.of(value, KEYS)::has);
+                && Stream.of("namespace", "release", "wait", "waitFor", "timeout")
+                        .noneMatch(Section.of(value, KEYS)::has);
         return new DeploySpec(single ? steps.get(0).place() : value, List.copyOf(steps), !single);
     }
 
@@ -70,7 +72,7 @@ record DeploySection(Path directory) {
                 ? SourceFormat.HELM
                 : RemoteManifests.isUrl(place.text()) ? SourceFormat.MANIFESTS : SourceFormat.of(existing(place));
         var source = source(format, place, Section.empty(place));
-        return new ApplyStep(place, source, Optional.empty(), Optional.empty(), Map.of(), Optional.empty());
+        return new ApplyStep(place, source, Optional.empty(), Optional.empty(), Map.of(), false, Optional.empty());
     }
 
     private List<DeployStep> entry(Yaml value) {
@@ -93,7 +95,8 @@ record DeploySection(Path directory) {
                     "repo",
                     "version",
                     "plainHttp",
-                    "apiVersions");
+                    "apiVersions",
+                    "wait");
         }
         var timeout = entry.find("timeout").map(StackFile::duration);
         if (timeout.filter(time -> time.isZero() || time.isNegative()).isPresent()) {
@@ -121,6 +124,7 @@ record DeploySection(Path directory) {
                         entry.find("namespace").map(name -> StackFileParser.name(name, StackFileParser.MAX_NAMESPACE)),
                         entry.find("release").map(name -> StackFileParser.name(name, MAX_RELEASE)),
                         entry.find("waitFor").map(DeploySection::conditions).orElse(Map.of()),
+                        entry.find("wait").map(ValueType.flag()::read).orElse(false),
                         timeout))
                 .toList();
     }

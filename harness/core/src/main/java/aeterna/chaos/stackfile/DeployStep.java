@@ -21,6 +21,7 @@ public sealed interface DeployStep {
      * @param namespace the namespace of objects that name none; empty for the stack's
      * @param release the name of a chart's release; empty for the stack's name
      * @param waitFor the condition that must be true, by {@code Kind/name}
+     * @param helmWaits whether Helm gets {@code --wait}
      */
     record ApplyStep(
             Yaml place,
@@ -28,6 +29,7 @@ public sealed interface DeployStep {
             Optional<String> namespace,
             Optional<String> release,
             Map<String, Yaml> waitFor,
+            boolean helmWaits,
             Optional<Duration> timeout)
             implements DeployStep {}
 

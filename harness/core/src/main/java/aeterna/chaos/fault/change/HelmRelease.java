@@ -61,10 +61,15 @@ public record HelmRelease(Programs programs, Testbed testbed, String name, Strin
                 Yaml.parseAll("helm show crds", run(helm("show", "crds").and(location))));
     }
 
-    /** Installs a chart, or upgrades the release to it. It takes over objects that an earlier stack has left, such as CRDs. */
-    public void install(HelmChart chart) {
+    /**
+     * Installs a chart, or upgrades the release to it. It takes over objects that an earlier stack has left, such as CRDs.
+     *
+     * @param waits whether the post-install hooks wait for the workloads
+     */
+    public void install(HelmChart chart, boolean waits) {
         withChart(
                 changing("upgrade", name, "--install", "--reset-values")
+                        .and(waits ? List.of("--wait") : List.of())
                         .and(supported("upgrade", "--take-ownership", "--force-conflicts")),
                 chart);
     }

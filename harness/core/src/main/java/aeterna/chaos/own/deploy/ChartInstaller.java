@@ -77,12 +77,28 @@ record ChartInstaller(OrderedInstallation stack, RenderedSource source, Inventor
                         && source.id(object).exists(cluster()))) {
             release.definitions(chart.location()).forEach(object -> cluster().apply(object.document()));
         }
-        var hooks = tasks(source, true);
-        run(
-                () -> release.install(new HelmChart(
-                        chart.arguments(),
-                        PostRenderer.invocation(stack.manifests().substitutes()))),
-                hooks);
+        var installed = new HelmChart(
+                chart.arguments(), PostRenderer.invocation(stack.manifests().substitutes()));
+        var waits = source.step().helmWaits();
+        try {
+            run(() -> release.install(installed, waits), tasks(source, true));
+        } catch (Problem failed) {
+            throw waits || !beganPostInstall()
+                    ? failed
+                    : new Problem(
+                            failed.getMessage(),
+                            "If the hook needs the chart's pods, add wait: true to this entry, as for helm install --wait. "
+                                    + failed.remedy(),
+                            failed);
+        }
+    }
+
+    private boolean beganPostInstall() {
+        return source.objects().stream()
+                .filter(RenderedSource::isTask)
+                .filter(task ->
+                        !HelmHooks.of(HelmHooks.POST_INSTALL, List.of(task)).isEmpty())
+                .anyMatch(task -> source.id(task).exists(cluster()));
     }
 
     private List<RunningTask> tasks(RenderedSource among, boolean hooks) {

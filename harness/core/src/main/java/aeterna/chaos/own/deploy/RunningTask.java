@@ -79,6 +79,8 @@ final class RunningTask {
     private void keepLog(List<PodStatus> pods, boolean over) {
         pods.stream()
                 .filter(pod -> over || pod.restarts() > 0)
+                // A Job can reach its backoff limit although its last run succeeds.
+                .filter(pod -> log.isEmpty() || !pod.trouble().startsWith("Completed"))
                 .reduce((one, other) -> one.phase().equals("Failed") ? one : other)
                 .ifPresent(pod -> {
                     var lines = cluster.log(pod.namespace(), pod.name(), false, LOG_LINES)

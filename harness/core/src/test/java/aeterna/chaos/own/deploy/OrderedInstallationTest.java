@@ -505,6 +505,26 @@ class OrderedInstallationTest {
     }
 
     @Test
+    void aFailedPostInstallHookSuggestsThatHelmWaits() throws IOException {
+        chart();
+        programs.prints(
+                "helm template",
+                "{apiVersion: batch/v1, kind: Job, metadata: {name: migrate, annotations: {helm.sh/hook: post-install}}}");
+        statuses.put("Job/migrate", "{conditions: [{type: Failed, status: 'True'}]}");
+        assertThatThrownBy(() -> deploy("[chart]"))
+                .isInstanceOfSatisfying(
+                        Problem.class, problem -> assertThat(problem.remedy()).contains("wait: true"));
+        assertThat(programs.commands("helm upgrade shop --install")).noneMatch(line -> line.contains("--wait"));
+
+        statuses.clear();
+        deploy("[{helm: chart, wait: true}]");
+        assertThat(programs.commands("helm upgrade shop --install"))
+                .last()
+                .asString()
+                .contains("--wait");
+    }
+
+    @Test
     void helmsErrorIsShownWithoutItsWarnings() throws IOException {
         chart();
         programs.fails("helm upgrade shop", "WARNING: old API\nError: INSTALLATION FAILED: spec.prots is unknown");
