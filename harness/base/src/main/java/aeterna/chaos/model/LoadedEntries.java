@@ -3,12 +3,17 @@ package aeterna.chaos.model;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.RandomAccess;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The entries of a history in memory. Nearly all are operations, which a search for another kind skips. Immutable. */
 final class LoadedEntries extends AbstractList<Entry> implements RandomAccess {
     private final List<Entry> all;
     private final List<Entry> events = new ArrayList<>();
+
+    /** Samples and health checks grow with the run, and checkers search for the rare events once for each outage. */
+    private final Map<Class<?>, List<Entry>> eventsByKind = new ConcurrentHashMap<>();
 
     LoadedEntries(List<Entry> entries) {
         all = List.copyOf(entries);
@@ -26,7 +31,8 @@ final class LoadedEntries extends AbstractList<Entry> implements RandomAccess {
                         || kind.isAssignableFrom(KeyOp.class)
                         || kind.isAssignableFrom(Transaction.class)
                 ? all
-                : events;
+                : eventsByKind.computeIfAbsent(
+                        kind, any -> events.stream().filter(kind::isInstance).toList());
     }
 
     @Override

@@ -62,6 +62,11 @@ public record Attribution(Outage outage, List<Share> shares) {
 
     /** Splits an outage; empty if it cannot be attributed to a single injection. */
     public static Optional<Attribution> of(History history, Outage outage) {
+        return of(history, outage, StarvedTime.of(history));
+    }
+
+    /** The same for a caller that splits many outages, and so computes the history's waiting only once. */
+    public static Optional<Attribution> of(History history, Outage outage, StarvedTime starvedTime) {
         var act = history.injectedAt();
         // The stages belong to one fault. In a schedule, it is not known which step an outage is due to.
         if (act.isEmpty()
@@ -72,7 +77,6 @@ public record Attribution(Outage outage, List<Share> shares) {
             return Optional.empty();
         }
         var floor = NodeDetection.binding(history, List.of(outage)).orElseGet(() -> new Floor(List.of()));
-        var starvedTime = StarvedTime.of(history);
         var pendingTimers = new PendingTimers(floor, outage.from() - act.getAsLong());
         var shares = new ArrayList<Share>();
         var from = outage.from();

@@ -4,6 +4,7 @@ import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.RunEvent;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -13,9 +14,15 @@ import org.apache.commons.lang3.ObjectUtils;
  * The wall-clock time from the fault on in which the recovery waited for a CPU: the measured wait of the {@link RecoveringTasks},
  * or the machine's steal time.
  */
-public record StarvedTime(List<Interval> intervals) {
+public final class StarvedTime {
     /** Earlier formats have no measured waiting. They were judged by utilisation, and their reports keep explaining that verdict. */
     private static final int FIRST_MEASURED_FORMAT = 3;
+
+    private final IntervalIndex<Interval> intervals;
+
+    private StarvedTime(Collection<Interval> intervals) {
+        this.intervals = new IntervalIndex<>(intervals, Interval::began, Interval::ended);
+    }
 
     /** An interval and the CPU wait in it, which is capped at its length. */
     record Interval(long began, long ended, Duration missing) {
@@ -42,7 +49,7 @@ public record StarvedTime(List<Interval> intervals) {
         Stream.concat(waited, stolen)
                 .filter(interval -> interval.ended() > act.get().at() && interval.ended() > interval.began())
                 .forEach(interval -> byBeginning.merge(interval.began(), interval, Interval::longer));
-        return new StarvedTime(List.copyOf(byBeginning.values()));
+        return new StarvedTime(byBeginning.values());
     }
 
     /** Whether the history has measured waiting, as opposed to utilisation. */
@@ -68,10 +75,15 @@ public record StarvedTime(List<Interval> intervals) {
                 .map(entry -> new Interval(entry.began(), entry.at(), Duration.ofNanos(entry.at() - entry.began())));
     }
 
+    /** Whether nothing was sampled. */
+    public boolean isEmpty() {
+        return intervals.isEmpty();
+    }
+
     /** The CPU wait between two times. A partly overlapping interval is prorated. */
     public Duration between(long from, long to) {
-        return intervals.stream()
-                .filter(interval -> interval.ended() > from && interval.began() < to)
+        return intervals
+                .touching(from, to)
                 .map(interval -> {
                     var common = Math.min(interval.ended(), to) - Math.max(interval.began(), from);
                     var share = (double) Math.max(0, common) / (interval.ended() - interval.began());

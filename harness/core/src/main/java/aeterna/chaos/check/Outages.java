@@ -1,5 +1,6 @@
 package aeterna.chaos.check;
 
+import aeterna.chaos.attribution.IntervalIndex;
 import aeterna.chaos.consistency.SortedLongs;
 import aeterna.chaos.model.AbsentReads;
 import aeterna.chaos.model.Client;
@@ -120,9 +121,10 @@ public final class Outages {
             var disruptions = served.disruptions().stream()
                     .map(ServedTime.Unserved::outage)
                     .toList();
+            var index = new IntervalIndex<>(disruptions, Outage::from, Outage::to);
             var others = served.requests().unbroken.stream()
-                    .filter(gap ->
-                            disruptions.stream().noneMatch(each -> each.from() <= gap.from() && gap.to() <= each.to()));
+                    .filter(gap -> index.touching(gap.from(), gap.to())
+                            .noneMatch(each -> each.from() <= gap.from() && gap.to() <= each.to()));
             outages.put(
                     served.client(),
                     Stream.concat(disruptions.stream(), others)

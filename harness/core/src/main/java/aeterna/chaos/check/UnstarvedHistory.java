@@ -1,6 +1,7 @@
 package aeterna.chaos.check;
 
 import aeterna.chaos.attribution.Attribution;
+import aeterna.chaos.attribution.IntervalIndex;
 import aeterna.chaos.attribution.StarvedTime;
 import aeterna.chaos.model.AbsentReads;
 import aeterna.chaos.model.Entry;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Estimates the history of an experiment on a host with enough CPUs. Any checker can judge it, so no promise needs its own rule for
@@ -54,15 +56,19 @@ public final class UnstarvedHistory {
     public History estimate(Predicate<Outage> ended) {
         var outages = new HashMap<String, List<Outage>>();
         Outages.of(history).forEach((client, each) -> outages.put(client.name(), each));
-        var shortened = new HashMap<String, List<ShortenedOutage>>();
+        var shortened = new HashMap<String, IntervalIndex<ShortenedOutage>>();
         for (var requests : Outages.each(history)) {
             var name = requests.client().name();
+            var unbroken = new IntervalIndex<>(requests.unbroken(), Outage::from, Outage::to);
+            var own = outages.get(name).stream()
+                    .map(outage -> new ShortenedOutage(outage, end(outage, unbroken, ended), holds(outage, requests)))
+                    .toList();
             shortened.put(
                     name,
-                    outages.get(name).stream()
-                            .map(outage ->
-                                    new ShortenedOutage(outage, end(outage, requests, ended), holds(outage, requests)))
-                            .toList());
+                    new IntervalIndex<>(
+                            own,
+                            each -> each.outage().from(),
+                            each -> each.outage().to()));
         }
         var acknowledged =
                 history.all(Op.class).filter(Op::acknowledged).collect(Collectors.toMap(Op::key, Op::ended, Math::min));
@@ -70,7 +76,11 @@ public final class UnstarvedHistory {
         var absent = AbsentReads.of(history);
         for (var entry : history.entries()) {
             if (entry instanceof Op op) {
-                entries.add(unstarved(absent.judged(op), shortened.getOrDefault(op.client(), List.of())));
+                var during = Stream.ofNullable(shortened.get(op.client()))
+                        .flatMap(own -> own.touching(op.scheduled(), op.ended()))
+                        .filter(outage -> outage.includes(op))
+                        .toList();
+                entries.add(unstarved(absent.judged(op), during));
             } else if (entry instanceof LedgerEvent.Delivered got) {
                 entries.add(unstarved(got, Math.min(got.at(), acknowledged.getOrDefault(got.key(), got.at()))));
             } else if (!starvedProbe(entry)) {
@@ -87,8 +97,8 @@ public final class UnstarvedHistory {
     }
 
     /** Starvation lengthens the outage of a fault. It also causes outages of its own, after the client was served again. */
-    private long end(Outage outage, Outages requests, Predicate<Outage> ended) {
-        var gaps = requests.unbroken().stream()
+    private long end(Outage outage, IntervalIndex<Outage> unbroken, Predicate<Outage> ended) {
+        var gaps = unbroken.touching(outage.from(), outage.to())
                 .filter(gap -> gap.from() >= outage.from() && gap.to() <= outage.to())
                 .toList();
         var ofFault = gaps.stream().filter(this::beganWithFault).reduce((earlier, later) -> later);
@@ -131,21 +141,19 @@ public final class UnstarvedHistory {
             return outage.to() - starved(removal.getAsLong() + ONSET, outage.to());
         }
         return outage.to()
-                - Attribution.of(history, outage)
+                - Attribution.of(history, outage, starvedTime)
                         .map(split -> split.starved().toNanos())
                         .orElseGet(() -> starved(outage.from(), outage.to()));
     }
 
+    /** @param outages those that include the request */
     private Op unstarved(Op op, List<ShortenedOutage> outages) {
-        var latest = outages.stream()
-                .filter(outage -> outage.includes(op))
-                .mapToLong(ShortenedOutage::end)
-                .max();
+        var latest = outages.stream().mapToLong(ShortenedOutage::end).max();
         if (latest.isEmpty()) {
             return op.ok() ? answered(op, op.ended() - starved(op.sent(), op.ended())) : op;
         }
         var end = latest.getAsLong();
-        var waiting = op.ended() > end && outages.stream().anyMatch(outage -> outage.holds() && outage.includes(op));
+        var waiting = op.ended() > end && outages.stream().anyMatch(ShortenedOutage::holds);
         return op.ok() || op.scheduled() >= end || waiting
                 ? answered(op, Math.min(op.ended(), Math.max(op.sent(), end)))
                 : op;

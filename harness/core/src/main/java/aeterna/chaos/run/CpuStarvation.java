@@ -104,7 +104,7 @@ record CpuStarvation(History history, StarvedTime starvedTime) {
 
     /** A cap on the excuse is a share of one delay, so it cannot be applied to a whole history. */
     private boolean keptWithoutStarvation(Function<History, Finding> checker, Predicate<Outage> ended) {
-        if (starvedTime.intervals().isEmpty() || largestShare() < 1) {
+        if (starvedTime.isEmpty() || largestShare() < 1) {
             return false;
         }
         var finding = checker.apply(new UnstarvedHistory(history, starvedTime).estimate(ended));
@@ -177,7 +177,7 @@ record CpuStarvation(History history, StarvedTime starvedTime) {
         if (!ended(outage)) {
             return delay(outage.measured(), Duration.ZERO, Duration.ZERO);
         }
-        return Attribution.of(history, outage)
+        return Attribution.of(history, outage, starvedTime)
                 .map(split -> delay(outage.measured(), split.waited(), split.starved()))
                 .orElseGet(
                         () -> delay(outage.measured(), Duration.ZERO, starvedTime.between(outage.from(), outage.to())));
