@@ -13,7 +13,9 @@ import aeterna.chaos.check.ServiceMeter;
 import aeterna.chaos.model.History;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Runner;
-import aeterna.chaos.time.Clock;
+import java.lang.management.ManagementFactory;
+import java.util.Arrays;
+import java.util.function.LongSupplier;
 
 /** Measures how the time to judge a history grows with its length. */
 public final class JudgingCost {
@@ -21,12 +23,12 @@ public final class JudgingCost {
     public static final double MOST = 12;
 
     private static final int SECONDS = 200;
-    private static final int ROUNDS = 7;
+    private static final int ROUNDS = 21;
 
     private JudgingCost() {}
 
-    /** The time for a history ten times as long, divided by that for the short one; of each the fastest of several rounds. */
-    public static double ratio(SimulatedRuns runs, Clock clock) {
+    /** The time for a history ten times as long, divided by that for the short one; in CPU time of this thread. */
+    public static double ratio(SimulatedRuns runs) {
         var experiment = Experiment.that("judging is linear")
                 .promise(
                         servedAgainWithin(ofSeconds(30)),
@@ -37,14 +39,25 @@ public final class JudgingCost {
                         latencyAtMost(99, ofSeconds(1)));
         var brief = noisy(runs, SECONDS);
         var extended = noisy(runs, 10 * SECONDS);
-        var fastestBrief = Long.MAX_VALUE;
-        var fastestExtended = Long.MAX_VALUE;
+        return ratio(
+                () -> judge(experiment, brief),
+                () -> judge(experiment, extended),
+                ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime);
+    }
+
+    /**
+     * The median of several rounds. Even CPU time varies with the JIT compiler's progress and with other programs, so each round
+     * compares equal amounts of work side by side: the long history between five short ones before and five after.
+     */
+    static double ratio(Runnable brief, Runnable extended, LongSupplier nanos) {
+        var ratios = new double[ROUNDS];
         for (var round = 0; round < ROUNDS; round++) {
-            // Ten times, so that both measurements are equally long and meet the same noise.
-            fastestBrief = Math.min(fastestBrief, time(experiment, brief, 10, clock));
-            fastestExtended = Math.min(fastestExtended, time(experiment, extended, 1, clock));
+            var before = time(brief, 5, nanos);
+            var once = time(extended, 1, nanos);
+            ratios[round] = 10.0 * once / (before + time(brief, 5, nanos));
         }
-        return 10.0 * fastestExtended / fastestBrief;
+        Arrays.sort(ratios);
+        return ratios[ROUNDS / 2];
     }
 
     /** A flapping service with stray errors, on a machine that stalls the prober and makes tasks wait. */
@@ -62,12 +75,16 @@ public final class JudgingCost {
                 .get(0);
     }
 
-    private static long time(Experiment experiment, History history, int times, Clock clock) {
-        var began = clock.nanos();
+    private static void judge(Experiment experiment, History history) {
+        Runner.judge(experiment, history);
+        ServiceMeter.of(history);
+    }
+
+    private static long time(Runnable work, int times, LongSupplier nanos) {
+        var began = nanos.getAsLong();
         for (var i = 0; i < times; i++) {
-            Runner.judge(experiment, history);
-            ServiceMeter.of(history);
+            work.run();
         }
-        return clock.nanos() - began;
+        return nanos.getAsLong() - began;
     }
 }

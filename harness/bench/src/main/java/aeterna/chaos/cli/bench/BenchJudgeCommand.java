@@ -114,8 +114,8 @@ final class BenchJudgeCommand implements Callable<Integer> {
         var othersMet = true;
         if (live == null) {
             var runs = simulate(score);
-            var ratio = JudgingCost.ratio(runs, cliContext.clock());
-            out.printf(Locale.ROOT, "Judging a history ten times as long takes %.1f times as long.%n", ratio);
+            var ratio = JudgingCost.ratio(runs);
+            out.printf(Locale.ROOT, "Judging a history ten times as long takes %.1f times the CPU time.%n", ratio);
             var generated = WorldScore.of(seed, worlds, out::println);
             generated.failures().forEach(out::println);
             out.println(generated);
