@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -23,7 +24,7 @@ public final class WorldScore {
     private static final double MOST_SOUND_BROKEN = 0.005;
     private static final double MOST_SOUND_VOID = 0.02;
     private static final int PROGRESS_EVERY = 1000;
-    private static final int SEEDS_SHOWN = 8;
+    private static final int WORSE_CASES_SHOWN = 8;
 
     private final Map<Map.Entry<WorldClass, Verdict>, Integer> counts = new HashMap<>();
     private final Map<String, NavigableMap<Long, JudgedWorld>> wrong = new TreeMap<>();
@@ -63,7 +64,7 @@ public final class WorldScore {
     synchronized void addWorsened(JudgedWorld broken, JudgedWorld worse) {
         worsened.merge(worse.verdict(), 1, Integer::sum);
         if (worse.verdict() == Verdict.HELD) {
-            worseHeld.put(broken.world().seed(), "WORSE BUT HELD:\n" + broken.asTestOf(worse) + "\n");
+            worseHeld.put(broken.world().seed(), broken.asTestOf(worse) + "\n");
         }
     }
 
@@ -95,19 +96,21 @@ public final class WorldScore {
                 && shareOfSound(Verdict.VOID) <= MOST_SOUND_VOID;
     }
 
-    /** For each kind of wrong verdict, its first seeds and a shrunk test case. Then the worsened worlds that were HELD. */
+    /** For each kind of wrong verdict, all its seeds and a shrunk test case. Then the worsened worlds that were HELD. */
     public synchronized List<String> failures() {
         var kinds = wrong.entrySet().stream()
                 .map(kind -> "WRONG in " + kind.getValue().size() + " of " + total + ": " + kind.getKey()
-                        + ". First seeds: "
-                        + kind.getValue().keySet().stream()
-                                .limit(SEEDS_SHOWN)
-                                .map(String::valueOf)
-                                .collect(Collectors.joining(", "))
-                        + "\n"
+                        + seeds(kind.getValue().keySet())
                         + kind.getValue().firstEntry().getValue().shrunk().asTest() + "\n");
-        return Stream.concat(kinds, worseHeld.values().stream().limit(SEEDS_SHOWN))
-                .toList();
+        var worse = Stream.of(worseHeld)
+                .filter(held -> !held.isEmpty())
+                .map(held -> "WORSE BUT HELD in " + held.size() + " of " + total + seeds(held.keySet())
+                        + held.values().stream().limit(WORSE_CASES_SHOWN).collect(Collectors.joining()));
+        return Stream.concat(kinds, worse).toList();
+    }
+
+    private static String seeds(Set<Long> seeds) {
+        return seeds.stream().map(String::valueOf).collect(Collectors.joining(", ", ". Seeds: ", "\n"));
     }
 
     @Override

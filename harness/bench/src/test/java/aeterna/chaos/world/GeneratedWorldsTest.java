@@ -3,12 +3,16 @@ package aeterna.chaos.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.model.Verdict;
+import aeterna.chaos.mutation.Ruling;
+import aeterna.chaos.world.truth.GroundTruth;
 import aeterna.chaos.world.truth.GroundTruth.WorldClass;
 import aeterna.chaos.world.truth.Trait;
 import aeterna.chaos.world.truth.World;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The first worlds of {@code ./chaos bench judge}, and the shrunk test cases that it printed. */
 class GeneratedWorldsTest {
@@ -70,6 +74,50 @@ class GeneratedWorldsTest {
                         new Trait.HostContention(0.7, 69.6),
                         new Trait.Disruption(
                                 Trait.Symptom.BLOCKED, new Trait.ActivePeriod(0, Trait.Anchor.INJECTION, 0, 69.6)))));
+    }
+
+    /** The first request times out after 2 s. The others wait behind it, and reach the service after the outage. */
+    @ParameterizedTest
+    @CsvSource({
+        "SLOW, 0.6, 2, BORDERLINE, HELD",
+        "DROPPED, 0.6, 2, BORDERLINE, HELD",
+        "SLOW, 3, 2, BROKEN, BROKEN",
+        "DROPPED, 0.6, 0.6, BROKEN, BROKEN",
+        "REFUSED, 0.6, 2, BROKEN, BROKEN"
+    })
+    void aSerialClientsQueuedRequestsAreErrorsOnlyBeyondTheLatencyLimit(
+            Trait.Symptom symptom, double seconds, double latencyLimit, WorldClass truth, Verdict verdict) {
+        var judged = JudgedWorld.of(new World(
+                1L,
+                1,
+                new World.WorldClient(World.ClientType.SERIAL_CONTAINER, false, 10, 2, latencyLimit, 0.003),
+                new World.FaultPlan(World.PlanType.KILLS, List.of(new World.PlanStep(0, 0, false))),
+                List.of(
+                        new Trait.ErrorRateLimit(0.01),
+                        new Trait.Disruption(symptom, new Trait.ActivePeriod(0, Trait.Anchor.INJECTION, 0, seconds)))));
+
+        assertThat(judged.truth().worldClass()).isEqualTo(truth);
+        assertThat(judged.verdict()).as("%s", judged.reasons()).isEqualTo(verdict);
+    }
+
+    /** With this seed, background errors of 0.5 % hit five of 100 requests, long after the outage. */
+    @Test
+    void aFalseAlarmIsAWrongVerdictAndNoDefectToWorsen() {
+        assertRightVerdict(flapsBeforeHealing(35.4));
+        assertRightVerdict(flapsBeforeHealing(12.7).withoutBackgroundErrors());
+
+        var alarm = reportedBroken(flapsBeforeHealing(12.7), WorldClass.SOUND);
+        assertThat(alarm.wrong()).isTrue();
+        assertThat(alarm.worsened()).isEmpty();
+    }
+
+    @Test
+    void aWorldIsWorsenedUnlessBothTheTruthAndTheJudgeClearIt() {
+        var late = killed(down(0, 25), new Trait.BackgroundErrors(0.005));
+        assertThat(reportedBroken(late, WorldClass.SOUND).worsened()).isPresent();
+        assertThat(reportedBroken(flapsBeforeHealing(12.7), WorldClass.BORDERLINE)
+                        .worsened())
+                .isPresent();
     }
 
     @Test
@@ -181,6 +229,27 @@ class GeneratedWorldsTest {
                 new World.FaultPlan(World.PlanType.KILLS, List.of(new World.PlanStep(0, 0, false))),
                 Stream.concat(Stream.of(new Trait.RecoveryLimit(20, false)), Stream.of(traits))
                         .toList());
+    }
+
+    private static JudgedWorld reportedBroken(World world, WorldClass truth) {
+        return new JudgedWorld(
+                world, new GroundTruth(truth, ""), new Ruling(Verdict.BROKEN, "recoveryTime"), List.of());
+    }
+
+    private static World flapsBeforeHealing(double until) {
+        return new World(
+                15072L,
+                1,
+                new World.WorldClient(World.ClientType.CONCURRENT_CONTAINER, false, 1, 30, 30, 0.003),
+                new World.FaultPlan(
+                        World.PlanType.SCHEDULE,
+                        List.of(new World.PlanStep(0, 43, false), new World.PlanStep(65, 0, false))),
+                List.of(
+                        new Trait.RecoveryLimit(10, true),
+                        new Trait.Disruption(
+                                Trait.Symptom.BLOCKED,
+                                new Trait.ActivePeriod(0, Trait.Anchor.INJECTION, 0, until, 4.8, 4.5)),
+                        new Trait.BackgroundErrors(0.005)));
     }
 
     private static World refilledIn(double seconds) {

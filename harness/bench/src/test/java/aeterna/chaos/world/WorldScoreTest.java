@@ -42,6 +42,19 @@ class WorldScoreTest {
     }
 
     @Test
+    void namesEveryWrongWorld() {
+        var score = new WorldScore();
+        for (var seed = 1; seed <= 10; seed++) {
+            var wrong = judged(seed, WorldClass.SOUND, Verdict.BROKEN);
+            score.add(wrong);
+            score.addWorsened(wrong, judged(WorldClass.SOUND, Verdict.HELD));
+        }
+        assertThat(score.failures())
+                .hasSize(2)
+                .allSatisfy(kind -> assertThat(kind).contains("Seeds: 1, 2, 3, 4, 5, 6, 7, 8, 9, 10\n"));
+    }
+
+    @Test
     void aSeedAlwaysGivesTheSameResult() {
         for (var seed = 1; seed <= 5; seed++) {
             var first = JudgedWorld.of(WorldGenerator.generate(seed));
@@ -50,7 +63,11 @@ class WorldScoreTest {
     }
 
     private static JudgedWorld judged(WorldClass truth, Verdict verdict) {
+        return judged(1, truth, verdict);
+    }
+
+    private static JudgedWorld judged(long seed, WorldClass truth, Verdict verdict) {
         return new JudgedWorld(
-                WorldGenerator.generate(1), new GroundTruth(truth, ""), new Ruling(verdict, ""), List.of());
+                WorldGenerator.generate(seed), new GroundTruth(truth, ""), new Ruling(verdict, ""), List.of());
     }
 }

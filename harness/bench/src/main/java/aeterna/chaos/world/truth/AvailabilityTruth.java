@@ -235,8 +235,10 @@ final class AvailabilityTruth {
     private static double fewestErrors(List<TrueOutage> stream, double start, double end) {
         var errors = 0.0;
         var counted = start;
+        var idleAt = Double.NEGATIVE_INFINITY;
         for (var outage : stream) {
-            errors += outage.fewestErrors(counted, end);
+            errors += outage.fewestErrors(counted, end, outage.from() >= idleAt);
+            idleAt = Math.max(idleAt, outage.latestEnd());
             counted = Math.max(counted, outage.until());
         }
         return errors;

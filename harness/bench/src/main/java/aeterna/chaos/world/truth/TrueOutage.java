@@ -190,8 +190,16 @@ record TrueOutage(WorldClient client, Symptom symptom, double from, double until
         return symptom == Symptom.BLOCKED ? until - client.latencyLimit() : until;
     }
 
-    double fewestErrors(double start, double end) {
-        return Math.max(0, fewestHits(Math.min(end, errorsEnd()) - Math.max(start, from)));
+    /**
+     * A serial client queues requests behind a slow one. They may reach the service only after the outage, and are then errors only if
+     * they waited beyond the latency limit.
+     *
+     * @param idle whether the client has no backlog at the start, so that it sends a request into the outage
+     */
+    double fewestErrors(double start, double end, boolean idle) {
+        var busyUntil = idle ? Math.max(until, from + responseTime()) : until;
+        var last = queues() ? Math.min(until, busyUntil - client.latencyLimit()) : errorsEnd();
+        return Math.max(0, fewestHits(Math.min(end, last) - Math.max(start, from)));
     }
 
     double mostErrors(double start, double end) {
