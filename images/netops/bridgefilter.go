@@ -19,11 +19,11 @@ type bridgeFilterReport struct {
 	Why   string `json:"why,omitempty"`
 }
 
-// runBridgeFilter tells whether the kernel passes bridged packets through iptables, and
-// loads br_netfilter if it does not. Without it a pod cannot reach a Service whose
-// endpoint is on its own node. Since 27.3, Docker does not load the module by default.
-func runBridgeFilter(arguments []string, out io.Writer) error {
-	if len(arguments) > 0 {
+// runBridgeFilter reports whether the kernel passes bridged packets through iptables, and loads br_netfilter if it does
+// not. Without the module, a pod cannot reach a Service whose endpoint is on its own node. Since 27.3, Docker does not
+// load it by default. The module stays loaded on the host.
+func runBridgeFilter(args []string, out io.Writer) error {
+	if len(args) > 0 {
 		return usageError{"bridgefilter: takes no options"}
 	}
 	return json.NewEncoder(out).Encode(ensureBridgeFilter("/", modprobeBridgeFilter))
@@ -44,19 +44,19 @@ func ensureBridgeFilter(root string, load func() error) bridgeFilterReport {
 	}
 }
 
-// hasBridgeFilter looks in two places. Built-in code has no entry among the modules, and
-// kernels before 5.3 show the setting in their first network namespace only.
+// hasBridgeFilter checks two paths. Built-in code has no entry in /sys/module, and kernels before 5.3 show the sysctl
+// only in the initial network namespace.
 func hasBridgeFilter(root string) bool {
-	for _, sign := range []string{"proc/sys/net/bridge/bridge-nf-call-iptables", "sys/module/br_netfilter"} {
-		if _, err := os.Stat(path.Join(root, sign)); err == nil {
+	for _, file := range []string{"proc/sys/net/bridge/bridge-nf-call-iptables", "sys/module/br_netfilter"} {
+		if _, err := os.Stat(path.Join(root, file)); err == nil {
 			return true
 		}
 	}
 	return false
 }
 
-// modprobeBridgeFilter runs the modprobe of the engine's machine: this image has neither
-// the program nor the modules.
+// modprobeBridgeFilter runs the host's modprobe in a chroot, because this image has neither the program nor the
+// modules.
 func modprobeBridgeFilter() error {
 	program := "/sbin/modprobe"
 	if named, err := os.ReadFile("/proc/sys/kernel/modprobe"); err == nil && strings.HasPrefix(string(named), "/") {
@@ -67,8 +67,8 @@ func modprobeBridgeFilter() error {
 	command := exec.CommandContext(limited, program, "br_netfilter")
 	command.Dir = "/"
 	command.SysProcAttr = &syscall.SysProcAttr{Chroot: "/proc/1/root"}
-	if said, err := command.CombinedOutput(); err != nil {
-		return fmt.Errorf("%s", strings.TrimSpace(err.Error()+" "+string(said)))
+	if output, err := command.CombinedOutput(); err != nil {
+		return fmt.Errorf("%s", strings.TrimSpace(err.Error()+" "+string(output)))
 	}
 	return nil
 }

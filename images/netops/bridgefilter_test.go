@@ -9,18 +9,18 @@ import (
 
 const bridgeSetting = "proc/sys/net/bridge/bridge-nf-call-iptables"
 
-func TestAKernelThatFiltersBridgesIsLeftAlone(t *testing.T) {
-	for _, sign := range []string{bridgeSetting, "sys/module/br_netfilter"} {
+func TestAPresentBridgeFilterIsNotLoadedAgain(t *testing.T) {
+	for _, file := range []string{bridgeSetting, "sys/module/br_netfilter"} {
 		root := t.TempDir()
-		if err := os.MkdirAll(filepath.Join(root, sign), 0o755); err != nil {
+		if err := os.MkdirAll(filepath.Join(root, file), 0o755); err != nil {
 			t.Fatal(err)
 		}
 		got := ensureBridgeFilter(root, func() error {
-			t.Errorf("with %s, the module was loaded", sign)
+			t.Errorf("with %s, the module was loaded", file)
 			return nil
 		})
 		if got.State != "present" {
-			t.Errorf("with %s: %+v", sign, got)
+			t.Errorf("with %s: %+v", file, got)
 		}
 	}
 }

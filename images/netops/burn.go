@@ -14,34 +14,34 @@ import (
 	"time"
 )
 
-// A burner ends by itself after this time: no fault is meant to stay so long.
-const burnsAtMost = time.Hour
+// A stress process exits after this time, in case the harness has died before its rollback.
+const maxStressDuration = time.Hour
 
-// runBurn uses up processor time and memory inside a node's control group
-// until it is ended, or the node is.
-func runBurn(arguments []string, _ io.Writer) error {
-	var node place
+// runBurn consumes CPU and memory inside a node's cgroup. It exits when the node stops or when `end` kills it, and
+// leaves nothing behind.
+func runBurn(args []string, _ io.Writer) error {
+	var node target
 	var tag string
 	var cores, mebibytes int
-	options := flag.NewFlagSet("burn", flag.ContinueOnError)
-	options.StringVar(&tag, "tag", "", "what names the act")
-	node.containerOption(options)
-	options.IntVar(&cores, "cores", 0, "how many threads never rest")
-	options.IntVar(&mebibytes, "mebibytes", 0, "how much memory is in use")
-	if err := parseOptions(options, arguments); err != nil {
+	flags := flag.NewFlagSet("burn", flag.ContinueOnError)
+	flags.StringVar(&tag, "tag", "", "the fault's tag")
+	node.containerFlag(flags)
+	flags.IntVar(&cores, "cores", 0, "number of busy threads")
+	flags.IntVar(&mebibytes, "mebibytes", 0, "memory to allocate")
+	if err := parseFlags(flags, args); err != nil {
 		return err
 	}
 	if node.Container == "" || !tagFormat.MatchString(tag) {
-		return usageError{"burn: name --tag and --container"}
+		return usageError{"burn: specify --tag and --container"}
 	}
 	if cores < 0 || cores > 256 || mebibytes < 0 || mebibytes > 64<<10 || cores+mebibytes == 0 {
-		return usageError{fmt.Sprintf("burn: %d cores and %d MiB are nothing, or too much", cores, mebibytes)}
+		return usageError{fmt.Sprintf("burn: %d cores and %d MiB are out of range", cores, mebibytes)}
 	}
-	members, err := node.members()
+	processes, err := node.processes()
 	if err != nil {
 		return err
 	}
-	if err := join(hostGroups, node, members, os.Getpid()); err != nil {
+	if err := joinNode(cgroupRoot, node, processes, os.Getpid()); err != nil {
 		return err
 	}
 	runtime.GOMAXPROCS(max(cores, 1) + 1)
@@ -49,7 +49,7 @@ func runBurn(arguments []string, _ io.Writer) error {
 	for range mebibytes {
 		block := make([]byte, 1<<20)
 		for at := 0; at < len(block); at += os.Getpagesize() {
-			block[at] = 1 // a page counts once it was written
+			block[at] = 1 // the kernel allocates a page on its first write
 		}
 		memory = append(memory, block)
 	}
@@ -61,7 +61,7 @@ func runBurn(arguments []string, _ io.Writer) error {
 	}
 	ended := make(chan os.Signal, 1)
 	signal.Notify(ended, syscall.SIGTERM, syscall.SIGINT)
-	end := time.After(burnsAtMost)
+	end := time.After(maxStressDuration)
 	for {
 		select {
 		case <-ended:
@@ -70,59 +70,60 @@ func runBurn(arguments []string, _ io.Writer) error {
 		case <-end:
 			return nil
 		case <-time.After(time.Second):
-			if members, err := node.members(); err == nil && !othersThanUs(members) {
+			if processes, err := node.processes(); err == nil && !hasOtherProcess(processes) {
 				return nil
 			}
 		}
 	}
 }
 
-func othersThanUs(members []process) bool {
-	for _, member := range members {
-		if member.pid != os.Getpid() {
+func hasOtherProcess(processes []process) bool {
+	for _, candidate := range processes {
+		if candidate.pid != os.Getpid() {
 			return true
 		}
 	}
 	return false
 }
 
-// ownGroups are the control groups of a process that the node's container has itself, not one in it.
-func (p process) ownGroups(node place) map[string]string {
+// cgroupsIn returns the cgroups of the process whose outermost container is the node.
+func (p process) cgroupsIn(node target) map[string]string {
 	if p.isExiting() {
 		return nil
 	}
-	groups := map[string]string{}
-	for controller, group := range p.groups {
-		if containerID.FindString(group) == node.Container {
-			groups[controller] = group
+	cgroups := map[string]string{}
+	for controller, cgroup := range p.cgroups {
+		if containerID.FindString(cgroup) == node.Container {
+			cgroups[controller] = cgroup
 		}
 	}
-	return groups
+	return cgroups
 }
 
-// nodeGroups are the control groups of a node's container, by one of its own processes.
-func nodeGroups(node place, members []process) (map[string]string, error) {
-	for _, member := range members {
-		if groups := member.ownGroups(node); len(groups) > 0 {
-			for controller, group := range groups {
-				groups[controller] = containerGroup(group)
+// nodeCgroups derives the cgroups of a node's container from one of its processes.
+func nodeCgroups(node target, processes []process) (map[string]string, error) {
+	for _, candidate := range processes {
+		if cgroups := candidate.cgroupsIn(node); len(cgroups) > 0 {
+			for controller, cgroup := range cgroups {
+				cgroups[controller] = containerCgroup(cgroup)
 			}
-			return groups, nil
+			return cgroups, nil
 		}
 	}
 	return nil, fmt.Errorf("%s: does not run", node)
 }
 
-// join puts a process beside one of the node's own, where what they use is counted and limited. A group of the newer kind that hands
-// its controllers on holds no processes, and says that it is busy; then another one's is tried.
-func join(folder string, node place, members []process, pid int) error {
+// joinNode moves a process into the cgroups of one of the node's processes, so that the node's accounting and limits
+// apply. In cgroup v2, a cgroup that enables controllers for its children rejects processes with EBUSY. The next
+// process's cgroup is tried then.
+func joinNode(dir string, node target, processes []process, pid int) error {
 	failed := fmt.Errorf("%s: does not run", node)
-	for _, member := range members {
-		groups := member.ownGroups(node)
-		if len(groups) == 0 {
+	for _, candidate := range processes {
+		cgroups := candidate.cgroupsIn(node)
+		if len(cgroups) == 0 {
 			continue
 		}
-		err := enterGroups(folder, groups, pid)
+		err := joinCgroups(dir, cgroups, pid)
 		if err == nil {
 			return nil
 		}
@@ -134,27 +135,27 @@ func join(folder string, node place, members []process, pid int) error {
 	return failed
 }
 
-// enterGroups leaves the older kind of freezer out: a process in it could not be ended while the node is frozen.
-func enterGroups(folder string, groups map[string]string, pid int) error {
+// joinCgroups skips the cgroup v1 freezer, where the process could not be killed while the node is frozen.
+func joinCgroups(dir string, cgroups map[string]string, pid int) error {
 	joined := false
 	for _, controller := range []string{"cpu", "cpuacct", "memory", ""} {
-		group, there := groups[controller]
-		if !there || (controller == "" && joined) {
+		cgroup, ok := cgroups[controller]
+		if !ok || (controller == "" && joined) {
 			continue
 		}
-		if err := os.WriteFile(path.Join(folder, controller, group, "cgroup.procs"), []byte(strconv.Itoa(pid)), 0); err != nil {
+		if err := os.WriteFile(path.Join(dir, controller, cgroup, "cgroup.procs"), []byte(strconv.Itoa(pid)), 0); err != nil {
 			return err
 		}
 		joined = true
 	}
 	if !joined {
-		return errors.New("has no control group that counts")
+		return errors.New("has no cpu or memory cgroup")
 	}
 	return nil
 }
 
 // isExiting recognizes a process that has begun to exit on a host that mounts cgroup v1 and v2 side by side. The kernel then shows it in
-// the root of every v1 hierarchy and still in its v2 group, which has no controllers on such a host.
+// the root of every v1 hierarchy and still in its v2 cgroup, which has no controllers on such a host.
 func (p process) isExiting() bool {
-	return p.groups["cpu"] == "/" && p.groups["freezer"] == "/"
+	return p.cgroups["cpu"] == "/" && p.cgroups["freezer"] == "/"
 }

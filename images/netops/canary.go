@@ -13,14 +13,14 @@ import (
 // A canary is synced once and then overwritten without a sync, so a power cut must leave its first value. It has two parts, and an
 // application sees neither: an attribute of the volume's root for the journal, and a block of an unnamed file for the page cache.
 const (
-	canaryAttribute = "trusted." + mark
+	canaryAttribute = "trusted." + marker
 	canarySynced    = "synced"
 	canaryUnsynced  = "unsynced"
 	canaryMissing   = "missing"
 
-	// Requests for the place of a file's block on its device.
-	fileBlockNumber = 1
-	fileBlockSize   = 2
+	// The ioctls FIBMAP and FIGETBSZ, which locate a file's block on its device.
+	fibmap   = 1
+	figetbsz = 2
 )
 
 type canary struct {
@@ -32,7 +32,7 @@ type canary struct {
 	planted bool
 }
 
-func blockText(value string) []byte { return []byte(fmt.Sprintf("%s canary: %-8s", mark, value)) }
+func blockText(value string) []byte { return []byte(fmt.Sprintf("%s canary: %-8s", marker, value)) }
 
 // plant writes the first value and syncs it, once.
 func (c *canary) plant() error {
@@ -72,7 +72,7 @@ func (c *canary) plantBlock() (err error) {
 		return err
 	}
 	var block, size uint32
-	err = errors.Join(kernelIoctl(int(c.file.Fd()), fileBlockNumber, &block), kernelIoctl(int(c.file.Fd()), fileBlockSize, &size))
+	err = errors.Join(kernelIoctl(int(c.file.Fd()), fibmap, &block), kernelIoctl(int(c.file.Fd()), figetbsz, &size))
 	c.offset = int64(block) * int64(size)
 	return err
 }
@@ -98,7 +98,7 @@ func (c *canary) close() {
 	}
 }
 
-// readCanary tells which value a volume has kept.
+// readCanary returns the value that a volume has kept.
 func readCanary(v *volume) (string, error) {
 	text := make([]byte, 64)
 	size, err := unix.Fgetxattr(v.fd(), canaryAttribute, text)
@@ -124,7 +124,7 @@ func readCanary(v *volume) (string, error) {
 	return value, nil
 }
 
-// isShutDown asks the file system, which fails every request after a shutdown.
+// isShutDown relies on ext4 failing every request with EIO after a shutdown.
 func (v *volume) isShutDown() bool {
 	_, err := unix.Fgetxattr(v.fd(), canaryAttribute, nil)
 	return errors.Is(err, syscall.EIO)

@@ -21,20 +21,20 @@ type connection struct {
 // runConnections lists the connections that nodes track. The kernel keeps a closed TCP
 // connection for up to two minutes, so short ones are listed too. Netlink is used because
 // many kernels are built without /proc/net/nf_conntrack.
-func runConnections(arguments []string, out io.Writer) error {
-	containers := list[string]{parse: parseContainer}
-	options := flag.NewFlagSet("connections", flag.ContinueOnError)
-	options.Var(&containers, "container", "full id of a node's container")
-	if err := parseOptions(options, arguments); err != nil {
+func runConnections(args []string, out io.Writer) error {
+	containers := listFlag[string]{parse: parseContainer}
+	flags := flag.NewFlagSet("connections", flag.ContinueOnError)
+	flags.Var(&containers, "container", "full id of a node's container")
+	if err := parseFlags(flags, args); err != nil {
 		return err
 	}
 	if len(containers.values) == 0 {
-		return usageError{"connections: name at least one --container"}
+		return usageError{"connections: specify at least one --container"}
 	}
 	lines := json.NewEncoder(out)
 	for _, container := range containers.values {
-		node := place{Container: container}
-		flows, err := trackedAt(node)
+		node := target{Container: container}
+		flows, err := conntrackFlows(node)
 		if err != nil {
 			return fmt.Errorf("%s: %w", node, err)
 		}
@@ -47,8 +47,8 @@ func runConnections(arguments []string, out io.Writer) error {
 	return nil
 }
 
-func trackedAt(node place) ([]*netlink.ConntrackFlow, error) {
-	inside, err := node.network()
+func conntrackFlows(node target) ([]*netlink.ConntrackFlow, error) {
+	inside, err := node.openNetns()
 	if err != nil {
 		return nil, err
 	}
@@ -58,7 +58,7 @@ func trackedAt(node place) ([]*netlink.ConntrackFlow, error) {
 		return nil, err
 	}
 	defer handle.Close()
-	return whole(func() ([]*netlink.ConntrackFlow, error) {
+	return retryDump(func() ([]*netlink.ConntrackFlow, error) {
 		return handle.ConntrackTableList(netlink.ConntrackTable, unix.AF_INET)
 	})
 }

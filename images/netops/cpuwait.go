@@ -17,7 +17,8 @@ const (
 	negligibleWait = 0.02
 	// With a smaller share of idle time, processes wait for a CPU.
 	spareCPU = 0.05
-	// Finding a node's control group reads every process, so a node that is off is looked for only in every so many samples.
+	// Finding a node's cgroup scans every process, so the search for a stopped node runs only once in this many
+	// samples.
 	samplesPerSearch = 10
 )
 
@@ -39,18 +40,18 @@ type waitReport struct {
 }
 
 // runCPUWait prints one report per interval until it is stopped. Meanwhile it keeps the nodes at their CPU weights.
-func runCPUWait(ctx context.Context, arguments []string, out io.Writer) error {
-	containers := list[string]{parse: parseContainer}
-	options := flag.NewFlagSet("cpuwait", flag.ContinueOnError)
-	options.Var(&containers, "container", "full id of a node's container")
-	weights := list[int]{parse: parseWeight}
-	options.Var(&weights, "weight", "that node's CPU weight, as in cgroup v2")
-	interval := options.Duration("interval", time.Second, "time between two reports")
-	if err := parseOptions(options, arguments); err != nil {
+func runCPUWait(ctx context.Context, args []string, out io.Writer) error {
+	containers := listFlag[string]{parse: parseContainer}
+	flags := flag.NewFlagSet("cpuwait", flag.ContinueOnError)
+	flags.Var(&containers, "container", "full id of a node's container")
+	weights := listFlag[int]{parse: parseWeight}
+	flags.Var(&weights, "weight", "that node's CPU weight, as in cgroup v2")
+	interval := flags.Duration("interval", time.Second, "time between two reports")
+	if err := parseFlags(flags, args); err != nil {
 		return err
 	}
 	if len(containers.values) == 0 || *interval <= 0 {
-		return usageError{"cpuwait: name at least one --container, and an --interval above zero"}
+		return usageError{"cpuwait: specify at least one --container, and an --interval above zero"}
 	}
 	if len(weights.values) != len(containers.values) {
 		return usageError{"cpuwait: specify one --weight for each --container"}
@@ -63,7 +64,7 @@ func runCPUWait(ctx context.Context, arguments []string, out io.Writer) error {
 	lines := json.NewEncoder(out)
 	for round := 0; ; round++ {
 		if round%samplesPerSearch == 0 && len(sampler.nodes) < len(containers.values) {
-			if err := findCPUGroups(containers.values, sampler.nodes); err != nil {
+			if err := findCPUCgroups(containers.values, sampler.nodes); err != nil {
 				return err
 			}
 		}
@@ -73,8 +74,8 @@ func runCPUWait(ctx context.Context, arguments []string, out io.Writer) error {
 			}
 		}
 		for i, container := range containers.values {
-			if group := sampler.nodes[container]; group != "" {
-				keepers[i].keep(group, weights.values[i], time.Duration(sampler.at))
+			if cgroup := sampler.nodes[container]; cgroup != "" {
+				keepers[i].keep(cgroup, weights.values[i], time.Duration(sampler.at))
 			}
 		}
 		select {
@@ -85,13 +86,14 @@ func runCPUWait(ctx context.Context, arguments []string, out io.Writer) error {
 	}
 }
 
-// findCPUGroups adds the folder of each running container's control group. It stays the same when the container restarts.
-func findCPUGroups(containers []string, found map[string]string) error {
+// findCPUCgroups adds the cgroup directory of each running container. The directory stays the same when the container
+// restarts.
+func findCPUCgroups(containers []string, found map[string]string) error {
 	return eachProcess(func(_ int, text string) bool {
 		for _, container := range containers {
 			if found[container] == "" && strings.Contains(text, container) {
-				if folder := cpuGroupOf(container, parseGroups(text)); folder != "" {
-					found[container] = folder
+				if dir := cpuCgroupOf(container, parseCgroups(text)); dir != "" {
+					found[container] = dir
 				}
 			}
 		}
@@ -99,24 +101,24 @@ func findCPUGroups(containers []string, found map[string]string) error {
 	})
 }
 
-// cpuGroupOf cuts the group of any process of a container down to the container's own.
-func cpuGroupOf(container string, groups map[string]string) string {
-	hierarchy, group := "", groups[""]
-	if cpu, there := groups["cpu"]; there {
-		hierarchy, group = "cpu", cpu
+// cpuCgroupOf derives a container's cgroup directory from the cgroups of any of its processes.
+func cpuCgroupOf(container string, cgroups map[string]string) string {
+	hierarchy, cgroup := "", cgroups[""]
+	if cpu, ok := cgroups["cpu"]; ok {
+		hierarchy, cgroup = "cpu", cpu
 	}
-	above, below, inside := strings.Cut(group, container)
+	above, below, inside := strings.Cut(cgroup, container)
 	if !inside {
 		return ""
 	}
 	suffix, _, _ := strings.Cut(below, "/")
-	return path.Join(hostGroups, hierarchy, above+container+suffix)
+	return path.Join(cgroupRoot, hierarchy, above+container+suffix)
 }
 
 // waitSampler turns the kernel's counters into waits per interval.
 type waitSampler struct {
 	proc    string
-	nodes   map[string]string // the folder of each container's control group
+	nodes   map[string]string // the directory of each container's cgroup
 	threads *threadDelays
 	// The cumulative counters of this sample and of the one before, by file.
 	counters, before map[string]int64
@@ -139,14 +141,14 @@ func (s *waitSampler) sample(now int64) waitReport {
 	report.StolenNanos = s.significant(int64(float64(s.elapsed) * shares.Stolen))
 	report.Saturated = shares.Idle < spareCPU
 	var nodes []nodeWait
-	for container, folder := range s.nodes {
-		if _, err := os.Stat(folder); err != nil {
+	for container, dir := range s.nodes {
+		if _, err := os.Stat(dir); err != nil {
 			continue // the node is off
 		}
 		node := nodeWait{container: container, pods: map[string]int64{}}
-		node.daemons = s.waitOutsidePods(folder, 0, node.pods)
-		node.used, node.counted = s.usedCPUs(folder)
-		node.most = s.unusedLimit(folder)
+		node.daemons = s.waitOutsidePods(dir, 0, node.pods)
+		node.used, node.counted = s.usedCPUs(dir)
+		node.maxWait = s.unusedLimit(dir)
 		nodes = append(nodes, node)
 	}
 	s.addHostWaits(&report, nodes, ticks.cpus, 1-shares.Idle)
@@ -161,12 +163,12 @@ func (s *waitSampler) significant(wait int64) int64 {
 	return min(wait, s.elapsed)
 }
 
-// waitOutsidePods returns the wait of the tasks in and below a group that belong to no pod, and adds the pods' waits to the map.
+// waitOutsidePods returns the wait of the tasks in and below a cgroup that belong to no pod, and adds the pods' waits to the map.
 // The kernel counts time under a CPU limit as waiting too. That would happen on any machine, so it is subtracted.
-func (s *waitSampler) waitOutsidePods(group string, throttled int64, pods map[string]int64) int64 {
-	throttled += s.throttled(group)
-	wait := s.longestThreadWait(group) - throttled
-	for _, child := range subgroups(group) {
+func (s *waitSampler) waitOutsidePods(cgroup string, throttled int64, pods map[string]int64) int64 {
+	throttled += s.throttled(cgroup)
+	wait := s.longestThreadWait(cgroup) - throttled
+	for _, child := range childCgroups(cgroup) {
 		found := podUID.FindStringSubmatch(path.Base(child))
 		if found == nil {
 			wait = max(wait, s.waitOutsidePods(child, throttled, pods))
@@ -180,23 +182,23 @@ func (s *waitSampler) waitOutsidePods(group string, throttled int64, pods map[st
 // podWait prefers cpu.pressure, which is wall-clock time and includes tasks that ended during the interval.
 func (s *waitSampler) podWait(pod string) int64 {
 	wait, hasPressure := s.pressure(pod)
-	throttled, most := s.throttled(pod), s.unusedLimit(pod)
-	for _, container := range subgroups(pod) {
+	throttled, maximum := s.throttled(pod), s.unusedLimit(pod)
+	for _, container := range childCgroups(pod) {
 		throttled += s.throttled(container)
-		most = min(most, s.unusedLimit(container))
+		maximum = min(maximum, s.unusedLimit(container))
 		if !hasPressure {
 			wait = max(wait, s.longestThreadWait(container))
 		}
 	}
-	return min(wait-throttled, most)
+	return min(wait-throttled, maximum)
 }
 
-// longestThreadWait is a lower bound of the time in which some task of the group waited. A sum would count threads that wait at
+// longestThreadWait is a lower bound of the time in which some task of the cgroup waited. A sum would count threads that wait at
 // the same time several times.
-func (s *waitSampler) longestThreadWait(group string) int64 {
-	tids, err := readSmall(path.Join(group, "tasks"))
+func (s *waitSampler) longestThreadWait(cgroup string) int64 {
+	tids, err := readSmall(path.Join(cgroup, "tasks"))
 	if err != nil {
-		tids, _ = readSmall(path.Join(group, "cgroup.threads"))
+		tids, _ = readSmall(path.Join(cgroup, "cgroup.threads"))
 	}
 	var longest int64
 	for _, tid := range strings.Fields(tids) {
@@ -205,27 +207,27 @@ func (s *waitSampler) longestThreadWait(group string) int64 {
 	return longest
 }
 
-func (s *waitSampler) pressure(group string) (int64, bool) {
-	file := path.Join(group, "cpu.pressure")
+func (s *waitSampler) pressure(cgroup string) (int64, bool) {
+	file := path.Join(cgroup, "cpu.pressure")
 	text, _ := readSmall(file)
-	micros, there := numberAfter(text, "total=") // the first line is "some"
-	if !there {
+	micros, ok := numberAfter(text, "total=") // the first line is "some"
+	if !ok {
 		return 0, false
 	}
 	return s.growth(file, micros*1000), true
 }
 
-func (s *waitSampler) throttled(group string) int64 {
-	file := path.Join(group, "cpu.stat")
+func (s *waitSampler) throttled(cgroup string) int64 {
+	file := path.Join(cgroup, "cpu.stat")
 	text, _ := readSmall(file)
-	if micros, there := numberAfter(text, "throttled_usec "); there {
+	if micros, ok := numberAfter(text, "throttled_usec "); ok {
 		return s.growth(file, micros*1000)
 	}
 	nanos, _ := numberAfter(text, "throttled_time ")
 	return s.growth(file, nanos)
 }
 
-// growth counts from zero for a group that was created, or created again, during the interval.
+// growth counts from zero for a cgroup that was created, or created again, during the interval.
 func (s *waitSampler) growth(file string, total int64) int64 {
 	s.counters[file] = total
 	if total < s.before[file] {
@@ -241,14 +243,14 @@ func numberAfter(text, key string) (int64, bool) {
 	return number, err == nil
 }
 
-// subgroups is empty for a group that was removed meanwhile.
-func subgroups(group string) []string {
-	entries, _ := os.ReadDir(group)
-	var folders []string
+// childCgroups is empty for a cgroup that was removed meanwhile.
+func childCgroups(cgroup string) []string {
+	entries, _ := os.ReadDir(cgroup)
+	var dirs []string
 	for _, entry := range entries {
 		if entry.IsDir() {
-			folders = append(folders, path.Join(group, entry.Name()))
+			dirs = append(dirs, path.Join(cgroup, entry.Name()))
 		}
 	}
-	return folders
+	return dirs
 }

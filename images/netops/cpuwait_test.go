@@ -110,7 +110,7 @@ func TestThrottlingAtAnyLevelIsNotWaiting(t *testing.T) {
 	}
 }
 
-func TestVersion2UsesPressureForPods(t *testing.T) {
+func TestCgroupV2UsesPressureForPods(t *testing.T) {
 	k := newFakeKernel(t)
 	pod := "node/kubepods.slice/kubepods-pod" + strings.ReplaceAll(waitingPod, "-", "_") + ".slice"
 	counters := func(waited, throttled int) {
@@ -137,22 +137,22 @@ func TestStealIsAveragedOverAllCPUs(t *testing.T) {
 	}
 }
 
-func TestTheGroupOfANodeFollowsFromAnyOfItsProcesses(t *testing.T) {
-	for want, groups := range map[string]map[string]string{
-		hostGroups + "/cpu/docker/abc":                {"cpu": "/docker/abc/kubepods/pod1", "": "/docker/abc"},
-		hostGroups + "/system.slice/docker-abc.scope": {"": "/system.slice/docker-abc.scope/init"},
+func TestANodesCgroupIsDerivedFromAnyOfItsProcesses(t *testing.T) {
+	for want, cgroups := range map[string]map[string]string{
+		cgroupRoot + "/cpu/docker/abc":                {"cpu": "/docker/abc/kubepods/pod1", "": "/docker/abc"},
+		cgroupRoot + "/system.slice/docker-abc.scope": {"": "/system.slice/docker-abc.scope/init"},
 		"": {"": "/user.slice"},
 	} {
-		if got := cpuGroupOf("abc", groups); got != want {
+		if got := cpuCgroupOf("abc", cgroups); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 }
 
 func TestCPUWaitRefusesBadOptions(t *testing.T) {
-	for _, arguments := range [][]string{{"cpuwait"}, {"cpuwait", "--container", strings.Repeat("a", 64), "--interval", "0s"}} {
-		if code := dispatch(context.Background(), arguments, io.Discard, io.Discard); code != exitUsage {
-			t.Errorf("%v ended with %d", arguments, code)
+	for _, args := range [][]string{{"cpuwait"}, {"cpuwait", "--container", strings.Repeat("a", 64), "--interval", "0s"}} {
+		if code := dispatch(context.Background(), args, io.Discard, io.Discard); code != exitUsage {
+			t.Errorf("%v ended with %d", args, code)
 		}
 	}
 }

@@ -13,14 +13,13 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// The kernel's numbers for packets that wait for a process's verdict
-// (linux/netfilter/nfnetlink_queue.h).
+// Constants from linux/netfilter/nfnetlink_queue.h.
 const (
 	queueSubsystem = 3
 
 	messagePacket = 0
 	messageConfig = 2
-	// One verdict for a packet and all that came before it.
+	// A batch verdict applies to a packet and all earlier ones.
 	messageVerdictBatch = 3
 
 	attributePacketHeader  = 1
@@ -32,67 +31,68 @@ const (
 	configMask    = 4
 	configFlags   = 5
 
-	commandBind  = 1
-	copyMeta     = 1
-	flagGSO      = 1 << 2
-	verdictPass  = 1
-	queuedAtMost = 8192
+	commandBind    = 1
+	copyMeta       = 1
+	flagGSO        = 1 << 2
+	verdictAccept  = 1
+	maxQueueLength = 8192
 )
 
-// runDelay lets the packets of a queue pass later than they came, until it is
-// ended. It sees no packet's content: the kernel keeps them.
-func runDelay(arguments []string, _ io.Writer) error {
-	var at place
+// runDelay delays the packets of an NFQUEUE until it is killed. The packets stay in the kernel, and only their ids
+// reach this process. `traffic clear` kills it. If it dies earlier, the kernel drops the queued packets, and new ones
+// bypass the queue.
+func runDelay(args []string, _ io.Writer) error {
+	var source target
 	var tag string
 	var queue uint
 	var latency, jitter time.Duration
-	options := flag.NewFlagSet("delay", flag.ContinueOnError)
-	options.StringVar(&tag, "tag", "", "what names the act")
-	at.containerOption(options)
-	options.StringVar(&at.Pod, "pod", "", "uid of the pod; the node itself if none is named")
-	options.UintVar(&queue, "queue", 0, "number of the queue")
-	options.DurationVar(&latency, "latency", 0, "how much later")
-	options.DurationVar(&jitter, "jitter", 0, "how much more or less than that")
-	if err := parseOptions(options, arguments); err != nil {
+	flags := flag.NewFlagSet("delay", flag.ContinueOnError)
+	flags.StringVar(&tag, "tag", "", "the fault's tag")
+	source.containerFlag(flags)
+	flags.StringVar(&source.Pod, "pod", "", "uid of the pod; empty for the node itself")
+	flags.UintVar(&queue, "queue", 0, "number of the queue")
+	flags.DurationVar(&latency, "latency", 0, "delay of each packet")
+	flags.DurationVar(&jitter, "jitter", 0, "maximum deviation from the latency")
+	if err := parseFlags(flags, args); err != nil {
 		return err
 	}
-	if at.Container == "" || !tagFormat.MatchString(tag) || queue > 0xffff || latency <= 0 || jitter < 0 || jitter > latency {
-		return usageError{"delay: name --tag, --container, --queue, a positive --latency and a --jitter no greater than it"}
+	if source.Container == "" || !tagFormat.MatchString(tag) || queue > 0xffff || latency <= 0 || jitter < 0 || jitter > latency {
+		return usageError{"delay: specify --tag, --container, --queue, a positive --latency and a --jitter no greater than it"}
 	}
-	space, err := at.network()
+	ns, err := source.openNetns()
 	if err != nil {
 		return err
 	}
-	defer space.Close()
-	conn, err := netlink.Dial(unix.NETLINK_NETFILTER, &netlink.Config{NetNS: int(space)})
+	defer ns.Close()
+	conn, err := netlink.Dial(unix.NETLINK_NETFILTER, &netlink.Config{NetNS: int(ns)})
 	if err != nil {
 		return err
 	}
 	defer conn.Close()
-	// A burst that overflows the socket costs those packets alone, not the whole delayer.
+	// With NoENOBUFS, a burst that overflows the socket loses packets but does not end this process.
 	if err := errors.Join(conn.SetReadBuffer(4<<20), conn.SetOption(netlink.NoENOBUFS, true)); err != nil {
 		return err
 	}
-	if err := listen(conn, uint16(queue)); err != nil {
-		return fmt.Errorf("%s: queue %d: %w", at, queue, err)
+	if err := bindQueue(conn, uint16(queue)); err != nil {
+		return fmt.Errorf("%s: queue %d: %w", source, queue, err)
 	}
-	line := make(chan held, queuedAtMost)
-	go release(line, func(last uint32) { conn.Send(pass(uint16(queue), last)) })
+	pending := make(chan queuedPacket, maxQueueLength)
+	go releaseInOrder(pending, func(last uint32) { conn.Send(acceptVerdict(uint16(queue), last)) })
 	for {
 		messages, err := receiveQueued(conn)
 		if err != nil {
 			return err
 		}
 		for _, message := range messages {
-			id, is := packetID(message)
-			if !is {
+			id, ok := packetID(message)
+			if !ok {
 				continue
 			}
 			wait := latency
 			if jitter > 0 {
 				wait += rand.N(2*jitter) - jitter
 			}
-			line <- held{id, time.Now().Add(wait)}
+			pending <- queuedPacket{id, time.Now().Add(wait)}
 		}
 	}
 }
@@ -107,46 +107,47 @@ func receiveQueued(conn *netlink.Conn) ([]netlink.Message, error) {
 	return messages, err
 }
 
-// held is a packet that waits until it is due.
-type held struct {
+// queuedPacket waits in the kernel until it is due.
+type queuedPacket struct {
 	id  uint32
 	due time.Time
 }
 
-// release lets packets pass in the order in which they came, whatever the jitter: what overtakes another
-// packet makes TCP take that one for lost.
-func release(line <-chan held, pass func(last uint32)) {
-	for next := range line {
+// releaseInOrder accepts packets in their order of arrival, whatever the jitter. TCP would treat reordering as packet
+// loss.
+func releaseInOrder(pending <-chan queuedPacket, accept func(last uint32)) {
+	for next := range pending {
 		for waits := true; waits; {
 			time.Sleep(time.Until(next.due))
-			var last held
-			last, next, waits = dueBehind(next, line)
-			pass(last.id)
+			var last queuedPacket
+			last, next, waits = drainDue(next, pending)
+			accept(last.id)
 		}
 	}
 }
 
-// dueBehind is the last packet that is due as well, and the first behind it that still waits, if there is one.
-func dueBehind(last held, line <-chan held) (due, next held, waits bool) {
+// drainDue takes the packets that are also due from the channel. It returns the last of them, and the first that is not
+// due, if any.
+func drainDue(last queuedPacket, pending <-chan queuedPacket) (due, next queuedPacket, waits bool) {
 	now := time.Now()
 	for {
 		select {
-		case next, open := <-line:
+		case next, open := <-pending:
 			if !open || next.due.After(now) {
 				return last, next, open
 			}
 			last = next
 		default:
-			return last, held{}, false
+			return last, queuedPacket{}, false
 		}
 	}
 }
 
-func listen(conn *netlink.Conn, queue uint16) error {
+func bindQueue(conn *netlink.Conn, queue uint16) error {
 	for _, attribute := range []netlink.Attribute{
 		{Type: configCommand, Data: []byte{commandBind, 0, 0, unix.AF_INET}},
 		{Type: configParams, Data: []byte{0, 0, 0, 0, copyMeta}},
-		{Type: configMaxLen, Data: binary.BigEndian.AppendUint32(nil, queuedAtMost)},
+		{Type: configMaxLen, Data: binary.BigEndian.AppendUint32(nil, maxQueueLength)},
 		{Type: configFlags, Data: binary.BigEndian.AppendUint32(nil, flagGSO)},
 	} {
 		attributes := []netlink.Attribute{attribute}
@@ -177,8 +178,8 @@ func queueMessage(kind uint16, queue uint16, attributes []netlink.Attribute) (ne
 	}, nil
 }
 
-func pass(queue uint16, id uint32) netlink.Message {
-	verdict := binary.BigEndian.AppendUint32(binary.BigEndian.AppendUint32(nil, verdictPass), id)
+func acceptVerdict(queue uint16, id uint32) netlink.Message {
+	verdict := binary.BigEndian.AppendUint32(binary.BigEndian.AppendUint32(nil, verdictAccept), id)
 	message, err := queueMessage(messageVerdictBatch, queue, []netlink.Attribute{{Type: attributeVerdictHeader, Data: verdict}})
 	if err != nil {
 		panic(err) // eight bytes always fit

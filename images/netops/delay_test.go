@@ -9,18 +9,18 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-func TestNoPacketOvertakesAnother(t *testing.T) {
-	began := time.Now()
-	line := make(chan held, 4)
+func TestDelayKeepsPacketOrder(t *testing.T) {
+	start := time.Now()
+	pending := make(chan queuedPacket, 4)
 	for id, wait := range []time.Duration{20, 10, 40, 0} {
-		line <- held{uint32(id + 1), began.Add(wait * time.Millisecond)}
+		pending <- queuedPacket{uint32(id + 1), start.Add(wait * time.Millisecond)}
 	}
-	close(line)
+	close(pending)
 	var passed []uint32
-	release(line, func(last uint32) {
-		// Each verdict stands for all up to that packet: the slowest of them must have waited long enough.
-		if last >= 3 && time.Since(began) < 40*time.Millisecond {
-			t.Errorf("packet 3 passed after %s", time.Since(began))
+	releaseInOrder(pending, func(last uint32) {
+		// A verdict covers all earlier packets, so the slowest of them must be due.
+		if last >= 3 && time.Since(start) < 40*time.Millisecond {
+			t.Errorf("packet 3 passed after %s", time.Since(start))
 		}
 		passed = append(passed, last)
 	})
@@ -30,15 +30,15 @@ func TestNoPacketOvertakesAnother(t *testing.T) {
 }
 
 func TestAVerdictOnDroppedPacketsDoesNotEndTheDelay(t *testing.T) {
-	conn, err := netlink.Dial(unix.NETLINK_NETFILTER, &netlink.Config{NetNS: int(freshNetwork(t))})
+	conn, err := netlink.Dial(unix.NETLINK_NETFILTER, &netlink.Config{NetNS: int(newTestNetns(t))})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer conn.Close()
-	if err := listen(conn, 7); err != nil {
+	if err := bindQueue(conn, 7); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := conn.Send(pass(7, 99)); err != nil {
+	if _, err := conn.Send(acceptVerdict(7, 99)); err != nil {
 		t.Fatal(err)
 	}
 	if messages, err := receiveQueued(conn); err != nil || len(messages) != 0 {

@@ -15,9 +15,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-const filler = "." + mark + "-filler"
+const fillerFile = "." + marker + "-filler"
 
-// diskReport is a file system, seen through a volume of a pod.
+// diskReport describes the file system of a pod's volume.
 type diskReport struct {
 	Path        string `json:"path"`
 	TotalBytes  uint64 `json:"total_bytes"`
@@ -27,55 +27,56 @@ type diskReport struct {
 	Own bool `json:"own"`
 }
 
-// runDisk looks at, fills and empties the file system of a pod's volume.
-func runDisk(arguments []string, out io.Writer) error {
-	if len(arguments) == 0 {
-		return usageError{"disk: say state, fill or empty"}
+// runDisk inspects, fills or empties the file system of a pod's volume. Filling creates a single file, which emptying
+// deletes.
+func runDisk(args []string, out io.Writer) error {
+	if len(args) == 0 {
+		return usageError{"disk: specify state, fill or empty"}
 	}
-	var at place
+	var pod target
 	var mountPath string
-	var atMost uint64
-	options := flag.NewFlagSet("disk", flag.ContinueOnError)
-	at.containerOption(options)
-	options.StringVar(&at.Pod, "pod", "", "uid of the pod")
-	options.StringVar(&mountPath, "path", "", "where the volume is mounted in the pod")
-	options.Uint64Var(&atMost, "at-most", 0, "refuse to fill a file system larger than this many bytes")
-	if err := parseOptions(options, arguments[1:]); err != nil {
+	var maxBytes uint64
+	flags := flag.NewFlagSet("disk", flag.ContinueOnError)
+	pod.containerFlag(flags)
+	flags.StringVar(&pod.Pod, "pod", "", "uid of the pod")
+	flags.StringVar(&mountPath, "path", "", "where the volume is mounted in the pod")
+	flags.Uint64Var(&maxBytes, "at-most", 0, "refuse to fill a file system larger than this many bytes")
+	if err := parseFlags(flags, args[1:]); err != nil {
 		return err
 	}
-	if at.Container == "" || at.Pod == "" || !path.IsAbs(mountPath) {
-		return usageError{"disk: name --container, --pod and an absolute --path"}
+	if pod.Container == "" || pod.Pod == "" || !path.IsAbs(mountPath) {
+		return usageError{"disk: specify --container, --pod and an absolute --path"}
 	}
-	folder, err := volumeOf(at, mountPath)
+	dir, err := podMountPath(pod, mountPath)
 	if err != nil {
-		if arguments[0] == "empty" && errors.Is(err, errNoSuchVolume) {
-			return nil // it went with its pod
+		if args[0] == "empty" && errors.Is(err, errNoSuchVolume) {
+			return nil // the pod is gone
 		}
 		return err
 	}
-	report, err := lookAtDisk(at, folder)
+	report, err := inspectDisk(pod, dir)
 	if err != nil {
 		return err
 	}
 	report.Path = mountPath
-	switch arguments[0] {
+	switch args[0] {
 	case "state":
 	case "fill":
-		if !report.Own || report.TotalBytes > atMost {
-			return fmt.Errorf("%s: %s is on a file system of %d MiB that %s; filling it would fill the machine",
-				at, mountPath, report.TotalBytes>>20, map[bool]string{true: "is its own", false: "the node is on as well"}[report.Own])
+		if !report.Own || report.TotalBytes > maxBytes {
+			return fmt.Errorf("%s: %s is on a file system of %d MiB that %s; filling it could fill the host's disk",
+				pod, mountPath, report.TotalBytes>>20, map[bool]string{true: "is separate from the node's", false: "the node also uses"}[report.Own])
 		}
-		if err := fill(path.Join(folder, filler)); err != nil {
+		if err := fill(path.Join(dir, fillerFile)); err != nil {
 			return err
 		}
 	case "empty":
-		if err := os.Remove(path.Join(folder, filler)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		if err := os.Remove(path.Join(dir, fillerFile)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return err
 		}
 	default:
-		return usageError{fmt.Sprintf("disk: %q is none of state, fill, empty", arguments[0])}
+		return usageError{fmt.Sprintf("disk: %q is not one of state, fill, empty", args[0])}
 	}
-	if report, err = lookAtDisk(at, folder); err != nil {
+	if report, err = inspectDisk(pod, dir); err != nil {
 		return err
 	}
 	report.Path = mountPath
@@ -84,59 +85,59 @@ func runDisk(arguments []string, out io.Writer) error {
 
 var errNoSuchVolume = errors.New("has no such volume")
 
-// volumeOf is the folder behind a mount of the pod, as the host sees it.
-func volumeOf(at place, mountPath string) (string, error) {
-	members, err := at.members()
+// podMountPath returns the path through which the host reaches a mount of the pod.
+func podMountPath(pod target, mountPath string) (string, error) {
+	processes, err := pod.processes()
 	if err != nil {
 		return "", err
 	}
-	for _, member := range members {
-		mounts, err := os.ReadFile(fmt.Sprintf("/proc/%d/mountinfo", member.pid))
+	for _, p := range processes {
+		mounts, err := os.ReadFile(fmt.Sprintf("/proc/%d/mountinfo", p.pid))
 		if err != nil {
 			continue
 		}
 		for _, line := range strings.Split(string(mounts), "\n") {
-			if point, _ := mountOf(line); point == path.Clean(mountPath) {
-				return fmt.Sprintf("/proc/%d/root%s", member.pid, path.Clean(mountPath)), nil
+			if point, _ := parseMount(line); point == path.Clean(mountPath) {
+				return fmt.Sprintf("/proc/%d/root%s", p.pid, path.Clean(mountPath)), nil
 			}
 		}
 	}
-	return "", fmt.Errorf("%s: %w at %s", at, errNoSuchVolume, mountPath)
+	return "", fmt.Errorf("%s: %w at %s", pod, errNoSuchVolume, mountPath)
 }
 
-func lookAtDisk(at place, folder string) (diskReport, error) {
+func inspectDisk(pod target, dir string) (diskReport, error) {
 	var report diskReport
 	var system unix.Statfs_t
-	if err := unix.Statfs(folder, &system); err != nil {
+	if err := unix.Statfs(dir, &system); err != nil {
 		return report, err
 	}
 	report.TotalBytes = system.Blocks * uint64(system.Bsize)
 	report.FreeBytes = system.Bavail * uint64(system.Bsize)
 	var volume, one unix.Stat_t
-	if err := unix.Stat(folder, &volume); err != nil {
+	if err := unix.Stat(dir, &volume); err != nil {
 		return report, err
 	}
-	node, err := place{Container: at.Container}.members()
+	node, err := target{Container: pod.Container}.processes()
 	if err != nil {
 		return report, err
 	}
 	report.Own = len(node) > 0
 	for _, shared := range []string{"/", "/var/lib/kubelet", "/var/lib/rancher", "/var/log"} {
-		for _, member := range node {
-			if unix.Stat(fmt.Sprintf("/proc/%d/root%s", member.pid, shared), &one) == nil && one.Dev == volume.Dev {
+		for _, p := range node {
+			if unix.Stat(fmt.Sprintf("/proc/%d/root%s", p.pid, shared), &one) == nil && one.Dev == volume.Dev {
 				report.Own = false
 			}
 			break
 		}
 	}
-	if info, err := os.Lstat(path.Join(folder, filler)); err == nil {
+	if info, err := os.Lstat(path.Join(dir, fillerFile)); err == nil {
 		report.FillerBytes = info.Size()
 	}
 	return report, nil
 }
 
-// fill takes what is left. Its blocks are reserved and not written: a gigabyte of
-// writing would hold up everybody else on the machine's disk.
+// fill allocates all free space to a file. It uses fallocate, because writing a gigabyte would slow down every user of
+// the host's disk.
 func fill(file string) error {
 	out, err := os.OpenFile(file, os.O_CREATE|os.O_WRONLY, 0o600)
 	if err != nil {

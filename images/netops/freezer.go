@@ -9,74 +9,73 @@ import (
 	"time"
 )
 
-// A task stops at its next return from the kernel; one that does not return in
-// this time hangs in the kernel anyway.
-const freezing = 2 * time.Second
+// A task stops when it next returns from the kernel. One that takes longer than this is stuck there.
+const freezeTimeout = 2 * time.Second
 
-// hostGroups is where the host's control groups are mounted in our container: what
-// the host's first process sees may be closed to us.
-const hostGroups = "/host-cgroup"
+// cgroupRoot is where the host's cgroups are mounted in the netops container. Access through /proc/1/root may be
+// denied.
+const cgroupRoot = "/host-cgroup"
 
-// freezer is how a control group is frozen, in the older and in the newer kind
-// of hierarchy.
+// freezer controls the freezer of one cgroup, in v1 or v2.
 type freezer struct {
-	file, on, off string
-	// tell is where the kernel says that all below it stands still, in the line done.
-	tell, done string
+	file, frozenValue, thawedValue string
+	// statusFile contains frozenLine once all tasks in and below the cgroup are frozen.
+	statusFile, frozenLine string
 }
 
-// freezerOf is the freezer of the part of a process's control group that narrow leaves, below the folder where the groups are mounted.
-func freezerOf(folder string, p process, narrow func(string) string) (freezer, error) {
-	if group := narrow(p.groups["freezer"]); group != "" {
-		file := path.Join(folder, "freezer", group, "freezer.state")
+// freezerOf returns the freezer of an ancestor of the process's cgroup. The function ancestor selects it, or returns ""
+// if there is none. A process outside any container therefore never leads to the host's root cgroup.
+func freezerOf(dir string, p process, ancestor func(string) string) (freezer, error) {
+	if cgroup := ancestor(p.cgroups["freezer"]); cgroup != "" {
+		file := path.Join(dir, "freezer", cgroup, "freezer.state")
 		return freezer{file, "FROZEN", "THAWED", file, "FROZEN"}, nil
 	}
-	if group := narrow(p.groups[""]); group != "" && !p.isExiting() {
-		return unifiedFreezer(path.Join(folder, group)), nil
+	if cgroup := ancestor(p.cgroups[""]); cgroup != "" && !p.isExiting() {
+		return v2Freezer(path.Join(dir, cgroup)), nil
 	}
-	return freezer{}, fmt.Errorf("its control groups %v have no freezer of their own", p.groups)
+	return freezer{}, fmt.Errorf("its cgroups %v have no usable freezer", p.cgroups)
 }
 
-func unifiedFreezer(group string) freezer {
-	return freezer{path.Join(group, "cgroup.freeze"), "1", "0", path.Join(group, "cgroup.events"), "frozen 1"}
+func v2Freezer(cgroup string) freezer {
+	return freezer{path.Join(cgroup, "cgroup.freeze"), "1", "0", path.Join(cgroup, "cgroup.events"), "frozen 1"}
 }
 
-// inFrozenGroup is what the newer kind of hierarchy says of a process's own group once all in it stand still, whoever froze a group
-// further up. They sleep there as others do, in a place that not every kernel names.
-func inFrozenGroup(folder string, p process) bool {
-	group, there := p.groups[""]
-	if !there || p.groups["freezer"] != "" {
+// inFrozenCgroup reports whether a process's v2 cgroup is frozen, itself or through an ancestor. The process state does
+// not show this: such tasks sleep like any other, and not every kernel provides their wchan.
+func inFrozenCgroup(dir string, p process) bool {
+	cgroup, ok := p.cgroups[""]
+	if !ok || p.cgroups["freezer"] != "" {
 		return false
 	}
-	frozen, err := unifiedFreezer(path.Join(folder, group)).isFrozen()
+	frozen, err := v2Freezer(path.Join(dir, cgroup)).isFrozen()
 	return frozen && err == nil
 }
 
-func (f freezer) ask(frozen bool) error {
-	value := f.off
+func (f freezer) setFrozen(frozen bool) error {
+	value := f.thawedValue
 	if frozen {
-		value = f.on
+		value = f.frozenValue
 	}
 	return os.WriteFile(f.file, []byte(value), 0)
 }
 
-// isFrozen is what the kernel says now, a freezer further up included.
+// isFrozen is also true if an ancestor is frozen.
 func (f freezer) isFrozen() (bool, error) {
-	text, err := os.ReadFile(f.tell)
-	return slices.Contains(strings.Split(strings.TrimSpace(string(text)), "\n"), f.done), err
+	text, err := os.ReadFile(f.statusFile)
+	return slices.Contains(strings.Split(strings.TrimSpace(string(text)), "\n"), f.frozenLine), err
 }
 
 func (f freezer) awaitFrozen() error {
-	for end := time.Now().Add(freezing); ; time.Sleep(time.Millisecond) {
+	for end := time.Now().Add(freezeTimeout); ; time.Sleep(time.Millisecond) {
 		frozen, err := f.isFrozen()
 		if frozen || err != nil {
 			return err
 		}
 		if time.Now().After(end) {
-			return fmt.Errorf("%s: not all below it stand still after %s", f.file, freezing)
+			return fmt.Errorf("%s: not all tasks are frozen after %s", f.file, freezeTimeout)
 		}
-		// The older kind stops halfway at what waits in the kernel, until it is asked again.
-		if err := f.ask(true); err != nil {
+		// In cgroup v1, a task that waits in the kernel leaves the state at FREEZING until the request is repeated.
+		if err := f.setFrozen(true); err != nil {
 			return err
 		}
 	}

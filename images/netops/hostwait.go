@@ -14,13 +14,13 @@ type hostLoad struct {
 	Demand float64 `json:"demand"`
 }
 
-// nodeWait is how long the tasks of one node waited for a CPU, whoever was using it.
+// nodeWait is how long the tasks of one node waited for a CPU, for any reason.
 type nodeWait struct {
 	container string
 	daemons   int64
 	pods      map[string]int64
-	// most is the longest wait that the node's own CPU limit does not explain.
-	most int64
+	// maxWait is the longest wait that the node's own CPU limit does not explain.
+	maxWait int64
 	// used is the node's usage in CPUs, if the kernel counted it.
 	used    float64
 	counted bool
@@ -31,7 +31,7 @@ func (n nodeWait) longest() int64 {
 	for _, wait := range n.pods {
 		longest = max(longest, wait)
 	}
-	return max(0, min(longest, n.most))
+	return max(0, min(longest, n.maxWait))
 }
 
 // addHostWaits reports the part of each wait that the host caused. While a task waits, the CPUs run either tasks of its own node, as they
@@ -50,7 +50,7 @@ func (s *waitSampler) addHostWaits(report *waitReport, nodes []nodeWait, cpus in
 			report.Host.Demand += min(waiting, node.used*waiting/(1-waiting))
 		}
 		add := func(waits map[string]int64, key string, wait int64) {
-			if wait := s.significant(int64(share * float64(min(wait, node.most)))); wait > 0 {
+			if wait := s.significant(int64(share * float64(min(wait, node.maxWait)))); wait > 0 {
 				waits[key] = wait
 			}
 		}
@@ -63,38 +63,38 @@ func (s *waitSampler) addHostWaits(report *waitReport, nodes []nodeWait, cpus in
 
 // unusedLimit bounds the time that a cgroup can have lost to the host. One that used its whole CPU limit would not have run any faster
 // on an idle host.
-func (s *waitSampler) unusedLimit(group string) int64 {
-	limit, limited := cpuLimit(group)
+func (s *waitSampler) unusedLimit(cgroup string) int64 {
+	limit, limited := cpuLimit(cgroup)
 	if !limited {
 		return s.elapsed
 	}
-	used, _ := s.usedCPUs(group)
+	used, _ := s.usedCPUs(cgroup)
 	return int64(max(0, 1-used/limit) * float64(s.elapsed))
 }
 
 // cpuLimit is in CPUs.
-func cpuLimit(group string) (float64, bool) {
-	text, err := readSmall(path.Join(group, "cpu.max"))
+func cpuLimit(cgroup string) (float64, bool) {
+	text, err := readSmall(path.Join(cgroup, "cpu.max"))
 	if err != nil {
-		text, _ = readSmall(path.Join(group, quotaFile))
+		text, _ = readSmall(path.Join(cgroup, quotaFile))
 	}
 	var quota, period int64
 	if fields, _ := fmt.Sscan(text, &quota, &period); quota <= 0 {
 		return 0, false
 	} else if fields == 1 {
-		period = numberOr(group, periodFile, periodMicros)
+		period = numberOr(cgroup, periodFile, periodMicros)
 	}
 	return float64(quota) / float64(period), true
 }
 
 // usedCPUs is a cgroup's mean usage in the interval.
-func (s *waitSampler) usedCPUs(group string) (float64, bool) {
+func (s *waitSampler) usedCPUs(cgroup string) (float64, bool) {
 	// cgroup v1 counts usage in the cpuacct hierarchy, which may be mounted apart from cpu.
-	file := path.Join(strings.Replace(group, hostGroups+"/cpu/", hostGroups+"/cpuacct/", 1), "cpuacct.usage")
+	file := path.Join(strings.Replace(cgroup, cgroupRoot+"/cpu/", cgroupRoot+"/cpuacct/", 1), "cpuacct.usage")
 	text, _ := readSmall(file)
 	nanos, counted := numberAfter(text, "")
 	if !counted {
-		text, _ = readSmall(path.Join(group, "cpu.stat"))
+		text, _ = readSmall(path.Join(cgroup, "cpu.stat"))
 		nanos, counted = numberAfter(text, "usage_usec ")
 		nanos *= 1000
 	}

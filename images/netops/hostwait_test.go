@@ -16,20 +16,20 @@ func oneBusySecond(t *testing.T, version, usedMillis, limitMillis int, limited s
 	k.aSecondLater()
 	k.thread(2, 200, 800)
 	k.write("proc/stat", "cpu  300 0 0 800 0 0 0 0\ncpu0 1\ncpu1 1\nintr 5\n")
-	for name, group := range map[string]string{"node": "node", "pod": app + "/..", "container": app} {
+	for name, cgroup := range map[string]string{"node": "node", "pod": app + "/..", "container": app} {
 		switch version {
 		case 1:
-			k.write(group+"/cpuacct.usage", fmt.Sprintln(usedMillis*1e6))
-			k.write(group+"/"+quotaFile, "-1\n")
+			k.write(cgroup+"/cpuacct.usage", fmt.Sprintln(usedMillis*1e6))
+			k.write(cgroup+"/"+quotaFile, "-1\n")
 			if name == limited {
-				k.write(group+"/"+quotaFile, fmt.Sprintln(limitMillis*50))
-				k.write(group+"/"+periodFile, "50000\n")
+				k.write(cgroup+"/"+quotaFile, fmt.Sprintln(limitMillis*50))
+				k.write(cgroup+"/"+periodFile, "50000\n")
 			}
 		case 2:
-			k.write(group+"/cpu.stat", fmt.Sprintln("usage_usec", usedMillis*1000))
-			k.write(group+"/cpu.max", "max 100000\n")
+			k.write(cgroup+"/cpu.stat", fmt.Sprintln("usage_usec", usedMillis*1000))
+			k.write(cgroup+"/cpu.max", "max 100000\n")
 			if name == limited {
-				k.write(group+"/cpu.max", fmt.Sprintln(limitMillis*50, 50_000))
+				k.write(cgroup+"/cpu.max", fmt.Sprintln(limitMillis*50, 50_000))
 			}
 		}
 	}

@@ -10,11 +10,11 @@ import (
 	"strings"
 )
 
-// kernelLimits are those that all nodes on one machine share, and what seven of them
-// take. Kubelets and container runtimes do not start where one is used up.
+// kernelLimits are sysctls that all nodes on a host share, with the values that seven nodes need. Kubelets and
+// container runtimes do not start once a limit is exhausted.
 var kernelLimits = []struct {
 	setting string
-	least   uint64
+	minimum uint64
 }{
 	{"fs.inotify.max_user_instances", 1024},
 	{"fs.inotify.max_user_watches", 524288},
@@ -30,17 +30,18 @@ type limitReport struct {
 	Raised  bool   `json:"raised"`
 }
 
-// runLimits tells which limits are too low for nodes, and raises them where it may.
-func runLimits(arguments []string, out io.Writer) error {
-	if len(arguments) > 0 {
+// runLimits reports the sysctls that are too low, and raises them if it has permission. They keep the new values until
+// the host reboots.
+func runLimits(args []string, out io.Writer) error {
+	if len(args) > 0 {
 		return usageError{"limits: takes no options"}
 	}
 	return raiseLimits("/proc/sys", json.NewEncoder(out))
 }
 
-func raiseLimits(folder string, lines *json.Encoder) error {
+func raiseLimits(dir string, lines *json.Encoder) error {
 	for _, limit := range kernelLimits {
-		file := path.Join(folder, strings.ReplaceAll(limit.setting, ".", "/"))
+		file := path.Join(dir, strings.ReplaceAll(limit.setting, ".", "/"))
 		text, err := os.ReadFile(file)
 		if err != nil {
 			continue // a kernel without that limit
@@ -49,11 +50,11 @@ func raiseLimits(folder string, lines *json.Encoder) error {
 		if err != nil {
 			return fmt.Errorf("%s: %w", limit.setting, err)
 		}
-		if present >= limit.least {
+		if present >= limit.minimum {
 			continue
 		}
-		raised := os.WriteFile(file, []byte(strconv.FormatUint(limit.least, 10)), 0) == nil
-		if err := lines.Encode(limitReport{limit.setting, present, limit.least, raised}); err != nil {
+		raised := os.WriteFile(file, []byte(strconv.FormatUint(limit.minimum, 10)), 0) == nil
+		if err := lines.Encode(limitReport{limit.setting, present, limit.minimum, raised}); err != nil {
 			return err
 		}
 	}

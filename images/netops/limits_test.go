@@ -10,9 +10,9 @@ import (
 )
 
 func TestOnlyALimitThatIsTooLowIsRaised(t *testing.T) {
-	folder := t.TempDir()
+	dir := t.TempDir()
 	write := func(setting, value string) string {
-		file := filepath.Join(folder, strings.ReplaceAll(setting, ".", "/"))
+		file := filepath.Join(dir, strings.ReplaceAll(setting, ".", "/"))
 		if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
 			t.Fatal(err)
 		}
@@ -23,7 +23,7 @@ func TestOnlyALimitThatIsTooLowIsRaised(t *testing.T) {
 	}
 	low, high := write("fs.inotify.max_user_instances", "128\n"), write("kernel.pid_max", "4194304\n")
 	var out bytes.Buffer
-	if err := raiseLimits(folder, json.NewEncoder(&out)); err != nil {
+	if err := raiseLimits(dir, json.NewEncoder(&out)); err != nil {
 		t.Fatal(err)
 	}
 	if want := `{"setting":"fs.inotify.max_user_instances","present":128,"least":1024,"raised":true}` + "\n"; out.String() != want {

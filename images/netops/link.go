@@ -13,24 +13,22 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// linkReport is one target after the act. The act took place between
-// AskedUnixNanos and AtUnixNanos, when the kernel had confirmed it. Carrier is
-// what the container feels. A cable that was plugged but not Announced works
-// too, after a second or so. Frozen is whether all its processes stand still.
+// linkReport describes one target after the change, which happened between AskedUnixNanos and AtUnixNanos. Carrier is
+// read at the container's end. A link that is up but not Announced works after about a second. Frozen is the state of
+// the container's cgroup freezer.
 type linkReport struct {
-	Pid            int      `json:"pid"`
-	Interface      string   `json:"interface"`
-	State          position `json:"state"`
-	Changed        bool     `json:"changed"`
-	Carrier        bool     `json:"carrier"`
-	Announced      bool     `json:"announced,omitempty"`
-	Frozen         bool     `json:"frozen"`
-	AskedUnixNanos int64    `json:"asked_unix_nanos"`
-	AtUnixNanos    int64    `json:"at_unix_nanos"`
+	Pid            int       `json:"pid"`
+	Interface      string    `json:"interface"`
+	State          linkState `json:"state"`
+	Changed        bool      `json:"changed"`
+	Carrier        bool      `json:"carrier"`
+	Announced      bool      `json:"announced,omitempty"`
+	Frozen         bool      `json:"frozen"`
+	AskedUnixNanos int64     `json:"asked_unix_nanos"`
+	AtUnixNanos    int64     `json:"at_unix_nanos"`
 }
 
-// linkSummary is the last line. SkewNanos is the longest time during which
-// some targets were already done and others not yet.
+// linkSummary is the last line of output. SkewNanos is the time from the first request to the last confirmation.
 type linkSummary struct {
 	Targets   int   `json:"targets"`
 	Changed   int   `json:"changed"`
@@ -38,33 +36,33 @@ type linkSummary struct {
 }
 
 type linkRequest struct {
-	wanted        position // empty: only look
+	wanted        linkState // empty for a query
 	pids          []int
 	interfaceName string
 }
 
-func parseLink(arguments []string) (linkRequest, error) {
+func parseLink(args []string) (linkRequest, error) {
 	var request linkRequest
-	if len(arguments) == 0 {
-		return request, usageError{"link: say down, up or state"}
+	if len(args) == 0 {
+		return request, usageError{"link: specify down, up or state"}
 	}
-	switch arguments[0] {
+	switch args[0] {
 	case "down", "up":
-		request.wanted = position(arguments[0])
+		request.wanted = linkState(args[0])
 	case "state":
 	default:
-		return request, usageError{fmt.Sprintf("link: %q is none of down, up, state", arguments[0])}
+		return request, usageError{fmt.Sprintf("link: %q is not one of down, up, state", args[0])}
 	}
-	pids := list[int]{parse: parsePid}
-	options := flag.NewFlagSet("link", flag.ContinueOnError)
-	options.Var(&pids, "container-pid", "process id of the container on the host")
-	options.Var(&pids, "pid", "the same, for short")
-	options.StringVar(&request.interfaceName, "interface", "eth0", "interface inside the container")
-	if err := parseOptions(options, arguments[1:]); err != nil {
+	pids := listFlag[int]{parse: parsePid}
+	flags := flag.NewFlagSet("link", flag.ContinueOnError)
+	flags.Var(&pids, "container-pid", "process id of the container on the host")
+	flags.Var(&pids, "pid", "alias of --container-pid")
+	flags.StringVar(&request.interfaceName, "interface", "eth0", "interface inside the container")
+	if err := parseFlags(flags, args[1:]); err != nil {
 		return request, err
 	}
 	if len(pids.values) == 0 {
-		return request, usageError{"link: name at least one --container-pid"}
+		return request, usageError{"link: specify at least one --container-pid"}
 	}
 	for i, pid := range pids.values {
 		if slices.Contains(pids.values[:i], pid) {
@@ -75,18 +73,20 @@ func parseLink(arguments []string) (linkRequest, error) {
 	return request, nil
 }
 
-func runLink(arguments []string, out io.Writer) error {
-	request, err := parseLink(arguments)
+// runLink sets the host end of each container's veth pair down or up, or reports its state. `link up` undoes `link
+// down`.
+func runLink(args []string, out io.Writer) error {
+	request, err := parseLink(args)
 	if err != nil {
 		return err
 	}
 	host, err := netlink.NewHandle(unix.NETLINK_ROUTE)
 	if err != nil {
-		return fmt.Errorf("cannot talk to the kernel's network (is the container privileged?): %w", err)
+		return fmt.Errorf("cannot open a netlink socket (is the container privileged?): %w", err)
 	}
 	defer host.Close()
 
-	var cables []*cable
+	var pairs []*vethPair
 	var missing error
 	for _, pid := range request.pids {
 		inside, err := networkNamespaceOf(pid)
@@ -95,46 +95,45 @@ func runLink(arguments []string, out io.Writer) error {
 			continue
 		}
 		defer inside.Close()
-		found, err := findCable(pid, inside, host, request.interfaceName)
+		found, err := findVethPair(pid, inside, host, request.interfaceName)
 		if err != nil {
 			missing = errors.Join(missing, err)
 			continue
 		}
 		defer found.close()
-		cables = append(cables, found)
+		pairs = append(pairs, found)
 	}
-	// Harm is all or nothing: half a partition is another experiment than the
-	// one asked for. Healing goes as far as it can.
+	// Inject all or nothing, because half a partition is a different experiment. A rollback restores as many links as
+	// it can.
 	if missing != nil && request.wanted == down {
 		return missing
 	}
-	return errors.Join(missing, act(cables, request.wanted, out))
+	return errors.Join(missing, switchLinks(pairs, request.wanted, out))
 }
 
-// act switches all cables in a loop that does nothing else, and only then looks
-// at what has become of them.
-func act(cables []*cable, wanted position, out io.Writer) error {
-	reports := make([]linkReport, len(cables))
-	failures := make([]error, len(cables))
-	began := time.Now().UnixNano()
-	for i, c := range cables {
-		reports[i] = linkReport{Pid: c.pid, Interface: c.hostEnd.Attrs().Name, AskedUnixNanos: began, AtUnixNanos: began}
+// switchLinks changes all links in a tight loop, to minimize the skew between them. It verifies the results afterwards.
+func switchLinks(pairs []*vethPair, wanted linkState, out io.Writer) error {
+	reports := make([]linkReport, len(pairs))
+	failures := make([]error, len(pairs))
+	start := time.Now().UnixNano()
+	for i, c := range pairs {
+		reports[i] = linkReport{Pid: c.pid, Interface: c.hostEnd.Attrs().Name, AskedUnixNanos: start, AtUnixNanos: start}
 	}
 	if wanted != "" {
-		for i, c := range cables {
+		for i, c := range pairs {
 			reports[i].AskedUnixNanos = time.Now().UnixNano()
 			failures[i] = c.set(wanted)
 			reports[i].AtUnixNanos = time.Now().UnixNano()
 		}
 	}
-	for i, c := range cables {
+	for i, c := range pairs {
 		if failures[i] == nil && wanted == up {
 			reports[i].Announced = c.announce() == nil
 		}
 	}
-	for i, c := range cables {
+	for i, c := range pairs {
 		if failures[i] == nil {
-			failures[i] = look(c, wanted, &reports[i])
+			failures[i] = verifyLink(c, wanted, &reports[i])
 		}
 		if failures[i] != nil {
 			failures[i] = fmt.Errorf("pid %d: %s: %w", c.pid, reports[i].Interface, failures[i])
@@ -154,26 +153,25 @@ func act(cables []*cable, wanted position, out io.Writer) error {
 	return errors.Join(failures...)
 }
 
-// look completes a report, and contradicts the kernel's confirmation when the
-// host end does not stand where it was put.
-func look(c *cable, wanted position, report *linkReport) (err error) {
-	if report.State, err = c.position(); err != nil {
+// verifyLink completes a report. It fails if the host end is not in the requested state.
+func verifyLink(c *vethPair, wanted linkState, report *linkReport) (err error) {
+	if report.State, err = c.state(); err != nil {
 		return err
 	}
 	if report.Carrier, err = c.carrier(); err != nil {
 		return err
 	}
 	if wanted == "" {
-		machine, err := findFreezer(c.pid)
+		node, err := findFreezer(c.pid)
 		if err != nil {
 			return err
 		}
-		report.Frozen, err = machine.isFrozen()
+		report.Frozen, err = node.isFrozen()
 		return err
 	}
-	report.Changed = positionOf(c.hostEnd.Attrs().Flags) != wanted
+	report.Changed = linkStateOf(c.hostEnd.Attrs().Flags) != wanted
 	if report.State != wanted {
-		return fmt.Errorf("was put %s and is %s", wanted, report.State)
+		return fmt.Errorf("was set %s but is %s", wanted, report.State)
 	}
 	return nil
 }

@@ -16,7 +16,7 @@ func TestLinkRequestIsReadFromTheCommandLine(t *testing.T) {
 	}
 }
 
-func TestStateAsksForNoChange(t *testing.T) {
+func TestLinkStateRequestsNoChange(t *testing.T) {
 	got, err := parseLink([]string{"state", "--pid", "12"})
 	if err != nil {
 		t.Fatal(err)
@@ -26,7 +26,7 @@ func TestStateAsksForNoChange(t *testing.T) {
 	}
 }
 
-func TestSkewRunsFromTheFirstQuestionToTheLastConfirmation(t *testing.T) {
+func TestSkewSpansTheFirstRequestToTheLastConfirmation(t *testing.T) {
 	got := summarize([]linkReport{
 		{Changed: true, AskedUnixNanos: 1_000, AtUnixNanos: 1_400},
 		{Changed: false, AskedUnixNanos: 1_450, AtUnixNanos: 1_500},

@@ -14,10 +14,10 @@ import (
 	"strings"
 )
 
-// A share of a processor is given out anew this often.
+// The CFS period for which a node's quota is calculated.
 const periodMicros = 100_000
 
-// loadReport is what the kernel counts of a node, everything in it included.
+// loadReport is the cgroup accounting of a node, including its pods.
 type loadReport struct {
 	Container     string `json:"container"`
 	CPUNanos      uint64 `json:"cpu_nanos"`
@@ -25,43 +25,44 @@ type loadReport struct {
 	MemoryBytes   uint64 `json:"memory_bytes"`
 	// Millicores is the node's limit; 0 when it has none.
 	Millicores uint64 `json:"millicores"`
-	// FreeBytes is what the whole machine has left.
+	// FreeBytes is the host's available memory.
 	FreeBytes uint64 `json:"free_bytes"`
 }
 
-// runLoad tells what nodes use, and limits what one may use.
-func runLoad(arguments []string, out io.Writer) error {
-	if len(arguments) == 0 {
-		return usageError{"load: say look or limit"}
+// runLoad reports the resource usage of nodes, or sets their CPU limit. `load limit` with 0 millicores removes the
+// limit.
+func runLoad(args []string, out io.Writer) error {
+	if len(args) == 0 {
+		return usageError{"load: specify look or limit"}
 	}
-	containers := list[string]{parse: parseContainer}
+	containers := listFlag[string]{parse: parseContainer}
 	var millicores uint64
-	options := flag.NewFlagSet("load", flag.ContinueOnError)
-	options.Var(&containers, "container", "full id of a node's container")
-	options.Uint64Var(&millicores, "millicores", 0, "thousandths of a processor; 0 for no limit")
-	if err := parseOptions(options, arguments[1:]); err != nil {
+	flags := flag.NewFlagSet("load", flag.ContinueOnError)
+	flags.Var(&containers, "container", "full id of a node's container")
+	flags.Uint64Var(&millicores, "millicores", 0, "CPU limit; 0 for no limit")
+	if err := parseFlags(flags, args[1:]); err != nil {
 		return err
 	}
 	if len(containers.values) == 0 {
-		return usageError{"load: name at least one --container"}
+		return usageError{"load: specify at least one --container"}
 	}
 	lines := json.NewEncoder(out)
 	for _, container := range containers.values {
-		node := place{Container: container}
-		members, err := node.members()
+		node := target{Container: container}
+		processes, err := node.processes()
 		if err != nil {
 			return err
 		}
-		groups, err := nodeGroups(node, members)
+		cgroups, err := nodeCgroups(node, processes)
 		if err != nil {
-			if arguments[0] == "limit" && millicores == 0 {
-				continue // one that is off comes back without a limit
+			if args[0] == "limit" && millicores == 0 {
+				continue // a stopped node restarts without a limit
 			}
 			return err
 		}
-		switch arguments[0] {
+		switch args[0] {
 		case "look":
-			report, err := lookAtLoad(hostGroups, container, groups)
+			report, err := readLoad(cgroupRoot, container, cgroups)
 			if err != nil {
 				return err
 			}
@@ -69,57 +70,57 @@ func runLoad(arguments []string, out io.Writer) error {
 				return err
 			}
 		case "limit":
-			if err := limit(hostGroups, groups, millicores); err != nil {
+			if err := setCPULimit(cgroupRoot, cgroups, millicores); err != nil {
 				return err
 			}
 		default:
-			return usageError{fmt.Sprintf("load: %q is none of look, limit", arguments[0])}
+			return usageError{fmt.Sprintf("load: %q is not one of look, limit", args[0])}
 		}
 	}
 	return nil
 }
 
-func limit(folder string, groups map[string]string, millicores uint64) error {
-	if group, there := groups["cpu"]; there {
+func setCPULimit(dir string, cgroups map[string]string, millicores uint64) error {
+	if cgroup, ok := cgroups["cpu"]; ok {
 		quota := int64(-1)
 		if millicores > 0 {
 			quota = int64(millicores) * periodMicros / 1000
 		}
-		return setQuota(path.Join(folder, "cpu", group), quota)
+		return setQuota(path.Join(dir, "cpu", cgroup), quota)
 	}
 	quota := "max"
 	if millicores > 0 {
 		quota = strconv.FormatUint(millicores*periodMicros/1000, 10)
 	}
-	return os.WriteFile(path.Join(folder, groups[""], "cpu.max"), []byte(quota+" "+strconv.Itoa(periodMicros)), 0)
+	return os.WriteFile(path.Join(dir, cgroups[""], "cpu.max"), []byte(quota+" "+strconv.Itoa(periodMicros)), 0)
 }
 
-func lookAtLoad(folder, container string, groups map[string]string) (loadReport, error) {
+func readLoad(dir, container string, cgroups map[string]string) (loadReport, error) {
 	report := loadReport{Container: container}
 	var failed error
 	number := func(file, key string) uint64 {
-		value, err := numberIn(path.Join(folder, file), key)
+		value, err := numberIn(path.Join(dir, file), key)
 		failed = errors.Join(failed, err)
 		return value
 	}
-	if cpu, there := groups["cpu"]; there {
-		report.CPUNanos = number(path.Join("cpuacct", groups["cpuacct"], "cpuacct.usage"), "")
+	if cpu, ok := cgroups["cpu"]; ok {
+		report.CPUNanos = number(path.Join("cpuacct", cgroups["cpuacct"], "cpuacct.usage"), "")
 		report.ThrottledNano = number(path.Join("cpu", cpu, "cpu.stat"), "throttled_time")
-		report.MemoryBytes = number(path.Join("memory", groups["memory"], "memory.stat"), "total_rss")
-		quota, err := os.ReadFile(path.Join(folder, "cpu", cpu, quotaFile))
+		report.MemoryBytes = number(path.Join("memory", cgroups["memory"], "memory.stat"), "total_rss")
+		quota, err := os.ReadFile(path.Join(dir, "cpu", cpu, quotaFile))
 		failed = errors.Join(failed, err)
 		if micros, err := strconv.ParseInt(strings.TrimSpace(string(quota)), 10, 64); err == nil && micros > 0 {
 			report.Millicores = uint64(micros) * 1000 / periodMicros
 		}
 	} else {
-		group := groups[""]
-		if err := demandControllers(path.Join(folder, group)); err != nil {
+		cgroup := cgroups[""]
+		if err := requireControllers(path.Join(dir, cgroup)); err != nil {
 			return report, err
 		}
-		report.CPUNanos = number(path.Join(group, "cpu.stat"), "usage_usec") * 1000
-		report.ThrottledNano = number(path.Join(group, "cpu.stat"), "throttled_usec") * 1000
-		report.MemoryBytes = number(path.Join(group, "memory.stat"), "anon")
-		quota, err := os.ReadFile(path.Join(folder, group, "cpu.max"))
+		report.CPUNanos = number(path.Join(cgroup, "cpu.stat"), "usage_usec") * 1000
+		report.ThrottledNano = number(path.Join(cgroup, "cpu.stat"), "throttled_usec") * 1000
+		report.MemoryBytes = number(path.Join(cgroup, "memory.stat"), "anon")
+		quota, err := os.ReadFile(path.Join(dir, cgroup, "cpu.max"))
 		failed = errors.Join(failed, err)
 		if fields := strings.Fields(string(quota)); len(fields) == 2 {
 			if micros, err := strconv.ParseUint(fields[0], 10, 64); err == nil {
@@ -132,22 +133,23 @@ func lookAtLoad(folder, container string, groups map[string]string) (loadReport,
 	return report, errors.Join(failed, err)
 }
 
-// demandControllers names the cause where version 2 counts and limits nothing for a group: an engine has what its machine passes on to it.
-func demandControllers(group string) error {
-	passedOn, err := os.ReadFile(path.Join(group, "cgroup.controllers"))
+// requireControllers explains why a v2 cgroup has no accounting or limits: Docker has only the controllers that are
+// delegated to it.
+func requireControllers(cgroup string) error {
+	delegated, err := os.ReadFile(path.Join(cgroup, "cgroup.controllers"))
 	if err != nil {
-		return nil // whatever else is missing is named by its reader
+		return nil // the caller reports the file that it cannot read
 	}
 	var missing []string
 	for _, controller := range []string{"cpu", "memory"} {
-		if !slices.Contains(strings.Fields(string(passedOn)), controller) {
+		if !slices.Contains(strings.Fields(string(delegated)), controller) {
 			missing = append(missing, controller)
 		}
 	}
 	if len(missing) == 0 {
 		return nil
 	}
-	return fmt.Errorf("the node's control group has no controller for %s, so its use is neither known nor limited; a rootless engine needs them delegated (Delegate=yes in systemd's user@.service)",
+	return fmt.Errorf("the node's cgroup has no controller for %s, so its usage cannot be measured or limited; rootless Docker needs them delegated (Delegate=yes in systemd's user@.service)",
 		strings.Join(missing, " and "))
 }
 

@@ -12,7 +12,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// All nodes of all testbeds share the kernel's loop devices, so another one may take a free device first.
+// All nodes of all testbeds share the kernel's loop devices, so another node may take a free device first.
 const attachAttempts = 100
 
 // attachLoop gives the image a free loop device. The kernel frees the device when it is neither open nor mounted.
@@ -59,7 +59,7 @@ func configureLoop(loop, image int) error {
 	return nil
 }
 
-// attachedLoop opens the loop device that the image has. It returns nil if there is none.
+// attachedLoop opens the loop device that is backed by the image. It returns nil if there is none.
 func attachedLoop(image *os.File) (*os.File, error) {
 	var file unix.Stat_t
 	if err := unix.Fstat(int(image.Fd()), &file); err != nil {

@@ -23,12 +23,12 @@ type machineReport struct {
 	cpuShares
 }
 
-// runMachine needs no privileges.
-func runMachine(arguments []string, out io.Writer) error {
-	options := flag.NewFlagSet("machine", flag.ContinueOnError)
-	disk := options.String("path", "/", "a directory on the disk to measure")
-	watch := options.Duration("watch", 0, "how long to measure CPU usage")
-	if err := parseOptions(options, arguments); err != nil {
+// runMachine reports the host's CPUs, available memory and free disk space. It needs no privileges.
+func runMachine(args []string, out io.Writer) error {
+	flags := flag.NewFlagSet("machine", flag.ContinueOnError)
+	disk := flags.String("path", "/", "a directory on the disk to measure")
+	watch := flags.Duration("watch", 0, "how long to measure CPU usage")
+	if err := parseFlags(flags, args); err != nil {
 		return err
 	}
 	report, err := measureMachine("/proc", *disk, func() { time.Sleep(*watch) })
@@ -48,13 +48,13 @@ func measureMachine(proc, disk string, wait func()) (machineReport, error) {
 	if _, err := fmt.Sscan(rest, &kibibytes); err != nil {
 		return machineReport{}, fmt.Errorf("meminfo has no MemAvailable: %w", err)
 	}
-	var space unix.Statfs_t
-	if err := unix.Statfs(disk, &space); err != nil {
+	var ns unix.Statfs_t
+	if err := unix.Statfs(disk, &ns); err != nil {
 		return machineReport{}, fmt.Errorf("%s: %w", disk, err)
 	}
 	before := readCPUTicks(proc)
 	wait()
-	return machineReport{runtime.NumCPU(), kibibytes << 10, space.Bavail * uint64(space.Frsize), readCPUTicks(proc).since(before)}, nil
+	return machineReport{runtime.NumCPU(), kibibytes << 10, ns.Bavail * uint64(ns.Frsize), readCPUTicks(proc).since(before)}, nil
 }
 
 // cpuTicks are the kernel's counters for all CPUs together.

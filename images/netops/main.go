@@ -1,9 +1,16 @@
-// netops acts on the network of other containers from outside of them, so that
-// no fault and no witness depends on a tool inside the image under test.
+// Command netops injects faults into nodes and pods, and observes them, from the host. No fault or check therefore
+// depends on a tool in the image under test.
 //
-// A command prints one JSON object per line on stdout; the process that started it reads
-// those lines, and on failure the single line on stderr. serve carries out
-// many of them in one process.
+// It runs in a privileged container with the host's PID and network namespaces, and the host's cgroups at /host-cgroup.
+// The exceptions are boot, volume and relay, which run inside a node or pod. A target is identified by the container id
+// and pod UID in a process's cgroup path, or by the PID of a container's init process.
+//
+// netops keeps no record of faults. The harness journals each rollback before the injection, and a rollback finds the
+// fault in the kernel's state. Rollbacks are idempotent, so they also work after a partial injection or a SIGKILL. The
+// traces command reports anything that remains.
+//
+// A command prints one JSON object per line on stdout, and a failure as one line on stderr. The serve command runs many
+// commands in one process.
 package main
 
 import (
@@ -23,22 +30,21 @@ const (
 	exitUsage  = 2
 )
 
-// command is one verb of the program. A new one is a value in the table below
-// and a file of its own.
+// command is a subcommand. To add one, add a file and an entry in commands.
 type command struct {
 	name     string
 	synopsis string
-	run      func(arguments []string, out io.Writer) error
-	// goOn takes the place of run where a command goes on until it is told.
-	goOn func(ctx context.Context, arguments []string, out io.Writer) error
+	run      func(args []string, out io.Writer) error
+	// runContext replaces run for a command that continues until it is cancelled.
+	runContext func(ctx context.Context, args []string, out io.Writer) error
 }
 
-// A function, for serve is one of them and dispatches to all.
+// commands is a function, because a variable would form an initialization cycle with serve.
 func commands() []command {
 	return []command{
 		{name: "link", synopsis: "down|up|state --container-pid N [--container-pid N …] [--interface eth0]", run: runLink},
 		{name: "traces", synopsis: "--container-pid N [--container-pid N …]", run: runTraces},
-		{name: "ops", synopsis: "--wanted JSON", goOn: runOps},
+		{name: "ops", synopsis: "--wanted JSON", runContext: runOps},
 		{name: "clock", synopsis: "", run: runClock},
 		{name: "serve", synopsis: "", run: runServe},
 		{name: "wait", synopsis: "", run: runWait},
@@ -51,73 +57,71 @@ func commands() []command {
 		{name: "reach", synopsis: "--wanted JSON [--timeout 500ms]", run: runReach},
 		{name: "connections", synopsis: "--container ID [--container ID …]", run: runConnections},
 		{name: "burn", synopsis: "--tag T --container ID [--cores N] [--mebibytes N]", run: runBurn},
-		{name: "stress", synopsis: "hold|work --tag T --container ID --pod UID --member ID [--threads N --percent N] [--mebibytes N] | look --container ID …", goOn: runStress},
+		{name: "stress", synopsis: "hold|work --tag T --container ID --pod UID --member ID [--threads N --percent N] [--mebibytes N] | look --container ID …", runContext: runStress},
 		{name: "skew", synopsis: "set --container ID --pod UID --offset 5m | look --container ID … | tell", run: runSkew},
 		{name: "end", synopsis: "--tag T", run: runEnd},
 		{name: "machine", synopsis: "[--path P] [--watch 2s]", run: runMachine},
 		{name: "limits", synopsis: "", run: runLimits},
 		{name: "bridgefilter", synopsis: "", run: runBridgeFilter},
 		{name: "load", synopsis: "look|limit --container ID [--container ID …] [--millicores N]", run: runLoad},
-		{name: "cpuwait", synopsis: "--container ID --weight N [--container ID --weight N …] [--interval 1s]", goOn: runCPUWait},
+		{name: "cpuwait", synopsis: "--container ID --weight N [--container ID --weight N …] [--interval 1s]", runContext: runCPUWait},
 		{name: "yield", synopsis: "--container ID [--container ID …]", run: runYield},
 		{name: "disk", synopsis: "state|fill|empty --container ID --pod UID --path P [--at-most BYTES]", run: runDisk},
 		{name: "boot", synopsis: "[PROGRAM ARGUMENT …]", run: runBoot},
 		{name: "volume", synopsis: "create|remove DIRECTORY", run: runVolume},
 		{name: "volumes", synopsis: "--container ID [--container ID …]", run: runVolumes},
 		{name: "powercut", synopsis: "cut|collect --container ID [--container ID …]", run: runPowerCut},
-		{name: "stall", synopsis: "start|hold|end|probe --container ID [--container ID …] [--volume NAME] [--delay 200ms]", goOn: runStall},
+		{name: "stall", synopsis: "start|hold|end|probe --container ID [--container ID …] [--volume NAME] [--delay 200ms]", runContext: runStall},
 	}
 }
 
-// usageError is a command line that asks for nothing that could be done, as
-// against an act that was tried and failed.
+// usageError reports an invalid command line, as opposed to an operation that failed.
 type usageError struct{ reason string }
 
 func (e usageError) Error() string { return e.reason }
 
 func main() {
-	seeEveryGroup()
+	enterHostCgroupNamespace()
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM, syscall.SIGINT)
 	defer stop()
 	os.Exit(dispatch(ctx, os.Args[1:], os.Stdout, os.Stderr))
 }
 
-func dispatch(ctx context.Context, arguments []string, out, trouble io.Writer) int {
-	err := runCommand(ctx, arguments, out)
+func dispatch(ctx context.Context, args []string, out, stderr io.Writer) int {
+	err := runCommand(ctx, args, out)
 	var wrongUsage usageError
 	switch {
 	case err == nil:
 		return exitOK
 	case errors.As(err, &wrongUsage):
-		fmt.Fprintln(trouble, "netops: "+oneLine(err))
+		fmt.Fprintln(stderr, "netops: "+oneLine(err))
 		for _, c := range commands() {
-			fmt.Fprintf(trouble, "usage: netops %s %s\n", c.name, c.synopsis)
+			fmt.Fprintf(stderr, "usage: netops %s %s\n", c.name, c.synopsis)
 		}
 		return exitUsage
 	default:
-		fmt.Fprintln(trouble, "netops: "+oneLine(err))
+		fmt.Fprintln(stderr, "netops: "+oneLine(err))
 		return exitFailed
 	}
 }
 
-func runCommand(ctx context.Context, arguments []string, out io.Writer) error {
-	if len(arguments) == 0 {
+func runCommand(ctx context.Context, args []string, out io.Writer) error {
+	if len(args) == 0 {
 		return usageError{"no command given"}
 	}
 	for _, c := range commands() {
-		if c.name != arguments[0] {
+		if c.name != args[0] {
 			continue
 		}
-		if c.goOn != nil {
-			return c.goOn(ctx, arguments[1:], out)
+		if c.runContext != nil {
+			return c.runContext(ctx, args[1:], out)
 		}
-		return c.run(arguments[1:], out)
+		return c.run(args[1:], out)
 	}
-	return usageError{fmt.Sprintf("unknown command %q", arguments[0])}
+	return usageError{fmt.Sprintf("unknown command %q", args[0])}
 }
 
-// oneLine keeps the promise that a failure is one line, also for errors joined
-// from several targets.
+// oneLine formats an error as one line, even if it joins the errors of several targets.
 func oneLine(err error) string {
 	return strings.Join(strings.Split(err.Error(), "\n"), "; ")
 }

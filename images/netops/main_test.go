@@ -8,33 +8,33 @@ import (
 	"testing"
 )
 
-func TestWrongCommandLinesExitWithTwoAndSayWhatWasWrong(t *testing.T) {
+func TestUsageErrorsExitWithTwoAndAReason(t *testing.T) {
 	for line, reason := range map[string]string{
 		"":                                      "no command given",
 		"cut":                                   `unknown command "cut"`,
-		"link":                                  "say down, up or state",
-		"link off --container-pid 1":            `"off" is none of down, up, state`,
+		"link":                                  "specify down, up or state",
+		"link off --container-pid 1":            `"off" is not one of down, up, state`,
 		"link down":                             "at least one --container-pid",
 		"link down --container-pid zero":        `"zero" is not a process id`,
 		"link down --container-pid -4":          `"-4" is not a process id`,
-		"link down --container-pid 12 34":       `"34" belongs to no option`,
+		"link down --container-pid 12 34":       `unexpected argument "34"`,
 		"link down --pid 12 --container-pid 12": "12 is given twice",
 		"link down --nic eth1":                  "-nic",
 		"wait long":                             "takes no options",
 		"pod freeze --container 12":             "is not the full id of a container",
-		"pod freeze":                            "name --container and --pod",
-		"traffic":                               "say set, clear or list",
-		"traffic clear":                         `"" is no tag`,
+		"pod freeze":                            "specify --container and --pod",
+		"traffic":                               "specify set, clear or list",
+		"traffic clear":                         `"" is not a valid tag`,
 		"traffic set --tag abcd --wanted {":     "--wanted",
 		"delay --tag abcd":                      "--container",
-		"burn --tag abcd":                       "name --tag and --container",
-		"power":                                 "say off, freeze or thaw",
-		"power on":                              `"on" is none of off, freeze, thaw`,
+		"burn --tag abcd":                       "specify --tag and --container",
+		"power":                                 "specify off, freeze or thaw",
+		"power on":                              `"on" is not one of off, freeze, thaw`,
 		"power off":                             "at least one --container-pid",
 		"ops --wanted {":                        "ops: --wanted",
 		"clock now":                             "takes no options",
 		"serve me":                              "takes no options",
-		"end":                                   `"" is no tag`,
+		"end":                                   `"" is not a valid tag`,
 		"load look":                             "at least one --container",
 		"limits all":                            "takes no options",
 		"disk fill":                             "absolute --path",
@@ -43,12 +43,12 @@ func TestWrongCommandLinesExitWithTwoAndSayWhatWasWrong(t *testing.T) {
 		"reach --wanted [] --timeout 500":       `"500"`,
 		"processes":                             "at least one --container",
 	} {
-		var out, trouble bytes.Buffer
-		if code := dispatch(context.Background(), strings.Fields(line), &out, &trouble); code != exitUsage {
+		var out, stderr bytes.Buffer
+		if code := dispatch(context.Background(), strings.Fields(line), &out, &stderr); code != exitUsage {
 			t.Errorf("%q: exit code %d, want %d", line, code, exitUsage)
 		}
-		if first, _, _ := strings.Cut(trouble.String(), "\n"); !strings.Contains(first, reason) {
-			t.Errorf("%q: said %q, want it to contain %q", line, first, reason)
+		if first, _, _ := strings.Cut(stderr.String(), "\n"); !strings.Contains(first, reason) {
+			t.Errorf("%q: printed %q, want it to contain %q", line, first, reason)
 		}
 		if out.Len() > 0 {
 			t.Errorf("%q: wrote %q to stdout", line, out.String())
@@ -56,14 +56,14 @@ func TestWrongCommandLinesExitWithTwoAndSayWhatWasWrong(t *testing.T) {
 	}
 }
 
-func TestAProcessThatIsGoneExitsWithOneAndOneLine(t *testing.T) {
+func TestAMissingProcessExitsWithOneAndOneLine(t *testing.T) {
 	line := "link down --container-pid 4194999 --container-pid 4194998"
-	var out, trouble bytes.Buffer
-	if code := dispatch(context.Background(), strings.Fields(line), &out, &trouble); code != exitFailed {
-		t.Errorf("%q: exit code %d, want %d (%s)", line, code, exitFailed, trouble.String())
+	var out, stderr bytes.Buffer
+	if code := dispatch(context.Background(), strings.Fields(line), &out, &stderr); code != exitFailed {
+		t.Errorf("%q: exit code %d, want %d (%s)", line, code, exitFailed, stderr.String())
 	}
-	if !strings.Contains(trouble.String(), "pid 4194999: no such process") || strings.Count(trouble.String(), "\n") != 1 {
-		t.Errorf("%q: said %q, want one line about pid 4194999", line, trouble.String())
+	if !strings.Contains(stderr.String(), "pid 4194999: no such process") || strings.Count(stderr.String(), "\n") != 1 {
+		t.Errorf("%q: printed %q, want one line about pid 4194999", line, stderr.String())
 	}
 }
 

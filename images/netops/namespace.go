@@ -9,11 +9,10 @@ import (
 	"github.com/vishvananda/netns"
 )
 
-// networkNamespaceOf opens the network namespace of the process, and refuses
-// the one that netops itself lives in: a container on the host's network has
-// no cable of its own, and what would be found there belongs to the host.
+// networkNamespaceOf opens the network namespace of a process. It refuses netops's own, which is the host's: this is
+// the guard that keeps network faults off the host.
 func networkNamespaceOf(pid int) (netns.NsHandle, error) {
-	theirs, err := netns.GetFromPath(fmt.Sprintf("/proc/%d/ns/net", pid))
+	namespace, err := netns.GetFromPath(fmt.Sprintf("/proc/%d/ns/net", pid))
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
 		return -1, fmt.Errorf("pid %d: no such process; is the container running, and does netops share the host's pid namespace (--pid host)?", pid)
@@ -22,21 +21,20 @@ func networkNamespaceOf(pid int) (netns.NsHandle, error) {
 	}
 	ours, err := netns.Get()
 	if err != nil {
-		theirs.Close()
-		return -1, fmt.Errorf("cannot open our own network namespace: %w", err)
+		namespace.Close()
+		return -1, fmt.Errorf("cannot open netops's own network namespace: %w", err)
 	}
 	defer ours.Close()
-	if theirs.Equal(ours) {
-		theirs.Close()
-		return -1, fmt.Errorf("pid %d: shares netops' own network namespace, so it has no cable of its own", pid)
+	if namespace.Equal(ours) {
+		namespace.Close()
+		return -1, fmt.Errorf("pid %d: is in the host's network namespace, which netops never changes", pid)
 	}
-	return theirs, nil
+	return namespace, nil
 }
 
-// enter moves the calling goroutine into the namespace for good: its thread is
-// never unlocked, so the runtime throws it away with the goroutine. Connecting
-// to a plain address opens the socket on that same thread.
-func enter(namespace netns.NsHandle) error {
+// enterNetns moves the calling goroutine into a network namespace permanently. The thread stays locked, so the runtime
+// discards it when the goroutine ends.
+func enterNetns(namespace netns.NsHandle) error {
 	if !namespace.IsOpen() {
 		return nil
 	}
@@ -44,24 +42,24 @@ func enter(namespace netns.NsHandle) error {
 	return netns.Set(namespace)
 }
 
-// visit acts in the namespace and comes back, so that the thread serves the next
-// one: a new thread for each request costs more than the request.
-func visit(namespace netns.NsHandle, act func() error) error {
+// inNetns runs action in a network namespace and then restores the thread's own. The thread is reused, because creating
+// one costs more than a request. A dial to an IP address opens its socket on the calling thread.
+func inNetns(namespace netns.NsHandle, action func() error) error {
 	if !namespace.IsOpen() {
-		return act()
+		return action()
 	}
-	// A thread that did not get home again is never unlocked, and ends with its goroutine.
+	// If the namespace cannot be restored, the thread stays locked and ends with its goroutine.
 	runtime.LockOSThread()
-	home, err := netns.Get()
+	original, err := netns.Get()
 	if err != nil {
 		return err
 	}
-	defer home.Close()
+	defer original.Close()
 	if err := netns.Set(namespace); err != nil {
 		return err
 	}
-	failed := act()
-	if netns.Set(home) == nil {
+	failed := action()
+	if netns.Set(original) == nil {
 		runtime.UnlockOSThread()
 	}
 	return failed

@@ -17,42 +17,41 @@ import (
 	"github.com/vishvananda/netns"
 )
 
-// client asks one thing on a fixed schedule, from inside a pod.
+// client sends one request at a fixed rate from a pod's network namespace.
 type client struct {
-	place
+	target
 	Name string `json:"name"`
 	To   string `json:"to"` // IP:PORT
-	// Request is sent over a new connection; what comes back must begin with Expected.
+	// Request is sent over a new connection. The response must begin with Expected.
 	Request        []byte `json:"request"`
 	Expected       string `json:"expected"`
 	SpacingMillis  int64  `json:"spacing_millis"`
 	DeadlineMillis int64  `json:"deadline_millis"`
-	// Cap is how many requests may be on their way.
+	// Cap is the maximum number of requests in flight.
 	Cap int32 `json:"cap"`
 
 	address  netip.AddrPort
 	inFlight atomic.Int32
 }
 
-// opReport is one request, its moments on this machine's monotonic clock.
+// opReport describes one request. Its times are from the host's monotonic clock.
 type opReport struct {
 	Client    string `json:"client"`
 	Number    int64  `json:"number"`
 	Scheduled int64  `json:"scheduled"`
 	Sent      int64  `json:"sent"`
 	Ended     int64  `json:"ended"`
-	// Outcome is ok, fail or shed: not sent at all.
+	// Outcome is ok, fail, or shed for a request that was not sent.
 	Outcome string `json:"outcome"`
 	Error   string `json:"error,omitempty"`
 }
 
-// runOps keeps clients at work until it is told to stop. They never wait for
-// one another, nor for an answer.
-func runOps(ctx context.Context, arguments []string, out io.Writer) error {
+// runOps runs clients until it is cancelled. They are open-loop: a pending response never delays the next request.
+func runOps(ctx context.Context, args []string, out io.Writer) error {
 	var wanted string
-	options := flag.NewFlagSet("ops", flag.ContinueOnError)
-	options.StringVar(&wanted, "wanted", "", "JSON: a list of clients")
-	if err := parseOptions(options, arguments); err != nil {
+	flags := flag.NewFlagSet("ops", flag.ContinueOnError)
+	flags.StringVar(&wanted, "wanted", "", "JSON: a list of clients")
+	if err := parseFlags(flags, args); err != nil {
 		return err
 	}
 	var clients []*client
@@ -65,7 +64,7 @@ func runOps(ctx context.Context, arguments []string, out io.Writer) error {
 			return usageError{fmt.Sprintf("ops: %s: %v", c.Name, err)}
 		}
 		if c.SpacingMillis < 1 || c.DeadlineMillis < 1 || c.Cap < 1 {
-			return usageError{fmt.Sprintf("ops: %s: a spacing, a deadline and a cap above zero are needed", c.Name)}
+			return usageError{fmt.Sprintf("ops: %s: the spacing, deadline and cap must be positive", c.Name)}
 		}
 	}
 	var working sync.WaitGroup
@@ -74,7 +73,7 @@ func runOps(ctx context.Context, arguments []string, out io.Writer) error {
 		working.Add(1)
 		go func() {
 			defer working.Done()
-			c.work(ctx, reports)
+			c.run(ctx, reports)
 		}()
 	}
 	go func() {
@@ -91,22 +90,22 @@ func runOps(ctx context.Context, arguments []string, out io.Writer) error {
 	return failed
 }
 
-func (c *client) work(ctx context.Context, reports chan<- opReport) {
+func (c *client) run(ctx context.Context, reports chan<- opReport) {
 	var answering sync.WaitGroup
 	defer answering.Wait()
 	spacing := time.Duration(c.SpacingMillis) * time.Millisecond
-	origin, began := monotonic(), time.Now()
-	var at standpoint
+	origin, start := monotonic(), time.Now()
+	var at clientPod
 	defer func() { at.close() }()
 	for number := int64(0); ; number++ {
 		after := time.Duration(number) * spacing
 		select {
 		case <-ctx.Done():
 			return
-		case <-time.After(time.Until(began.Add(after))):
+		case <-time.After(time.Until(start.Add(after))):
 		}
 		report := opReport{Client: c.Name, Number: number, Scheduled: origin + after.Nanoseconds()}
-		if err := at.take(c.place); err != nil {
+		if err := at.requireRunning(c.target); err != nil {
 			c.shed(report, err.Error(), reports)
 			continue
 		}
@@ -116,11 +115,11 @@ func (c *client) work(ctx context.Context, reports chan<- opReport) {
 			continue
 		}
 		answering.Add(1)
-		space := at.network()
+		ns := at.retainNetns()
 		go func() {
 			defer answering.Done()
 			defer c.inFlight.Add(-1)
-			reports <- c.ask(space, report)
+			reports <- c.send(ns, report)
 		}()
 	}
 }
@@ -131,23 +130,22 @@ func (c *client) shed(report opReport, why string, reports chan<- opReport) {
 	reports <- report
 }
 
-func (c *client) ask(space *sharedNetwork, report opReport) opReport {
-	defer space.leave()
+func (c *client) send(ns *sharedNetns, report opReport) opReport {
+	defer ns.release()
 	report.Sent = monotonic()
-	err := visit(space.handle, func() error {
+	err := inNetns(ns.handle, func() error {
 		report.Sent = monotonic()
-		return c.converse(time.Now().Add(time.Duration(report.Scheduled + c.DeadlineMillis*1e6 - report.Sent)))
+		return c.roundTrip(time.Now().Add(time.Duration(report.Scheduled + c.DeadlineMillis*1e6 - report.Sent)))
 	})
 	report.Ended, report.Outcome = monotonic(), "ok"
 	if err != nil {
-		report.Outcome, report.Error = "fail", said(err)
+		report.Outcome, report.Error = "fail", errorWithoutPorts(err)
 	}
 	return report
 }
 
-// said leaves out the ports, which are others each time: what failed alike is
-// to be counted together.
-func said(err error) string {
+// errorWithoutPorts omits the ephemeral port, so that equal failures have equal messages and can be counted together.
+func errorWithoutPorts(err error) string {
 	var network *net.OpError
 	if errors.As(err, &network) {
 		return network.Op + ": " + network.Err.Error()
@@ -155,7 +153,7 @@ func said(err error) string {
 	return oneLine(err)
 }
 
-func (c *client) converse(deadline time.Time) error {
+func (c *client) roundTrip(deadline time.Time) error {
 	connection, err := (&net.Dialer{Deadline: deadline}).Dial("tcp", c.address.String())
 	if err != nil {
 		return err
@@ -179,91 +177,89 @@ func (c *client) converse(deadline time.Time) error {
 	return errors.New("answered " + first)
 }
 
-var errPodGone = errors.New("not asked: its pod does not run")
+var errPodGone = errors.New("not sent: its pod does not run")
 
-// lookAgain is how long a client takes its pod for gone: to look for it is to look at every process of a machine that is busy with
-// what a lost zone leaves to the others.
-const lookAgain = time.Second
+// rescanInterval limits how often a client searches for a missing pod. A search scans every process, and the host is
+// busiest during a failover.
+const rescanInterval = time.Second
 
-// standpoint is where a client stands: it asks nothing while its pod stands
-// still, and none is left once that has gone.
-type standpoint struct {
-	taken bool
-	// missed is when nobody was there.
-	missed  time.Time
-	pid     int
-	freezer freezer
-	space   *sharedNetwork
+// clientPod tracks the pod that a client acts for. The client sends nothing while the pod is frozen or gone.
+type clientPod struct {
+	found bool
+	// missingAt is when the last search found no process.
+	missingAt time.Time
+	pid       int
+	freezer   freezer
+	namespace *sharedNetns
 }
 
-func (s *standpoint) take(at place) error {
-	if s.taken && stateOf(s.pid) == "" {
+func (s *clientPod) requireRunning(at target) error {
+	if s.found && stateOf(s.pid) == "" {
 		s.close()
 	}
-	if !s.taken {
-		if time.Since(s.missed) < lookAgain {
+	if !s.found {
+		if time.Since(s.missingAt) < rescanInterval {
 			return errPodGone
 		}
-		members, err := at.members()
+		processes, err := at.processes()
 		if err != nil {
 			return err
 		}
-		if len(members) == 0 {
-			s.missed = time.Now()
+		if len(processes) == 0 {
+			s.missingAt = time.Now()
 			return errPodGone
 		}
-		if s.freezer, err = freezerOf(hostGroups, members[0], podGroup); err != nil {
+		if s.freezer, err = freezerOf(cgroupRoot, processes[0], podCgroup); err != nil {
 			return err
 		}
-		space, err := networkNamespaceOf(members[0].pid)
+		ns, err := networkNamespaceOf(processes[0].pid)
 		if err != nil {
 			return err
 		}
-		s.taken, s.pid, s.space = true, members[0].pid, share(space)
+		s.found, s.pid, s.namespace = true, processes[0].pid, newSharedNetns(ns)
 	}
 	if state := stateOf(s.pid); state == "T" || state == "t" {
-		return errors.New("not asked: its pod stands still")
+		return errors.New("not sent: its pod is frozen")
 	}
 	if frozen, err := s.freezer.isFrozen(); frozen || err != nil {
-		return errors.Join(errors.New("not asked: its pod stands still"), err)
+		return errors.Join(errors.New("not sent: its pod is frozen"), err)
 	}
 	return nil
 }
 
-func (s *standpoint) network() *sharedNetwork {
-	s.space.users.Add(1)
-	return s.space
+func (s *clientPod) retainNetns() *sharedNetns {
+	s.namespace.references.Add(1)
+	return s.namespace
 }
 
-func (s *standpoint) close() {
-	if s.taken {
-		s.space.leave()
-		s.taken = false
+func (s *clientPod) close() {
+	if s.found {
+		s.namespace.release()
+		s.found = false
 	}
 }
 
-// sharedNetwork is closed when the last of its users leaves.
-type sharedNetwork struct {
-	handle netns.NsHandle
-	users  atomic.Int32
+// sharedNetns is a reference-counted namespace handle.
+type sharedNetns struct {
+	handle     netns.NsHandle
+	references atomic.Int32
 }
 
-func share(handle netns.NsHandle) *sharedNetwork {
-	shared := &sharedNetwork{handle: handle}
-	shared.users.Add(1)
+func newSharedNetns(handle netns.NsHandle) *sharedNetns {
+	shared := &sharedNetns{handle: handle}
+	shared.references.Add(1)
 	return shared
 }
 
-func (s *sharedNetwork) leave() {
-	if s.users.Add(-1) == 0 {
+func (s *sharedNetns) release() {
+	if s.references.Add(-1) == 0 {
 		s.handle.Close()
 	}
 }
 
-// runClock tells this machine's monotonic clock, so that the asking process can map
-// it to its own.
-func runClock(arguments []string, out io.Writer) error {
-	if len(arguments) > 0 {
+// runClock prints the host's monotonic clock, so that the harness can map it to its own.
+func runClock(args []string, out io.Writer) error {
+	if len(args) > 0 {
 		return usageError{"clock: takes no options"}
 	}
 	return json.NewEncoder(out).Encode(map[string]int64{"monotonic_nanos": monotonic()})

@@ -11,7 +11,7 @@ import (
 	"time"
 )
 
-func listening(t *testing.T, answer string) netip.AddrPort {
+func startServer(t *testing.T, answer string) netip.AddrPort {
 	t.Helper()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
@@ -44,9 +44,9 @@ func TestOnlyTheExpectedAnswerIsOK(t *testing.T) {
 		{"-ERR no\r\n", "answered -ERR no"},
 		{"", "read: i/o timeout"},
 	} {
-		one := client{Name: "zone-b cache", Request: []byte("PING\r\n"), Expected: "+PONG", address: listening(t, c.answers)}
-		err := one.converse(time.Now().Add(200 * time.Millisecond))
-		if (err == nil) != (c.failure == "") || (err != nil && said(err) != c.failure) {
+		one := client{Name: "zone-b cache", Request: []byte("PING\r\n"), Expected: "+PONG", address: startServer(t, c.answers)}
+		err := one.roundTrip(time.Now().Add(200 * time.Millisecond))
+		if (err == nil) != (c.failure == "") || (err != nil && errorWithoutPorts(err) != c.failure) {
 			t.Errorf("%q: got %v", c.answers, err)
 		}
 	}

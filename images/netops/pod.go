@@ -17,58 +17,58 @@ type podReport struct {
 	Processes int    `json:"processes"`
 }
 
-// runPod acts on the processes of a pod, of one container in it, or of one
-// program, past kubelet and container runtime.
-func runPod(arguments []string, out io.Writer) error {
-	if len(arguments) == 0 {
-		return usageError{"pod: say freeze, thaw or kill"}
+// runPod signals the processes of a pod, of one of its containers, or of one program. It bypasses the kubelet and the
+// container runtime. thaw undoes freeze.
+func runPod(args []string, out io.Writer) error {
+	if len(args) == 0 {
+		return usageError{"pod: specify freeze, thaw or kill"}
 	}
-	verb := arguments[0]
-	var at place
+	verb := args[0]
+	var pod target
 	var member, program string
-	options := flag.NewFlagSet("pod", flag.ContinueOnError)
-	at.containerOption(options)
-	options.StringVar(&at.Pod, "pod", "", "uid of the pod")
-	options.StringVar(&member, "member", "", "only this container of the pod, by the runtime's id")
-	options.StringVar(&program, "program", "", "only the processes of that name and all that they have started")
-	if err := parseOptions(options, arguments[1:]); err != nil {
+	flags := flag.NewFlagSet("pod", flag.ContinueOnError)
+	pod.containerFlag(flags)
+	flags.StringVar(&pod.Pod, "pod", "", "uid of the pod")
+	flags.StringVar(&member, "member", "", "only this container of the pod, by the runtime's id")
+	flags.StringVar(&program, "program", "", "only the processes with this name and their descendants")
+	if err := parseFlags(flags, args[1:]); err != nil {
 		return err
 	}
-	if at.Container == "" || at.Pod == "" {
-		return usageError{"pod: name --container and --pod"}
+	if pod.Container == "" || pod.Pod == "" {
+		return usageError{"pod: specify --container and --pod"}
 	}
-	act, known := map[string]func(place, selection) (int, error){"freeze": freezePod, "thaw": thawPod, "kill": killPod}[verb]
+	action, known := map[string]func(target, selection) (int, error){"freeze": freezePod, "thaw": thawPod, "kill": killPod}[verb]
 	if !known {
-		return usageError{fmt.Sprintf("pod: %q is none of freeze, thaw, kill", verb)}
+		return usageError{fmt.Sprintf("pod: %q is not one of freeze, thaw, kill", verb)}
 	}
-	processes, err := act(at, selection{member, program})
+	processes, err := action(pod, selection{member, program})
 	if err != nil {
-		return fmt.Errorf("%s: %w", at, err)
+		return fmt.Errorf("%s: %w", pod, err)
 	}
-	return json.NewEncoder(out).Encode(podReport{at.Pod, processes})
+	return json.NewEncoder(out).Encode(podReport{pod.Pod, processes})
 }
 
-// selection is a part of a pod's processes; each empty field leaves all of them.
-type selection struct{ member, program string }
+// selection narrows down a pod's processes. An empty field matches all of them.
+type selection struct{ containerID, program string }
 
-func (s selection) in(at place) ([]process, error) {
-	all, err := at.members()
+func (s selection) processes(pod target) ([]process, error) {
+	all, err := pod.processes()
 	if err != nil {
 		return nil, err
 	}
 	var chosen []process
 	for _, p := range all {
-		if s.member == "" || p.memberOf() == s.member {
+		if s.containerID == "" || p.podContainerID() == s.containerID {
 			chosen = append(chosen, p)
 		}
 	}
 	if s.program == "" {
 		return chosen, nil
 	}
-	return withDescendants(chosen, func(p process) bool { return nameOf(p.pid) == s.program }, parentOf), nil
+	return withDescendants(chosen, func(p process) bool { return commOf(p.pid) == s.program }, parentOf), nil
 }
 
-// withDescendants keeps those that are chosen, and all that they have started.
+// withDescendants returns the chosen processes and their descendants.
 func withDescendants(all []process, chosen func(process) bool, parent func(pid int) int) []process {
 	taken := map[int]bool{}
 	var kept []process
@@ -84,17 +84,17 @@ func withDescendants(all []process, chosen func(process) bool, parent func(pid i
 	return kept
 }
 
-func killPod(at place, which selection) (int, error) {
-	members, err := which.in(at)
+func killPod(pod target, which selection) (int, error) {
+	processes, err := which.processes(pod)
 	if err != nil {
 		return 0, err
 	}
-	return len(members), signalAll(members, syscall.SIGKILL)
+	return len(processes), signalAll(processes, syscall.SIGKILL)
 }
 
 func signalAll(processes []process, signal syscall.Signal) error {
 	for _, p := range processes {
-		// One that ended meanwhile needs no signal.
+		// ESRCH means that the process has already exited.
 		if err := syscall.Kill(p.pid, signal); err != nil && !errors.Is(err, syscall.ESRCH) {
 			return err
 		}
@@ -102,36 +102,36 @@ func signalAll(processes []process, signal syscall.Signal) error {
 	return nil
 }
 
-// freezePod stops processes by a signal, so that they can still be killed, as
-// what hangs can be: the older kind of freezer holds off even SIGKILL.
-func freezePod(at place, which selection) (int, error) {
-	return stopAll(func() ([]process, error) { return which.in(at) })
+// freezePod uses SIGSTOP, so that the processes can still be killed like hung ones. The cgroup v1 freezer would defer
+// even SIGKILL.
+func freezePod(pod target, which selection) (int, error) {
+	return stopAll(func() ([]process, error) { return which.processes(pod) })
 }
 
-// stopAll looks again until none runs any more, for each may have started others
-// meanwhile. Only a list that was made after all had stopped is complete.
-func stopAll(look func() ([]process, error)) (int, error) {
+// stopAll repeats until no process runs, because any of them may fork meanwhile. Only a list that was read after all
+// had stopped is complete.
+func stopAll(list func() ([]process, error)) (int, error) {
 	stopped := false
-	for end := time.Now().Add(freezing); ; time.Sleep(time.Millisecond) {
-		members, err := look()
+	for end := time.Now().Add(freezeTimeout); ; time.Sleep(time.Millisecond) {
+		processes, err := list()
 		if err != nil {
 			return 0, err
 		}
-		if len(members) == 0 {
+		if len(processes) == 0 {
 			return 0, errors.New("runs no such process")
 		}
 		var running []process
-		for _, p := range members {
+		for _, p := range processes {
 			if !strings.Contains("TtZX", stateOf(p.pid)) {
 				running = append(running, p)
 			}
 		}
 		if len(running) == 0 && stopped {
-			return len(members), nil
+			return len(processes), nil
 		}
 		stopped = len(running) == 0
 		if !stopped && time.Now().After(end) {
-			return 0, fmt.Errorf("%d of %d processes do not stand still after %s", len(running), len(members), freezing)
+			return 0, fmt.Errorf("%d of %d processes have not stopped after %s", len(running), len(processes), freezeTimeout)
 		}
 		if err := signalAll(running, syscall.SIGSTOP); err != nil {
 			return 0, err
@@ -139,36 +139,35 @@ func stopAll(look func() ([]process, error)) (int, error) {
 	}
 }
 
-// thawPod continues whatever a signal or a freezer holds.
-func thawPod(at place, which selection) (int, error) {
-	members, err := which.in(at)
+// thawPod thaws the pod's cgroup and sends SIGCONT.
+func thawPod(pod target, which selection) (int, error) {
+	processes, err := which.processes(pod)
 	if err != nil {
 		return 0, err
 	}
 	thawed := map[string]bool{}
-	for _, p := range members {
-		f, err := freezerOf(hostGroups, p, podGroup)
+	for _, p := range processes {
+		f, err := freezerOf(cgroupRoot, p, podCgroup)
 		if err != nil || thawed[f.file] {
 			continue
 		}
 		thawed[f.file] = true
-		if err := f.ask(false); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		if err := f.setFrozen(false); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return 0, err
 		}
 	}
-	return len(members), signalAll(members, syscall.SIGCONT)
+	return len(processes), signalAll(processes, syscall.SIGCONT)
 }
 
-// podGroup is the part of a control group's path that ends with the pod; empty
-// outside pods.
-func podGroup(group string) string {
-	at := podUID.FindStringIndex(group)
+// podCgroup truncates a cgroup path after the pod. It returns "" outside pods.
+func podCgroup(cgroup string) string {
+	at := podUID.FindStringIndex(cgroup)
 	if at == nil {
 		return ""
 	}
-	end := strings.IndexByte(group[at[1]:], '/')
+	end := strings.IndexByte(cgroup[at[1]:], '/')
 	if end < 0 {
-		return group
+		return cgroup
 	}
-	return group[:at[1]+end]
+	return cgroup[:at[1]+end]
 }

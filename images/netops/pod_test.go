@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-func TestAProgramIsFrozenWithAllThatItHasStarted(t *testing.T) {
+func TestAProgramIsSelectedWithItsDescendants(t *testing.T) {
 	parents := map[int]int{1: 0, 2: 1, 3: 2, 4: 3, 5: 1}
 	all := []process{{pid: 4}, {pid: 3}, {pid: 1}, {pid: 2}, {pid: 5}}
 	var kept []int
@@ -21,10 +21,10 @@ func TestAProgramIsFrozenWithAllThatItHasStarted(t *testing.T) {
 	}
 }
 
-func TestWhatIsFrozenStandsStillAndCanBeKilled(t *testing.T) {
+func TestStoppedProcessesCanBeKilled(t *testing.T) {
 	var started []process
-	look := func() ([]process, error) {
-		if len(started) < 3 { // one more each time, as of a program that forks
+	list := func() ([]process, error) {
+		if len(started) < 3 { // one more on each call, like a program that forks
 			command := exec.Command("sleep", "60")
 			if err := command.Start(); err != nil {
 				t.Fatal(err)
@@ -34,7 +34,7 @@ func TestWhatIsFrozenStandsStillAndCanBeKilled(t *testing.T) {
 		}
 		return started, nil
 	}
-	if count, err := stopAll(look); count != 3 || err != nil {
+	if count, err := stopAll(list); count != 3 || err != nil {
 		t.Fatalf("%d, %v", count, err)
 	}
 	for _, p := range started {
@@ -51,11 +51,11 @@ func TestWhatIsFrozenStandsStillAndCanBeKilled(t *testing.T) {
 		}
 	}
 	if _, err := stopAll(func() ([]process, error) { return nil, nil }); err == nil {
-		t.Error("nothing was frozen, and that passed")
+		t.Error("freezing no process succeeded")
 	}
 }
 
-func TestAChildForkedDuringTheLastLookIsFrozenToo(t *testing.T) {
+func TestAChildForkedDuringTheLastScanIsStopped(t *testing.T) {
 	start := func() process {
 		command := exec.Command("sleep", "60")
 		if err := command.Start(); err != nil {

@@ -12,125 +12,125 @@ import (
 	"time"
 )
 
-// powerReport tells how long some containers may have been hit already and
-// others not yet; one whose init is killed has no process left a moment later.
+// powerReport is the result of a power command. SkewNanos is the time between the first target and the last.
 type powerReport struct {
 	Targets   int   `json:"targets"`
 	SkewNanos int64 `json:"skew_nanos"`
-	// SwitchedOff are the processes of those that were to be thawed, but are in the middle of a power cut.
+	// SwitchedOff lists the PIDs of nodes that were killed instead of thawed, because an interrupted power cut had shut
+	// down a volume.
 	SwitchedOff []int `json:"switched_off,omitempty"`
 }
 
-// runPower ends or freezes containers all at once, as a power cut or a stalled
-// host does. An engine that is asked for the same does one after another.
-func runPower(arguments []string, out io.Writer) error {
-	if len(arguments) == 0 {
-		return usageError{"power: say off, freeze or thaw"}
+// runPower kills or freezes containers simultaneously, like a power failure or a stalled host. Docker would handle them
+// one by one. thaw undoes freeze. The harness restarts a killed container through Docker.
+func runPower(args []string, out io.Writer) error {
+	if len(args) == 0 {
+		return usageError{"power: specify off, freeze or thaw"}
 	}
-	act, known := map[string]func([]*frozenMachine) error{"off": switchOff, "freeze": freezeAll, "thaw": thawAll}[arguments[0]]
+	action, known := map[string]func([]*nodeFreezer) error{"off": killNodes, "freeze": freezeAll, "thaw": thawAll}[args[0]]
 	if !known {
-		return usageError{fmt.Sprintf("power: %q is none of off, freeze, thaw", arguments[0])}
+		return usageError{fmt.Sprintf("power: %q is not one of off, freeze, thaw", args[0])}
 	}
-	pids := list[int]{parse: parsePid}
-	options := flag.NewFlagSet("power", flag.ContinueOnError)
-	options.Var(&pids, "container-pid", "process id of the container's init on the host")
-	if err := parseOptions(options, arguments[1:]); err != nil {
+	pids := listFlag[int]{parse: parsePid}
+	flags := flag.NewFlagSet("power", flag.ContinueOnError)
+	flags.Var(&pids, "container-pid", "process id of the container's init on the host")
+	if err := parseFlags(flags, args[1:]); err != nil {
 		return err
 	}
 	if len(pids.values) == 0 {
-		return usageError{"power: name at least one --container-pid"}
+		return usageError{"power: specify at least one --container-pid"}
 	}
-	// All of them are looked at before the first is touched: a number may have passed to a process of the host.
-	var machines []*frozenMachine
+	// Check every PID before acting on any: one may have been reused by a process of the host.
+	var nodes []*nodeFreezer
 	for _, pid := range pids.values {
 		found, err := findFreezer(pid)
 		if err != nil {
 			return err
 		}
-		machines = append(machines, found)
+		nodes = append(nodes, found)
 	}
-	report := powerReport{Targets: len(machines)}
+	report := powerReport{Targets: len(nodes)}
 	var failed error
-	if arguments[0] == "thaw" {
-		machines = slices.DeleteFunc(machines, func(m *frozenMachine) bool {
+	if args[0] == "thaw" {
+		nodes = slices.DeleteFunc(nodes, func(m *nodeFreezer) bool {
 			cut := hasShutDownVolume(m)
 			if cut {
 				report.SwitchedOff = append(report.SwitchedOff, m.pid)
-				failed = errors.Join(failed, switchOff([]*frozenMachine{m}))
+				failed = errors.Join(failed, killNodes([]*nodeFreezer{m}))
 			}
 			return cut
 		})
 	}
-	began := time.Now()
-	failed = errors.Join(failed, act(machines))
+	start := time.Now()
+	failed = errors.Join(failed, action(nodes))
 	if report.Targets > 1 {
-		report.SkewNanos = time.Since(began).Nanoseconds()
+		report.SkewNanos = time.Since(start).Nanoseconds()
 	}
 	return errors.Join(failed, json.NewEncoder(out).Encode(report))
 }
 
-// frozenMachine is a container that may be frozen as a whole.
-type frozenMachine struct {
+// nodeFreezer is a container's init process and the freezer of the whole container.
+type nodeFreezer struct {
 	pid int
 	freezer
 }
 
-func findFreezer(pid int) (*frozenMachine, error) {
-	groups, err := controlGroups(pid)
+func findFreezer(pid int) (*nodeFreezer, error) {
+	cgroups, err := cgroupsOf(pid)
 	if err != nil {
 		return nil, fmt.Errorf("pid %d: %w; is the container running, and does netops share the host's pid namespace (--pid host)?", pid, err)
 	}
-	p := process{pid: pid, groups: groups}
-	found, err := freezerOf(hostGroups, p, containerGroup)
+	p := process{pid: pid, cgroups: cgroups}
+	found, err := freezerOf(cgroupRoot, p, containerCgroup)
 	if err != nil {
 		return nil, fmt.Errorf("pid %d: %w", pid, err)
 	}
-	return &frozenMachine{pid, found}, nil
+	return &nodeFreezer{pid, found}, nil
 }
 
-// containerGroup is the part of a control group's path that ends with the
-// outermost container.
-func containerGroup(group string) string {
-	at := containerID.FindStringIndex(group)
+// containerCgroup truncates a cgroup path after the outermost container. It returns "" outside containers.
+func containerCgroup(cgroup string) string {
+	at := containerID.FindStringIndex(cgroup)
 	if at == nil {
 		return ""
 	}
-	end := strings.IndexByte(group[at[1]:], '/')
+	end := strings.IndexByte(cgroup[at[1]:], '/')
 	if end < 0 {
-		return group
+		return cgroup
 	}
-	return group[:at[1]+end]
+	return cgroup[:at[1]+end]
 }
 
-func switchOff(machines []*frozenMachine) error {
+// killNodes kills each container's init process. The kernel then kills the rest of its PID namespace.
+func killNodes(nodes []*nodeFreezer) error {
 	var failed error
-	for _, m := range machines {
+	for _, m := range nodes {
 		if err := syscall.Kill(m.pid, syscall.SIGKILL); err != nil && !errors.Is(err, syscall.ESRCH) {
 			failed = errors.Join(failed, fmt.Errorf("pid %d: %w", m.pid, err))
 		}
 	}
-	// What is frozen does not even die. One that is gone already has no freezer any more.
-	_ = thawAll(machines)
+	// In cgroup v1, a frozen process dies only once it is thawed. Errors are ignored, because the cgroup may already be
+	// gone.
+	_ = thawAll(nodes)
 	return failed
 }
 
-// freezeAll asks the kernel for all of them, and only then looks whether it has
-// done so.
-func freezeAll(machines []*frozenMachine) error {
+// freezeAll requests every freeze before it waits for any, to minimize the skew.
+func freezeAll(nodes []*nodeFreezer) error {
 	var failed error
-	for _, m := range machines {
-		failed = errors.Join(failed, m.ask(true))
+	for _, m := range nodes {
+		failed = errors.Join(failed, m.setFrozen(true))
 	}
-	for _, m := range machines {
+	for _, m := range nodes {
 		failed = errors.Join(failed, m.awaitFrozen())
 	}
 	return failed
 }
 
-func thawAll(machines []*frozenMachine) error {
+func thawAll(nodes []*nodeFreezer) error {
 	var failed error
-	for _, m := range machines {
-		failed = errors.Join(failed, m.ask(false))
+	for _, m := range nodes {
+		failed = errors.Join(failed, m.setFrozen(false))
 	}
 	return failed
 }

@@ -17,14 +17,14 @@ const (
 	// Syncing a canary commits the journal. Without this pause, a cut would never lose an application's unsynced renames and appends.
 	afterPlanting = time.Second
 	// The harness gives up after 15 s and rolls back. No cut may follow that.
-	cutWithin = 12 * time.Second
+	cutTimeout = 12 * time.Second
 )
 
-var errTooLate = fmt.Errorf("the power cut was not ready after %s: the host's disk is too slow", cutWithin)
+var errTooLate = fmt.Errorf("the power cut was not ready after %s: the host's disk is too slow", cutTimeout)
 
 type cutReport struct {
 	SkewNanos int64 `json:"skew_nanos"`
-	// Volumes are those that refuse requests now, by container.
+	// Volumes lists the volumes that were shut down, by container.
 	Volumes map[string][]string `json:"volumes"`
 }
 
@@ -36,15 +36,15 @@ type canaryReport struct {
 }
 
 // runPowerCut switches nodes off so that their volumes lose all unsynced writes, and collects the evidence after the next boot.
-func runPowerCut(arguments []string, out io.Writer) error {
-	if len(arguments) == 0 || (arguments[0] != "cut" && arguments[0] != "collect") {
-		return usageError{"powercut: say cut or collect"}
+func runPowerCut(args []string, out io.Writer) error {
+	if len(args) == 0 || (args[0] != "cut" && args[0] != "collect") {
+		return usageError{"powercut: specify cut or collect"}
 	}
-	containers, err := parseContainers("powercut", arguments[1:], nil)
+	containers, err := parseContainers("powercut", args[1:], nil)
 	if err != nil {
 		return err
 	}
-	if arguments[0] == "cut" {
+	if args[0] == "cut" {
 		report, err := cutPower(containers)
 		if err != nil {
 			return err
@@ -60,28 +60,28 @@ func runPowerCut(arguments []string, out io.Writer) error {
 	return nil
 }
 
-// cutPower may end at any step, with an error or with its process. `power thaw` then continues the nodes whose volumes still work,
-// and switches the others off.
+// cutPower may fail or be killed at any step. `power thaw` then resumes the nodes whose volumes still work, and kills
+// the others.
 func cutPower(containers []string) (cutReport, error) {
-	deadline := time.Now().Add(cutWithin)
+	deadline := time.Now().Add(cutTimeout)
 	report := cutReport{Volumes: map[string][]string{}}
-	var machines []*frozenMachine
+	var nodes []*nodeFreezer
 	var all []*volume
 	defer func() { closeVolumes(all) }()
 	nodeOf := map[*volume]string{}
-	// Every volume is proven before any node is touched.
+	// Verify every volume before touching any node.
 	for _, container := range containers {
 		pid, err := initOf(container)
 		if err != nil {
 			return report, err
 		}
-		volumes, refused := volumesOf(pid, container, "")
+		volumes, verifyErr := volumesOf(pid, container, "")
 		all = append(all, volumes...)
-		machine, err := findFreezer(pid)
-		if err = errors.Join(refused, err); err != nil {
+		node, err := findFreezer(pid)
+		if err = errors.Join(verifyErr, err); err != nil {
 			return report, err
 		}
-		machines = append(machines, machine)
+		nodes = append(nodes, node)
 		for _, v := range volumes {
 			nodeOf[v] = container
 		}
@@ -99,18 +99,18 @@ func cutPower(containers []string) (cutReport, error) {
 		return report, errTooLate
 	}
 	var failed error
-	began := time.Now()
-	for _, m := range machines {
-		failed = errors.Join(failed, m.ask(true))
+	start := time.Now()
+	for _, m := range nodes {
+		failed = errors.Join(failed, m.setFrozen(true))
 	}
-	if len(machines) > 1 {
-		report.SkewNanos = time.Since(began).Nanoseconds()
+	if len(nodes) > 1 {
+		report.SkewNanos = time.Since(start).Nanoseconds()
 	}
-	// A stalled volume takes no canary, and some kernels cannot freeze a process that waits for it.
+	// A canary cannot be written to a stalled volume, and some kernels cannot freeze a process that waits for one.
 	for _, v := range all {
 		failed = errors.Join(failed, v.thaw())
 	}
-	for _, m := range machines {
+	for _, m := range nodes {
 		failed = errors.Join(failed, awaitFrozenWriters(m))
 	}
 	if failed == nil {
@@ -124,11 +124,11 @@ func cutPower(containers []string) (cutReport, error) {
 			report.Volumes[nodeOf[v]] = append(report.Volumes[nodeOf[v]], v.name)
 		}
 	}
-	return report, switchOff(machines)
+	return report, killNodes(nodes)
 }
 
 // awaitFrozenWriters waits longer than other freezes do, because a process stops only after its fsync has returned.
-func awaitFrozenWriters(m *frozenMachine) (err error) {
+func awaitFrozenWriters(m *nodeFreezer) (err error) {
 	for range 3 {
 		if err = m.awaitFrozen(); err == nil {
 			break
@@ -137,11 +137,11 @@ func awaitFrozenWriters(m *frozenMachine) (err error) {
 	return err
 }
 
-func inParallel(volumes []*volume, act func(*volume) error) error {
+func inParallel(volumes []*volume, action func(*volume) error) error {
 	results := make(chan error)
 	for _, v := range volumes {
 		go func() {
-			if err := act(v); err != nil {
+			if err := action(v); err != nil {
 				results <- fmt.Errorf("volume %s: %w", v.name, err)
 			} else {
 				results <- nil
@@ -169,8 +169,8 @@ func dropUnsynced(c *canary, deadline time.Time) error {
 }
 
 // hasShutDownVolume recognizes a node whose power cut was interrupted. Only a boot makes its volumes work again.
-func hasShutDownVolume(m *frozenMachine) bool {
-	volumes, _ := volumesOf(m.pid, containerID.FindString(m.file), "") // one that fails the proof was never shut down
+func hasShutDownVolume(m *nodeFreezer) bool {
+	volumes, _ := volumesOf(m.pid, containerID.FindString(m.file), "") // a volume that fails verification was never shut down
 	defer closeVolumes(volumes)
 	return slices.ContainsFunc(volumes, (*volume).isShutDown)
 }
@@ -185,8 +185,8 @@ func collectCanaries(container string) (canaryReport, error) {
 	defer closeVolumes(volumes)
 	values := map[string]string{}
 	for _, v := range volumes {
-		value, unreadable := readCanary(v)
-		values[v.name], err = value, errors.Join(err, unreadable)
+		value, readErr := readCanary(v)
+		values[v.name], err = value, errors.Join(err, readErr)
 	}
 	if err != nil {
 		return canaryReport{Reason: oneLine(err)}, nil

@@ -12,27 +12,28 @@ import (
 	"syscall"
 )
 
-// noted begins the name of an empty group below one whose quota was lowered, and is followed by what it was. Such a note outlives
-// whoever left it, and goes with its pod.
-const noted = "chaos-quota-"
+// savedQuotaPrefix names an empty child cgroup that records its parent's original quota, as in chaos-quota-50000. The
+// record survives a crash of netops, and is removed with its pod.
+const savedQuotaPrefix = "chaos-quota-"
 
 const (
 	quotaFile  = "cpu.cfs_quota_us"
 	periodFile = "cpu.cfs_period_us"
 )
 
-// setQuota limits a node's group of version 1, or frees it with -1. The kernel refuses a group less than one below it has, such as a
-// pod with a limit of its own: those are lowered with it, and get theirs back when it is freed.
+// setQuota sets the CFS quota of a node's v1 cgroup, or removes it with -1. The kernel rejects a quota below that of a
+// descendant, such as a pod with a CPU limit. Those quotas are therefore lowered too, and restored when the node's is
+// removed.
 func setQuota(node string, micros int64) error {
 	if err := writeQuota(node, -1); err != nil {
 		return err
 	}
-	if err := raiseBelow(node); err != nil || micros < 0 {
+	if err := restoreDescendants(node); err != nil || micros < 0 {
 		return err
 	}
 	var failed error
-	for range 5 { // a pod may come between the two
-		if err := lowerBelow(node, micros); err != nil {
+	for range 5 { // a new pod may appear between the two steps
+		if err := lowerDescendants(node, micros); err != nil {
 			return err
 		}
 		if failed = writeQuota(node, micros); !errors.Is(failed, syscall.EINVAL) {
@@ -42,94 +43,94 @@ func setQuota(node string, micros int64) error {
 	return failed
 }
 
-// lowerBelow begins with the innermost groups, as none may have more than the one around it.
-func lowerBelow(node string, micros int64) error {
-	groups, err := groupsBelow(node)
+// lowerDescendants starts with the innermost cgroups, because no quota may exceed its parent's.
+func lowerDescendants(node string, micros int64) error {
+	cgroups, err := descendantCgroups(node)
 	if err != nil {
 		return err
 	}
-	slices.Reverse(groups)
-	for _, group := range groups {
-		quota, period := numberOr(group, quotaFile, -1), numberOr(group, periodFile, periodMicros)
-		most := micros * period / periodMicros
-		if quota <= most {
+	slices.Reverse(cgroups)
+	for _, cgroup := range cgroups {
+		quota, period := numberOr(cgroup, quotaFile, -1), numberOr(cgroup, periodFile, periodMicros)
+		maximum := micros * period / periodMicros
+		if quota <= maximum {
 			continue
 		}
 		if err := errors.Join(
-			unlessGone(os.MkdirAll(path.Join(group, noted+strconv.FormatInt(quota, 10)), 0o755)),
-			unlessGone(writeQuota(group, most))); err != nil {
+			ignoreRemoved(os.MkdirAll(path.Join(cgroup, savedQuotaPrefix+strconv.FormatInt(quota, 10)), 0o755)),
+			ignoreRemoved(writeQuota(cgroup, maximum))); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func raiseBelow(node string) error {
-	groups, err := groupsBelow(node)
+func restoreDescendants(node string) error {
+	cgroups, err := descendantCgroups(node)
 	if err != nil {
 		return err
 	}
-	for _, group := range groups {
-		before, is := strings.CutPrefix(path.Base(group), noted)
-		if !is {
+	for _, cgroup := range cgroups {
+		before, ok := strings.CutPrefix(path.Base(cgroup), savedQuotaPrefix)
+		if !ok {
 			continue
 		}
 		quota, err := strconv.ParseInt(before, 10, 64)
 		if err != nil {
 			return err
 		}
-		if err := errors.Join(unlessGone(writeQuota(path.Dir(group), quota)), unlessGone(syscall.Rmdir(group))); err != nil {
+		if err := errors.Join(ignoreRemoved(writeQuota(path.Dir(cgroup), quota)), ignoreRemoved(syscall.Rmdir(cgroup))); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// lookForNotes finds groups that did not get back what they had.
-func lookForNotes(node string, tell func(kind, what string)) error {
-	groups, err := groupsBelow(node)
-	for _, group := range groups {
-		if before, is := strings.CutPrefix(path.Base(group), noted); is {
-			tell("limit", strings.TrimPrefix(path.Dir(group), node)+" had "+before+" in "+quotaFile)
+// findSavedQuotas reports cgroups whose quota was not restored.
+func findSavedQuotas(node string, report func(kind, what string)) error {
+	cgroups, err := descendantCgroups(node)
+	for _, cgroup := range cgroups {
+		if before, ok := strings.CutPrefix(path.Base(cgroup), savedQuotaPrefix); ok {
+			report("limit", strings.TrimPrefix(path.Dir(cgroup), node)+" had "+before+" in "+quotaFile)
 		}
 	}
 	return err
 }
 
-// groupsBelow are the groups in a group, each before those that it holds.
-func groupsBelow(group string) ([]string, error) {
-	var groups []string
-	err := filepath.WalkDir(group, func(folder string, entry fs.DirEntry, err error) error {
+// descendantCgroups lists the cgroups below a cgroup, parents first.
+func descendantCgroups(cgroup string) ([]string, error) {
+	var cgroups []string
+	err := filepath.WalkDir(cgroup, func(dir string, entry fs.DirEntry, err error) error {
 		if err != nil {
-			return unlessGone(err)
+			return ignoreRemoved(err)
 		}
-		if entry.IsDir() && folder != group {
-			groups = append(groups, folder)
+		if entry.IsDir() && dir != cgroup {
+			cgroups = append(cgroups, dir)
 		}
 		return nil
 	})
-	slices.SortStableFunc(groups, func(a, b string) int { return strings.Count(a, "/") - strings.Count(b, "/") })
-	return groups, err
+	slices.SortStableFunc(cgroups, func(a, b string) int { return strings.Count(a, "/") - strings.Count(b, "/") })
+	return cgroups, err
 }
 
-func writeQuota(group string, micros int64) error {
-	return os.WriteFile(path.Join(group, quotaFile), []byte(strconv.FormatInt(micros, 10)), 0)
+func writeQuota(cgroup string, micros int64) error {
+	return os.WriteFile(path.Join(cgroup, quotaFile), []byte(strconv.FormatInt(micros, 10)), 0)
 }
 
-func numberOr(group, file string, otherwise int64) int64 {
-	text, err := os.ReadFile(path.Join(group, file))
+func numberOr(cgroup, file string, fallback int64) int64 {
+	text, err := os.ReadFile(path.Join(cgroup, file))
 	if err != nil {
-		return otherwise
+		return fallback
 	}
 	number, err := strconv.ParseInt(strings.TrimSpace(string(text)), 10, 64)
 	if err != nil {
-		return otherwise
+		return fallback
 	}
 	return number
 }
 
-// unlessGone passes over a group that ended meanwhile, as pods do.
-func unlessGone(err error) error {
+// ignoreRemoved ignores the error for a cgroup that was removed meanwhile, for example with its pod.
+func ignoreRemoved(err error) error {
 	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, syscall.ENODEV) {
 		return nil
 	}

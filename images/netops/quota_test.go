@@ -9,37 +9,37 @@ import (
 	"testing"
 )
 
-func TestAPodsQuotaIsLoweredWithItsNodesAndComesBack(t *testing.T) {
-	k := kernel{t: t, folder: t.TempDir()}
+func TestPodQuotasAreLoweredAndRestoredWithTheNodes(t *testing.T) {
+	k := fakeCgroups{t: t, dir: t.TempDir()}
 	node := "cpu/docker/" + someNode
 	pod, member, small := node+"/kubepods/pod1", node+"/kubepods/pod1/ab12", node+"/kubepods/pod2"
 	had := map[string]string{node: "-1", node + "/kubepods": "-1", pod: "100000", member: "100000", small: "10000"}
-	for group, quota := range had {
-		k.write(group+"/"+quotaFile, quota)
-		k.write(group+"/"+periodFile, "100000")
+	for cgroup, quota := range had {
+		k.write(cgroup+"/"+quotaFile, quota)
+		k.write(cgroup+"/"+periodFile, "100000")
 	}
 	quotas := func() map[string]string {
 		now := map[string]string{}
-		for group := range had {
-			now[group] = k.read(group + "/" + quotaFile)
+		for cgroup := range had {
+			now[cgroup] = k.read(cgroup + "/" + quotaFile)
 		}
 		return now
 	}
 	limitTo := func(millicores uint64) {
 		t.Helper()
-		if err := limit(k.folder, k.groups("/docker/"+someNode), millicores); err != nil {
+		if err := setCPULimit(k.dir, k.cgroups("/docker/"+someNode), millicores); err != nil {
 			t.Fatal(err)
 		}
 	}
 	notes := func() (found []string) {
-		err := lookForNotes(filepath.Join(k.folder, node), func(_, what string) { found = append(found, what) })
+		err := findSavedQuotas(filepath.Join(k.dir, node), func(_, what string) { found = append(found, what) })
 		if err != nil {
 			t.Fatal(err)
 		}
 		return found
 	}
 
-	for _, millicores := range []uint64{500, 200} { // the second limit must not take the first for what was there
+	for _, millicores := range []uint64{500, 200} { // the second limit must not save the first as the original
 		limitTo(millicores)
 	}
 	want := map[string]string{node: "20000", node + "/kubepods": "-1", pod: "20000", member: "20000", small: "10000"}
@@ -47,7 +47,7 @@ func TestAPodsQuotaIsLoweredWithItsNodesAndComesBack(t *testing.T) {
 		t.Errorf("limited: got %v, want %v", got, want)
 	}
 	if found := notes(); len(found) != 2 || !strings.Contains(found[0], "had 100000") {
-		t.Errorf("an audit of what is left finds %q", found)
+		t.Errorf("the residue check found %q", found)
 	}
 
 	limitTo(0)
@@ -59,16 +59,16 @@ func TestAPodsQuotaIsLoweredWithItsNodesAndComesBack(t *testing.T) {
 	}
 }
 
-func TestGroupsComeBeforeThoseTheyHold(t *testing.T) {
-	folder := t.TempDir()
-	for _, group := range []string{"pod/ab/" + noted + "5", "pod/" + noted + "7"} {
-		if err := os.MkdirAll(filepath.Join(folder, group), 0o755); err != nil {
+func TestDescendantCgroupsListsParentsFirst(t *testing.T) {
+	dir := t.TempDir()
+	for _, cgroup := range []string{"pod/ab/" + savedQuotaPrefix + "5", "pod/" + savedQuotaPrefix + "7"} {
+		if err := os.MkdirAll(filepath.Join(dir, cgroup), 0o755); err != nil {
 			t.Fatal(err)
 		}
 	}
-	groups, err := groupsBelow(folder)
-	outer, inner := slices.Index(groups, folder+"/pod/"+noted+"7"), slices.Index(groups, folder+"/pod/ab/"+noted+"5")
+	cgroups, err := descendantCgroups(dir)
+	outer, inner := slices.Index(cgroups, dir+"/pod/"+savedQuotaPrefix+"7"), slices.Index(cgroups, dir+"/pod/ab/"+savedQuotaPrefix+"5")
 	if err != nil || outer < 0 || outer > inner {
-		t.Errorf("%v, %v: what a pod had must come back before what its member had", groups, err)
+		t.Errorf("%v, %v: a pod's quota must be restored before its container's", cgroups, err)
 	}
 }

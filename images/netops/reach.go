@@ -17,15 +17,15 @@ import (
 	"github.com/vishvananda/netns"
 )
 
-// attempt is one try to reach an address from inside a place.
+// attempt is a connectivity test from a target's network namespace.
 type attempt struct {
-	place
+	target
 	To string `json:"to"` // IP:PORT
-	// Name is what a name server at that address is asked for; empty to connect by TCP.
+	// Name is the name for a DNS query to that address. If it is empty, the test is a TCP connection.
 	Name string `json:"name,omitempty"`
 }
 
-// outcome tells a port that is closed from a machine that is not there: a refusal has travelled both ways.
+// outcome distinguishes a closed port from an unreachable host: a refusal proves connectivity in both directions.
 type outcome string
 
 const (
@@ -33,10 +33,10 @@ const (
 	refused     outcome = "refused"
 	timedOut    outcome = "timeout"
 	unreachable outcome = "unreachable"
-	otherwise   outcome = "error"
+	otherError  outcome = "error"
 )
 
-// absent: the place where the attempt begins has no process.
+// absent means that the source target has no process.
 const absent outcome = "absent"
 
 type attemptReport struct {
@@ -44,15 +44,15 @@ type attemptReport struct {
 	Millis  float64 `json:"millis"`
 }
 
-// runReach tries everything at once and reports in the order of the question:
-// ten dark addresses must not take ten timeouts.
-func runReach(arguments []string, out io.Writer) error {
+// runReach runs all attempts concurrently, so that their timeouts do not add up. It reports them in the order of the
+// request.
+func runReach(args []string, out io.Writer) error {
 	var wanted string
 	var timeout time.Duration
-	options := flag.NewFlagSet("reach", flag.ContinueOnError)
-	options.StringVar(&wanted, "wanted", "", "JSON: a list of places and addresses")
-	options.DurationVar(&timeout, "timeout", 500*time.Millisecond, "how long to wait for an answer")
-	if err := parseOptions(options, arguments); err != nil {
+	flags := flag.NewFlagSet("reach", flag.ContinueOnError)
+	flags.StringVar(&wanted, "wanted", "", "JSON: a list of sources and addresses")
+	flags.DurationVar(&timeout, "timeout", 500*time.Millisecond, "how long to wait for an answer")
+	if err := parseFlags(flags, args); err != nil {
 		return err
 	}
 	var attempts []attempt
@@ -62,17 +62,17 @@ func runReach(arguments []string, out io.Writer) error {
 	if timeout <= 0 {
 		return usageError{fmt.Sprintf("reach: --timeout %s must be positive", timeout)}
 	}
-	networks, err := networksOf(attempts)
+	networks, err := openNamespaces(attempts)
 	if err != nil {
 		return err
 	}
-	for _, space := range networks {
-		defer space.Close()
+	for _, ns := range networks {
+		defer ns.Close()
 	}
 	results := make([]chan attemptReport, len(attempts))
 	for i, one := range attempts {
 		results[i] = make(chan attemptReport, 1)
-		go func() { results[i] <- one.try(networks[one.place], timeout) }()
+		go func() { results[i] <- one.try(networks[one.target], timeout) }()
 	}
 	lines := json.NewEncoder(out)
 	for _, result := range results {
@@ -83,17 +83,17 @@ func runReach(arguments []string, out io.Writer) error {
 	return nil
 }
 
-// networksOf opens the network of every place where an attempt begins, none where no process is, from one look at the machine that
-// ends when all are found: this is asked every second while others are being measured.
-func networksOf(attempts []attempt) (map[place]netns.NsHandle, error) {
-	networks := map[place]netns.NsHandle{}
+// openNamespaces opens the network namespace of each source. A source without a process gets a closed handle. It scans
+// the processes once and stops early, because it runs every second during measurements.
+func openNamespaces(attempts []attempt) (map[target]netns.NsHandle, error) {
+	networks := map[target]netns.NsHandle{}
 	for _, one := range attempts {
-		networks[one.place] = netns.None()
+		networks[one.target] = netns.None()
 	}
 	missing := len(networks)
-	err := eachProcess(func(pid int, groups string) bool {
-		for at, space := range networks {
-			if space.IsOpen() || !strings.Contains(groups, at.Container) || (process{groups: parseGroups(groups)}).podOf() != at.Pod {
+	err := eachProcess(func(pid int, cgroups string) bool {
+		for at, ns := range networks {
+			if ns.IsOpen() || !strings.Contains(cgroups, at.Container) || (process{cgroups: parseCgroups(cgroups)}).podUID() != at.Pod {
 				continue
 			}
 			if found, err := networkNamespaceOf(pid); err == nil {
@@ -106,25 +106,25 @@ func networksOf(attempts []attempt) (map[place]netns.NsHandle, error) {
 	return networks, err
 }
 
-func (a attempt) try(space netns.NsHandle, timeout time.Duration) attemptReport {
+func (a attempt) try(ns netns.NsHandle, timeout time.Duration) attemptReport {
 	address, err := netip.ParseAddrPort(a.To)
 	if err != nil {
-		return attemptReport{Outcome: otherwise}
+		return attemptReport{Outcome: otherError}
 	}
-	if !space.IsOpen() {
+	if !ns.IsOpen() {
 		return attemptReport{Outcome: absent}
 	}
 	report := attemptReport{Outcome: absent}
-	_ = visit(space, func() error {
+	_ = inNetns(ns, func() error {
 		report = a.reach(address, timeout)
 		return nil
 	})
 	return report
 }
 
-// reach tries it from the network that the calling thread is in.
+// reach runs the attempt in the calling thread's network namespace.
 func (a attempt) reach(address netip.AddrPort, timeout time.Duration) attemptReport {
-	began := time.Now()
+	start := time.Now()
 	var failed error
 	if a.Name == "" {
 		var connection net.Conn
@@ -132,9 +132,9 @@ func (a attempt) reach(address netip.AddrPort, timeout time.Duration) attemptRep
 			connection.Close()
 		}
 	} else {
-		failed = askForName(address, a.Name, timeout)
+		failed = queryDNS(address, a.Name, timeout)
 	}
-	return attemptReport{outcomeOf(failed), float64(time.Since(began).Microseconds()) / 1000}
+	return attemptReport{outcomeOf(failed), float64(time.Since(start).Microseconds()) / 1000}
 }
 
 func outcomeOf(err error) outcome {
@@ -149,12 +149,11 @@ func outcomeOf(err error) outcome {
 	case errors.Is(err, syscall.EHOSTUNREACH), errors.Is(err, syscall.ENETUNREACH):
 		return unreachable
 	}
-	return otherwise
+	return otherError
 }
 
-// askForName asks by UDP; any answer to our question counts, for it is the way
-// there and back that is looked at.
-func askForName(server netip.AddrPort, name string, timeout time.Duration) error {
+// queryDNS sends a query over UDP. Any response counts, because only the round trip is tested.
+func queryDNS(server netip.AddrPort, name string, timeout time.Duration) error {
 	connection, err := (&net.Dialer{Timeout: timeout}).DialContext(context.Background(), "udp", server.String())
 	if err != nil {
 		return err
@@ -163,12 +162,12 @@ func askForName(server netip.AddrPort, name string, timeout time.Duration) error
 	if err := connection.SetDeadline(time.Now().Add(timeout)); err != nil {
 		return err
 	}
-	question := []byte{0xae, 0x7e, 1, 0, 0, 1, 0, 0, 0, 0, 0, 0}
+	query := []byte{0xae, 0x7e, 1, 0, 0, 1, 0, 0, 0, 0, 0, 0}
 	for _, label := range strings.Split(strings.TrimSuffix(name, "."), ".") {
-		question = append(append(question, byte(len(label))), label...)
+		query = append(append(query, byte(len(label))), label...)
 	}
-	question = append(question, 0, 0, 1, 0, 1)
-	if _, err := connection.Write(question); err != nil {
+	query = append(query, 0, 0, 1, 0, 1)
+	if _, err := connection.Write(query); err != nil {
 		return err
 	}
 	answer := make([]byte, 1500)
@@ -177,7 +176,7 @@ func askForName(server netip.AddrPort, name string, timeout time.Duration) error
 	case err != nil:
 		return err
 	case n < 12 || binary.BigEndian.Uint16(answer) != 0xae7e:
-		return errors.New("an answer to something else")
+		return errors.New("the response does not match the query")
 	}
 	return nil
 }

@@ -29,15 +29,14 @@ func TestAClosedPortRefuses(t *testing.T) {
 	}
 }
 
-// A listener that accepts nothing and whose backlog is full answers no new
-// connection, as a machine does that lost its cable.
-func TestSilenceIsATimeout(t *testing.T) {
+// A listener with a full backlog ignores new connections, like a host whose link is down.
+func TestAnUnansweredConnectionTimesOut(t *testing.T) {
 	address := silentListener(t)
-	began := time.Now()
+	start := time.Now()
 	if got := (attempt{}).reach(address, 100*time.Millisecond); got.Outcome != timedOut {
 		t.Errorf("got %+v", got)
 	}
-	if took := time.Since(began); took > 2*time.Second {
+	if took := time.Since(start); took > 2*time.Second {
 		t.Errorf("took %s", took)
 	}
 }

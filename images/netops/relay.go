@@ -21,8 +21,8 @@ const relayBacklog = 256
 //
 //	in:  open ID HOST:PORT | data ID BASE64 | close ID
 //	out: data ID BASE64 | close ID REASON
-func runRelay(arguments []string, out io.Writer) error {
-	if len(arguments) > 0 {
+func runRelay(args []string, out io.Writer) error {
+	if len(args) > 0 {
 		return usageError{"relay takes no arguments"}
 	}
 	return relay(os.Stdin, out)

@@ -25,7 +25,7 @@ func newThreadDelays(proc string) *threadDelays {
 	return &threadDelays{proc, map[string]*threadDelay{}}
 }
 
-// growth is how long a thread waited since the last sample, which was that many nanoseconds ago.
+// growth returns how long a thread has waited since the last sample, which was elapsed nanoseconds ago.
 func (d *threadDelays) growth(tid string, elapsed int64) int64 {
 	thread, known := d.threads[tid]
 	if !known {

@@ -16,39 +16,37 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// question is one line that serve reads.
-type question struct {
+// serveRequest is one line of serve's input.
+type serveRequest struct {
 	ID        int64    `json:"id"`
 	Arguments []string `json:"arguments,omitempty"`
-	// Detached starts a program of ours that goes on by itself.
+	// Detached runs the command as a separate process that outlives serve.
 	Detached bool `json:"detached,omitempty"`
-	// Stop ends the command of that id, one that goes on until it is told.
+	// Stop cancels the running command with this id.
 	Stop bool `json:"stop,omitempty"`
 }
 
-// answer is one line that serve prints: a line of a command's output, or its end.
-type answer struct {
-	ID      int64           `json:"id"`
-	Line    json.RawMessage `json:"line,omitempty"`
-	Ended   bool            `json:"ended,omitempty"`
-	Code    int             `json:"code"`
-	Trouble string          `json:"trouble,omitempty"`
-	// MonotonicNanos is this machine's monotonic clock when the line was made.
+// serveResponse is one line of serve's output: a line that a command printed, or its exit status.
+type serveResponse struct {
+	ID    int64           `json:"id"`
+	Line  json.RawMessage `json:"line,omitempty"`
+	Ended bool            `json:"ended,omitempty"`
+	Code  int             `json:"code"`
+	Error string          `json:"trouble,omitempty"`
+	// MonotonicNanos is the host's monotonic clock when the line was written.
 	MonotonicNanos int64 `json:"monotonic_nanos"`
 }
 
-// server carries out command lines beside each other in one process: starting
-// a process for each takes a container engine a tenth of a second, and on a busy
-// machine a whole one.
+// server runs commands concurrently in one process. A docker exec for each would take 0.1 s, and 1 s on a busy host.
 type server struct {
 	out     *json.Encoder
-	lock    sync.Mutex // over out and running
+	lock    sync.Mutex // guards out and running
 	running map[int64]context.CancelFunc
 }
 
-// runServe ends with its standard input, and so with the process that asks.
-func runServe(arguments []string, out io.Writer) error {
-	if len(arguments) > 0 {
+// runServe exits at the end of its standard input, and therefore when the harness dies.
+func runServe(args []string, out io.Writer) error {
+	if len(args) > 0 {
 		return usageError{"serve: takes no options"}
 	}
 	return serve(os.Stdin, out)
@@ -66,16 +64,16 @@ func serve(in io.Reader, out io.Writer) error {
 		if err != nil {
 			return err
 		}
-		var q question
-		if err := json.Unmarshal(line, &q); err != nil {
+		var request serveRequest
+		if err := json.Unmarshal(line, &request); err != nil {
 			return usageError{"serve: " + err.Error()}
 		}
-		if q.Stop {
-			s.stop(q.ID)
+		if request.Stop {
+			s.stop(request.ID)
 			continue
 		}
-		ctx := s.begin(q.ID)
-		go s.carryOut(ctx, q)
+		ctx := s.begin(request.ID)
+		go s.execute(ctx, request)
 	}
 }
 
@@ -103,54 +101,54 @@ func (s *server) stopAll() {
 	}
 }
 
-func (s *server) carryOut(ctx context.Context, q question) {
-	end := answer{ID: q.ID, Ended: true}
+func (s *server) execute(ctx context.Context, request serveRequest) {
+	end := serveResponse{ID: request.ID, Ended: true}
 	defer func() {
-		if broken := recover(); broken != nil {
-			end.Code, end.Trouble = exitFailed, fmt.Sprint(broken)
+		if panicked := recover(); panicked != nil {
+			end.Code, end.Error = exitFailed, fmt.Sprint(panicked)
 		}
-		s.stop(q.ID)
+		s.stop(request.ID)
 		s.lock.Lock()
-		delete(s.running, q.ID)
+		delete(s.running, request.ID)
 		s.lock.Unlock()
-		s.say(end)
+		s.send(end)
 	}()
-	if q.Detached {
-		if err := detach(q.Arguments); err != nil {
-			end.Code, end.Trouble = exitFailed, oneLine(err)
+	if request.Detached {
+		if err := detach(request.Arguments); err != nil {
+			end.Code, end.Error = exitFailed, oneLine(err)
 		}
 		return
 	}
-	var trouble bytes.Buffer
-	end.Code = dispatch(ctx, q.Arguments, &sayer{server: s, id: q.ID}, &trouble)
-	first, _, _ := bytes.Cut(trouble.Bytes(), []byte{'\n'})
-	end.Trouble = string(first)
+	var stderr bytes.Buffer
+	end.Code = dispatch(ctx, request.Arguments, &responseWriter{server: s, id: request.ID}, &stderr)
+	first, _, _ := bytes.Cut(stderr.Bytes(), []byte{'\n'})
+	end.Error = string(first)
 }
 
-func (s *server) say(a answer) {
-	a.MonotonicNanos = monotonic()
+func (s *server) send(response serveResponse) {
+	response.MonotonicNanos = monotonic()
 	s.lock.Lock()
 	defer s.lock.Unlock()
-	// This fails when the asking process is gone, and the end of standard input says so too.
-	_ = s.out.Encode(a)
+	// A write fails only if the harness is gone. Standard input then ends too, which stops the server.
+	_ = s.out.Encode(response)
 }
 
-// sayer passes a command's lines on as they come.
-type sayer struct {
+// responseWriter wraps each line of a command's output in a response.
+type responseWriter struct {
 	server *server
 	id     int64
 }
 
-func (w *sayer) Write(text []byte) (int, error) {
+func (w *responseWriter) Write(text []byte) (int, error) {
 	for _, line := range bytes.Split(bytes.TrimRight(text, "\n"), []byte{'\n'}) {
-		w.server.say(answer{ID: w.id, Line: line})
+		w.server.send(serveResponse{ID: w.id, Line: line})
 	}
 	return len(text), nil
 }
 
-// detach starts this program once more, in a session of its own: it outlives us.
-func detach(arguments []string) error {
-	helper := exec.Command("/proc/self/exe", arguments...)
+// detach starts netops again in a new session, so that the command outlives this process.
+func detach(args []string) error {
+	helper := exec.Command("/proc/self/exe", args...)
 	helper.Args[0] = os.Args[0]
 	helper.SysProcAttr = &syscall.SysProcAttr{Setsid: true}
 	if err := helper.Start(); err != nil {
@@ -160,7 +158,7 @@ func detach(arguments []string) error {
 	return nil
 }
 
-// monotonic is the kernel's clock that is never set, in nanoseconds.
+// monotonic reads CLOCK_MONOTONIC in nanoseconds.
 func monotonic() int64 {
 	var now unix.Timespec
 	if err := unix.ClockGettime(unix.CLOCK_MONOTONIC, &now); err != nil {

@@ -10,8 +10,8 @@ import (
 	"testing"
 )
 
-func TestEveryQuestionGetsItsOwnEndAndServeEndsWithItsInput(t *testing.T) {
-	in, questions := io.Pipe()
+func TestServeAnswersEachRequestAndExitsAtEOF(t *testing.T) {
+	in, requests := io.Pipe()
 	answers, out := io.Pipe()
 	ended := make(chan error, 1)
 	go func() { ended <- serve(in, out) }()
@@ -26,31 +26,31 @@ func TestEveryQuestionGetsItsOwnEndAndServeEndsWithItsInput(t *testing.T) {
 		{`{"id":9,"arguments":["reach","--wanted","[]"]}`, exitOK, ""},
 		{`{"id":10}`, exitUsage, "no command given"},
 	} {
-		io.WriteString(questions, c.asked+"\n")
+		io.WriteString(requests, c.asked+"\n")
 		if !lines.Scan() {
 			t.Fatalf("%s: no answer", c.asked)
 		}
-		var got answer
+		var got serveResponse
 		if err := json.Unmarshal(lines.Bytes(), &got); err != nil {
 			t.Fatal(err)
 		}
-		if !got.Ended || got.Code != c.code || !strings.Contains(got.Trouble, c.said) || got.MonotonicNanos == 0 {
+		if !got.Ended || got.Code != c.code || !strings.Contains(got.Error, c.said) || got.MonotonicNanos == 0 {
 			t.Errorf("%s: got %+v", c.asked, got)
 		}
 		if !strings.HasPrefix(c.asked, fmt.Sprintf(`{"id":%d`, got.ID)) {
 			t.Errorf("%s: the answer is to %d", c.asked, got.ID)
 		}
 	}
-	questions.Close()
+	requests.Close()
 	if err := <-ended; err != nil {
 		t.Errorf("ended with %v", err)
 	}
 }
 
-func TestWhatACommandPrintsComesLineByLineBeforeItsEnd(t *testing.T) {
+func TestCommandOutputIsSentLineByLine(t *testing.T) {
 	var out strings.Builder
 	s := &server{out: json.NewEncoder(&out)}
-	lines := json.NewEncoder(&sayer{server: s, id: 3})
+	lines := json.NewEncoder(&responseWriter{server: s, id: 3})
 	lines.Encode(map[string]int{"a": 1})
 	lines.Encode(map[string]int{"a": 2})
 	got := strings.Split(strings.TrimSpace(out.String()), "\n")
@@ -59,26 +59,26 @@ func TestWhatACommandPrintsComesLineByLineBeforeItsEnd(t *testing.T) {
 	}
 }
 
-func TestAFreezerIsTheContainersOwnAndSaysWhenAllStandsStill(t *testing.T) {
+func TestAContainersFreezerReportsItsState(t *testing.T) {
 	inside := "/docker/" + someNode + "/kubepods/pod" + someUID + "/" + someID
-	old, err := freezerOf(hostGroups, process{groups: map[string]string{"freezer": inside, "": inside}}, containerGroup)
-	if err != nil || old.file != hostGroups+"/freezer/docker/"+someNode+"/freezer.state" {
+	old, err := freezerOf(cgroupRoot, process{cgroups: map[string]string{"freezer": inside, "": inside}}, containerCgroup)
+	if err != nil || old.file != cgroupRoot+"/freezer/docker/"+someNode+"/freezer.state" {
 		t.Errorf("got %+v, %v", old, err)
 	}
-	unified, err := freezerOf(hostGroups, process{groups: map[string]string{"": "/system.slice/docker-" + someNode + ".scope/init"}}, containerGroup)
-	if err != nil || unified.file != hostGroups+"/system.slice/docker-"+someNode+".scope/cgroup.freeze" {
+	unified, err := freezerOf(cgroupRoot, process{cgroups: map[string]string{"": "/system.slice/docker-" + someNode + ".scope/init"}}, containerCgroup)
+	if err != nil || unified.file != cgroupRoot+"/system.slice/docker-"+someNode+".scope/cgroup.freeze" {
 		t.Errorf("got %+v, %v", unified, err)
 	}
-	if _, err := freezerOf(hostGroups, process{groups: map[string]string{"freezer": "/"}}, containerGroup); err == nil {
-		t.Error("a process in no container has the whole machine's freezer")
+	if _, err := freezerOf(cgroupRoot, process{cgroups: map[string]string{"freezer": "/"}}, containerCgroup); err == nil {
+		t.Error("a process in no container has the host's root freezer")
 	}
-	unified.tell = t.TempDir() + "/cgroup.events"
+	unified.statusFile = t.TempDir() + "/cgroup.events"
 	for text, frozen := range map[string]bool{"populated 1\nfrozen 1\n": true, "populated 1\nfrozen 0\n": false} {
-		if err := os.WriteFile(unified.tell, []byte(text), 0o600); err != nil {
+		if err := os.WriteFile(unified.statusFile, []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if is, err := unified.isFrozen(); is != frozen || err != nil {
-			t.Errorf("%q: got %v, %v", text, is, err)
+		if ok, err := unified.isFrozen(); ok != frozen || err != nil {
+			t.Errorf("%q: got %v, %v", text, ok, err)
 		}
 	}
 }

@@ -25,27 +25,27 @@ const skewPasses = 10
 var errInClock = errors.New("a thread is entering a clock function")
 
 // runSkew shifts the wall clock of a pod's processes by changing their copies of the vDSO. The offset 0 restores it.
-func runSkew(arguments []string, out io.Writer) error {
-	if len(arguments) == 0 || !slices.Contains([]string{"set", "look", "tell"}, arguments[0]) {
-		return usageError{"skew: say set, look or tell"}
+func runSkew(args []string, out io.Writer) error {
+	if len(args) == 0 || !slices.Contains([]string{"set", "look", "tell"}, args[0]) {
+		return usageError{"skew: specify set, look or tell"}
 	}
-	switch arguments[0] {
+	switch args[0] {
 	case "tell":
-		return tellOffset(os.Stdin, out)
+		return printOffset(os.Stdin, out)
 	case "look":
-		return lookAtSkew(arguments[1:], out)
+		return reportSkew(args[1:], out)
 	}
-	var at place
+	var pod target
 	var offset time.Duration
-	options := flag.NewFlagSet("skew", flag.ContinueOnError)
-	at.containerOption(options)
-	options.StringVar(&at.Pod, "pod", "", "uid of the pod")
-	options.DurationVar(&offset, "offset", 0, "how far its wall clock is ahead")
-	if err := parseOptions(options, arguments[1:]); err != nil {
+	flags := flag.NewFlagSet("skew", flag.ContinueOnError)
+	pod.containerFlag(flags)
+	flags.StringVar(&pod.Pod, "pod", "", "uid of the pod")
+	flags.DurationVar(&offset, "offset", 0, "how far its wall clock is ahead")
+	if err := parseFlags(flags, args[1:]); err != nil {
 		return err
 	}
-	if at.Container == "" || at.Pod == "" {
-		return usageError{"skew: name --container and --pod"}
+	if pod.Container == "" || pod.Pod == "" {
+		return usageError{"skew: specify --container and --pod"}
 	}
 	original, err := originalVDSO()
 	if err != nil {
@@ -54,29 +54,29 @@ func runSkew(arguments []string, out io.Writer) error {
 		}
 		return err
 	}
-	return original.skewPod(at, offset)
+	return original.skewPod(pod, offset)
 }
 
 // readsClock leaves out the sandbox, the runtime's helper and our own workers.
 func (p process) readsClock() bool {
-	return !p.isOurs() && p.command != "pause" && !strings.HasPrefix(nameOf(p.pid), "runc")
+	return !p.isNetops() && p.command != "pause" && !strings.HasPrefix(commOf(p.pid), "runc")
 }
 
-func (v vdso) skewPod(at place, offset time.Duration) error {
+func (v vdso) skewPod(pod target, offset time.Duration) error {
 	for range skewPasses {
-		members, err := at.members()
+		processes, err := pod.processes()
 		changed := false
-		for _, p := range members {
+		for _, p := range processes {
 			if !p.readsClock() {
 				continue
 			}
 			wrote, failure := v.skew(p.pid, offset, func() bool {
-				groups, _ := controlGroups(p.pid)
-				return process{groups: groups}.podOf() == at.Pod
+				cgroups, _ := cgroupsOf(p.pid)
+				return process{cgroups: cgroups}.podUID() == pod.Pod
 			})
 			changed = changed || wrote
 			if failure != nil && !errors.Is(failure, errNoVDSO) && isAlive(p.pid) {
-				err = errors.Join(err, fmt.Errorf("%s: the clock of %s (pid %d): %w", at, p.command, p.pid, failure))
+				err = errors.Join(err, fmt.Errorf("%s: the clock of %s (pid %d): %w", pod, p.command, p.pid, failure))
 			}
 		}
 		// A process that a skew misses keeps the real time until the next call, but a restoration must miss none.
@@ -84,11 +84,12 @@ func (v vdso) skewPod(at place, offset time.Duration) error {
 			return err
 		}
 	}
-	return fmt.Errorf("%s: its processes keep forking with a skewed clock", at)
+	return fmt.Errorf("%s: its processes keep forking with a skewed clock", pod)
 }
 
-// skew tells whether it had to change the process. It asks once more whether the halted process is meant, because pids are reused.
-func (v vdso) skew(pid int, offset time.Duration, meant func() bool) (bool, error) {
+// skew reports whether it had to change the process. PIDs are reused, so it calls stillTarget once the process is
+// halted.
+func (v vdso) skew(pid int, offset time.Duration, stillTarget func() bool) (bool, error) {
 	if image, _, err := vdsoOf(pid); err != nil || v.offsetOf(image) == offset {
 		return false, err
 	}
@@ -101,7 +102,7 @@ func (v vdso) skew(pid int, offset time.Duration, meant func() bool) (bool, erro
 		defer memory.Close()
 		image, start, err := vdsoOf(pid)
 		switch {
-		case err != nil || !meant():
+		case err != nil || !stillTarget():
 			return err
 		case v.offsetOf(image) == 0 && !bytes.HasPrefix(image, v.bytesFor(0)):
 			return errors.New("it is not a 64-bit program, or another tool has changed its vDSO")
@@ -119,8 +120,9 @@ func (v vdso) skew(pid int, offset time.Duration, meant func() bool) (bool, erro
 	return true, err
 }
 
-// tellOffset waits for the end of its input. It then compares the time that programs read with the kernel's.
-func tellOffset(in io.Reader, out io.Writer) error {
+// printOffset waits for the end of its input. It then prints the difference between the vDSO's time and the system
+// call's.
+func printOffset(in io.Reader, out io.Writer) error {
 	fmt.Fprintln(out, "ready")
 	if _, err := io.Copy(io.Discard, in); err != nil {
 		return err
@@ -139,12 +141,12 @@ func tellOffset(in io.Reader, out io.Writer) error {
 	return err
 }
 
-// measure runs the clock code of that offset in a process of ours, and returns how far it is ahead. To run it in the pod's own
-// process would stop that at every look.
+// measure skews a child process of netops, and returns the offset that the child observes. Measuring in the pod's own
+// process would halt it at every check.
 func (v vdso) measure(reader *exec.Cmd, offset time.Duration) (time.Duration, error) {
-	in, noInput := reader.StdinPipe()
-	pipe, noOutput := reader.StdoutPipe()
-	if err := errors.Join(noInput, noOutput, reader.Start()); err != nil {
+	in, stdinErr := reader.StdinPipe()
+	pipe, stdoutErr := reader.StdoutPipe()
+	if err := errors.Join(stdinErr, stdoutErr, reader.Start()); err != nil {
 		return 0, err
 	}
 	defer reader.Wait()
@@ -163,14 +165,14 @@ func (v vdso) measure(reader *exec.Cmd, offset time.Duration) (time.Duration, er
 }
 
 type clockReport struct {
-	place
+	target
 	Pid         int   `json:"pid"`
 	OffsetNanos int64 `json:"offset_nanos"`
 }
 
-// lookAtSkew reports the wall clock of each process of the nodes.
-func lookAtSkew(arguments []string, out io.Writer) error {
-	containers, err := parseContainers("skew", arguments, nil)
+// reportSkew reports the wall clock offset of each process in the nodes.
+func reportSkew(args []string, out io.Writer) error {
+	containers, err := parseContainers("skew", args, nil)
 	if err != nil {
 		return err
 	}
@@ -190,14 +192,14 @@ func lookAtSkew(arguments []string, out io.Writer) error {
 			if err != nil || !p.readsClock() {
 				continue // it may have ended
 			}
-			// Only code that is byte for byte ours is run, never a pod's own.
+			// Only code that netops generated is run, never bytes from a pod.
 			offset := original.offsetOf(image)
 			if _, known := measured[offset]; !known {
 				if measured[offset], err = original.measure(exec.Command("/proc/self/exe", "skew", "tell"), offset); err != nil {
 					return fmt.Errorf("reading a skewed clock: %w", err)
 				}
 			}
-			if err := lines.Encode(clockReport{place{container, p.podOf()}, p.pid, int64(measured[offset])}); err != nil {
+			if err := lines.Encode(clockReport{target{container, p.podUID()}, p.pid, int64(measured[offset])}); err != nil {
 				return err
 			}
 		}
@@ -205,15 +207,15 @@ func lookAtSkew(arguments []string, out io.Writer) error {
 	return nil
 }
 
-// lookAtClocks finds the processes whose clock is still skewed.
-func lookAtClocks(node *machine, tell func(kind, what string)) error {
+// checkClocks finds the processes whose clock is still skewed.
+func checkClocks(node *nodeView, report func(kind, what string)) error {
 	original, err := originalVDSO()
 	if err != nil {
 		return nil // no clock can have been skewed here
 	}
 	for _, p := range node.processes {
 		if image, _, err := vdsoOf(p.pid); err == nil && original.offsetOf(image) != 0 {
-			tell("process", fmt.Sprintf("the clock of %s (pid %d) is skewed by %s", p.command, p.pid, original.offsetOf(image)))
+			report("process", fmt.Sprintf("the clock of %s (pid %d) is skewed by %s", p.command, p.pid, original.offsetOf(image)))
 		}
 	}
 	return nil

@@ -28,16 +28,16 @@ func TestMain(m *testing.M) {
 	if os.Getenv("CLOCK_READER") == "" {
 		os.Exit(m.Run())
 	}
-	began := time.Now()
+	start := time.Now()
 	for range 2 {
 		go func() {
-			for time.Since(began) < time.Minute {
+			for time.Since(start) < time.Minute {
 				_ = time.Now()
 			}
 			panic("the monotonic clock has jumped")
 		}()
 	}
-	if tellOffset(os.Stdin, os.Stdout) != nil {
+	if printOffset(os.Stdin, os.Stdout) != nil {
 		os.Exit(1)
 	}
 }
@@ -102,7 +102,7 @@ func TestProgramsOfTheCLibraryReadTheSkewedTime(t *testing.T) {
 	}
 }
 
-func TestForeignCodeIsNeverTakenForASkewedClock(t *testing.T) {
+func TestAModifiedVDSOIsNotRecognizedAsSkewed(t *testing.T) {
 	original := skewable(t)
 	image := original.skewed(time.Hour)
 	recognized := original.offsetOf(image)

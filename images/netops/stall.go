@@ -22,30 +22,31 @@ import (
 )
 
 const (
-	// A write to the page cache that takes longer is blocked, even if the kernel does not say where it waits.
+	// A write to the page cache that takes longer counts as blocked, even if the kernel provides no wchan.
 	blockedAfter = 3 * time.Second
 	// A holder first writes all dirty pages of its volume, and only then can it end.
-	holderEnds = 10 * time.Second
+	holderExitTimeout = 10 * time.Second
 )
 
-// runStall blocks all writes to a volume by freezing its file system. Blocked processes cannot be killed, and a frozen file system
-// outlives its mounts. So a process of its own holds each stall, and ends it when it is told to or when the node dies.
-func runStall(ctx context.Context, arguments []string, out io.Writer) error {
-	if len(arguments) == 0 || !slices.Contains([]string{"start", "hold", "end", "probe"}, arguments[0]) {
-		return usageError{"stall: say start, hold, end or probe"}
+// runStall blocks all writes to a volume by freezing its file system. Blocked processes cannot be killed, and a frozen
+// file system outlives its mounts. So a separate process, the holder, owns each stall. It thaws the volume on SIGTERM
+// or when the node dies.
+func runStall(ctx context.Context, args []string, out io.Writer) error {
+	if len(args) == 0 || !slices.Contains([]string{"start", "hold", "end", "probe"}, args[0]) {
+		return usageError{"stall: specify start, hold, end or probe"}
 	}
 	var name string
 	var delay time.Duration
-	containers, err := parseContainers("stall", arguments[1:], func(options *flag.FlagSet) {
-		options.StringVar(&name, "volume", "", "name of a volume of that node")
-		options.DurationVar(&delay, "delay", 0, "how long each write waits; 0 for the whole stall")
+	containers, err := parseContainers("stall", args[1:], func(flags *flag.FlagSet) {
+		flags.StringVar(&name, "volume", "", "name of a volume of that node")
+		flags.DurationVar(&delay, "delay", 0, "how long each write waits; 0 for the whole stall")
 	})
 	if err != nil {
 		return err
 	}
-	if verb := arguments[0]; verb == "start" || verb == "hold" {
+	if verb := args[0]; verb == "start" || verb == "hold" {
 		if name == "" || len(containers) > 1 {
-			return usageError{"stall: name one --container and one --volume"}
+			return usageError{"stall: specify one --container and one --volume"}
 		}
 		if verb == "start" {
 			return startHolder(containers[0], name, delay)
@@ -53,7 +54,7 @@ func runStall(ctx context.Context, arguments []string, out io.Writer) error {
 		return holdStall(ctx, containers[0], name, delay, out)
 	}
 	for _, container := range containers {
-		if arguments[0] == "end" {
+		if args[0] == "end" {
 			err = errors.Join(err, endStalls(container, name))
 		} else {
 			err = errors.Join(err, probeNode(container, name, delay, out))
@@ -84,7 +85,7 @@ func startHolder(container, name string, delay time.Duration) error {
 }
 
 func holdStall(ctx context.Context, container, name string, delay time.Duration, out io.Writer) error {
-	// The process that waits for the answer may be gone, and this one must still thaw the volume.
+	// The parent may be gone when the result is printed, and this process must still thaw the volume.
 	signal.Ignore(syscall.SIGPIPE)
 	pid, err := initOf(container)
 	if err != nil {
@@ -93,7 +94,7 @@ func holdStall(ctx context.Context, container, name string, delay time.Duration,
 	volumes, err := volumesOf(pid, container, name)
 	defer closeVolumes(volumes)
 	if len(volumes) == 0 {
-		return errors.Join(err, fmt.Errorf("%s has no usable volume %s", place{Container: container}, name))
+		return errors.Join(err, fmt.Errorf("%s has no usable volume %s", target{Container: container}, name))
 	}
 	wanted := func() bool { return ctx.Err() == nil && isAlive(pid) }
 	if delay > 0 {
@@ -123,7 +124,7 @@ func (v *volume) thaw() error {
 
 // endStalls ends the stall of one volume, or of all volumes of the node. It needs no process of the pod or the node to run.
 func endStalls(container, name string) error {
-	for end := time.Now().Add(holderEnds); ; time.Sleep(20 * time.Millisecond) {
+	for end := time.Now().Add(holderExitTimeout); ; time.Sleep(20 * time.Millisecond) {
 		holders, err := holdersOf(container, name)
 		if err = errors.Join(err, signalAll(holders, syscall.SIGTERM)); err != nil {
 			return err
@@ -132,7 +133,7 @@ func endStalls(container, name string) error {
 			break
 		}
 		if time.Now().After(end) {
-			return fmt.Errorf("the process %d still holds a stall after %s", holders[0].pid, holderEnds)
+			return fmt.Errorf("the process %d still holds a stall after %s", holders[0].pid, holderExitTimeout)
 		}
 	}
 	// In case a holder was killed. A node that is off thaws its volumes when it boots.
@@ -143,7 +144,7 @@ func holdersOf(container, name string) ([]process, error) {
 	wanted := []string{"stall", "hold", "--container", container, "--volume"}
 	var holders []process
 	err := eachProcess(func(pid int, _ string) bool {
-		if words := wordsOf(pid); len(words) >= 7 && slices.Equal(words[1:6], wanted) && (name == "" || words[6] == name) {
+		if argv := cmdlineOf(pid); len(argv) >= 7 && slices.Equal(argv[1:6], wanted) && (name == "" || argv[6] == name) {
 			holders = append(holders, process{pid: pid})
 		}
 		return true
@@ -151,8 +152,9 @@ func holdersOf(container, name string) ([]process, error) {
 	return holders, err
 }
 
-// withVolumes acts on the volumes that can have been stalled: not on those of a node that is off, or that fail the proof.
-func withVolumes(container, name string, act func([]*volume) error) error {
+// withVolumes calls action with the volumes that may be stalled. It skips a stopped node, and volumes that fail
+// verification.
+func withVolumes(container, name string, action func([]*volume) error) error {
 	pid, err := initOf(container)
 	if errors.Is(err, errNodeOff) {
 		return nil
@@ -162,7 +164,7 @@ func withVolumes(container, name string, act func([]*volume) error) error {
 	}
 	volumes, _ := volumesOf(pid, container, name)
 	defer closeVolumes(volumes)
-	return act(volumes)
+	return action(volumes)
 }
 
 type probeReport struct {
@@ -190,8 +192,8 @@ func probeNode(container, name string, delay time.Duration, out io.Writer) error
 	})
 }
 
-// forWriter has its own descriptor, because a blocked writer may outlive the caller's.
-func (v *volume) forWriter() (*volume, error) {
+// dup duplicates the descriptor, because a blocked writer may outlive the caller's.
+func (v *volume) dup() (*volume, error) {
 	fd, err := unix.FcntlInt(v.root.Fd(), unix.F_DUPFD_CLOEXEC, 0)
 	if err != nil {
 		return nil, err
@@ -199,9 +201,10 @@ func (v *volume) forWriter() (*volume, error) {
 	return &volume{name: v.name, root: os.NewFile(uintptr(fd), v.name)}, nil
 }
 
-// blocksWrites tries a write. One that fails is not blocked. A blocked one keeps its thread until the stall ends.
+// blocksWrites attempts a write. A failed write does not count as blocked. A blocked one occupies its thread until the
+// stall ends.
 func (v *volume) blocksWrites() (bool, error) {
-	own, err := v.forWriter()
+	own, err := v.dup()
 	if err != nil {
 		return false, err
 	}
@@ -213,7 +216,7 @@ func (v *volume) blocksWrites() (bool, error) {
 		defer own.root.Close()
 		thread <- unix.Gettid()
 		if file, err := own.unnamedFile(); err == nil {
-			_, _ = file.WriteString(mark)
+			_, _ = file.WriteString(marker)
 			file.Close()
 		}
 	}()
@@ -231,25 +234,25 @@ func (v *volume) blocksWrites() (bool, error) {
 	return true, nil
 }
 
-// lookAtVolumes finds what a stall or a power cut has left.
-func lookAtVolumes(node *machine, tell func(kind, what string)) error {
-	volumes, _ := volumesOf(node.pid, node.group, "") // no fault touches one that fails the proof
+// checkVolumes finds what a stall or a power cut has left.
+func checkVolumes(node *nodeView, report func(kind, what string)) error {
+	volumes, _ := volumesOf(node.pid, node.containerID, "") // no fault touches a volume that fails verification
 	defer closeVolumes(volumes)
 	for _, v := range volumes {
 		if v.isShutDown() {
-			tell("mount", "the volume "+v.name+" is shut down")
+			report("mount", "the volume "+v.name+" is shut down")
 			continue
 		}
-		value, unreadable := readCanary(v)
+		value, readErr := readCanary(v)
 		blocked, err := v.blocksWrites()
-		if err = errors.Join(unreadable, err); err != nil {
+		if err = errors.Join(readErr, err); err != nil {
 			return err
 		}
 		if value != canaryMissing {
-			tell("file", "a power cut's canary on the volume "+v.name)
+			report("file", "a power cut's canary on the volume "+v.name)
 		}
 		if blocked {
-			tell("frozen", "the volume "+v.name+" blocks writes")
+			report("frozen", "the volume "+v.name+" blocks writes")
 		}
 	}
 	return nil

@@ -30,66 +30,67 @@ const (
 
 // stress is the load in one container of a pod.
 type stress struct {
-	at                          place
-	member                      string
+	pod                         target
+	containerID                 string
 	threads, percent, mebibytes int
 }
 
-// runStress loads a container from inside its cgroups, so that its limits apply. A holder stays outside them and supervises the worker.
-func runStress(ctx context.Context, arguments []string, out io.Writer) error {
-	if len(arguments) == 0 || !slices.Contains([]string{"hold", "work", "look"}, arguments[0]) {
-		return usageError{"stress: say hold, work or look"}
+// runStress loads a container from inside its cgroups, so that its limits apply. A holder process stays outside them
+// and supervises the worker. `end` kills both, and the worker also dies with its holder.
+func runStress(ctx context.Context, args []string, out io.Writer) error {
+	if len(args) == 0 || !slices.Contains([]string{"hold", "work", "look"}, args[0]) {
+		return usageError{"stress: specify hold, work or look"}
 	}
-	if arguments[0] == "look" {
-		return lookAtStress(arguments[1:], out)
+	if args[0] == "look" {
+		return reportStress(args[1:], out)
 	}
 	var s stress
 	var tag string
-	options := flag.NewFlagSet("stress", flag.ContinueOnError)
-	s.at.containerOption(options)
-	options.StringVar(&tag, "tag", "", "what names the act")
-	options.StringVar(&s.at.Pod, "pod", "", "uid of the pod")
-	options.StringVar(&s.member, "member", "", "the runtime's id of the pod's container")
-	options.IntVar(&s.threads, "threads", 0, "how many threads are busy")
-	options.IntVar(&s.percent, "percent", 100, "how much of its time each thread is busy")
-	options.IntVar(&s.mebibytes, "mebibytes", 0, "how much memory is in use")
-	if err := parseOptions(options, arguments[1:]); err != nil {
+	flags := flag.NewFlagSet("stress", flag.ContinueOnError)
+	s.pod.containerFlag(flags)
+	flags.StringVar(&tag, "tag", "", "the fault's tag")
+	flags.StringVar(&s.pod.Pod, "pod", "", "uid of the pod")
+	flags.StringVar(&s.containerID, "member", "", "the runtime's id of the pod's container")
+	flags.IntVar(&s.threads, "threads", 0, "number of busy threads")
+	flags.IntVar(&s.percent, "percent", 100, "how much of its time each thread is busy")
+	flags.IntVar(&s.mebibytes, "mebibytes", 0, "memory to allocate")
+	if err := parseFlags(flags, args[1:]); err != nil {
 		return err
 	}
-	if s.at.Container == "" || s.at.Pod == "" || s.member == "" || !tagFormat.MatchString(tag) {
-		return usageError{"stress: name --tag, --container, --pod and --member"}
+	if s.pod.Container == "" || s.pod.Pod == "" || s.containerID == "" || !tagFormat.MatchString(tag) {
+		return usageError{"stress: specify --tag, --container, --pod and --member"}
 	}
 	if s.threads < 0 || s.threads > 64 || s.percent < 1 || s.percent > 100 || s.mebibytes < 0 || s.mebibytes > 64<<10 || s.threads+s.mebibytes == 0 {
-		return usageError{fmt.Sprintf("stress: %d threads at %d %% and %d MiB are nothing, or too much", s.threads, s.percent, s.mebibytes)}
+		return usageError{fmt.Sprintf("stress: %d threads at %d %% and %d MiB are out of range", s.threads, s.percent, s.mebibytes)}
 	}
-	ctx, stop := context.WithTimeout(ctx, burnsAtMost)
+	ctx, stop := context.WithTimeout(ctx, maxStressDuration)
 	defer stop()
-	members, err := s.members()
+	running, err := s.processes()
 	if err != nil {
 		return err
 	}
-	if arguments[0] == "work" {
-		return s.work(ctx, members[0])
+	if args[0] == "work" {
+		return s.work(ctx, running[0])
 	}
-	return s.hold(ctx, members, arguments[1:])
+	return s.hold(ctx, running, args[1:])
 }
 
-// members are the container's own processes, at least one.
-func (s stress) members() ([]process, error) {
-	members, err := selection{member: s.member}.in(s.at)
-	members = slices.DeleteFunc(members, process.isOurs)
-	if err == nil && len(members) == 0 {
-		err = fmt.Errorf("%s: the container %s does not run", s.at, s.member)
+// processes lists the container's processes without the workers. It fails if there is none.
+func (s stress) processes() ([]process, error) {
+	running, err := selection{containerID: s.containerID}.processes(s.pod)
+	running = slices.DeleteFunc(running, process.isNetops)
+	if err == nil && len(running) == 0 {
+		err = fmt.Errorf("%s: the container %s does not run", s.pod, s.containerID)
 	}
-	return members, err
+	return running, err
 }
 
-func (s stress) hold(ctx context.Context, members []process, options []string) error {
+func (s stress) hold(ctx context.Context, running []process, flags []string) error {
 	// The worker dies with the thread that started it.
 	runtime.LockOSThread()
-	groups := members[0].groups
-	killsBefore := oomKills(hostGroups, groups)
-	worker := exec.Command("/proc/self/exe", append([]string{"stress", "work"}, options...)...)
+	cgroups := running[0].cgroups
+	killsBefore := oomKills(cgroupRoot, cgroups)
+	worker := exec.Command("/proc/self/exe", append([]string{"stress", "work"}, flags...)...)
 	worker.Args[0] = os.Args[0]
 	worker.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	if err := worker.Start(); err != nil {
@@ -102,27 +103,27 @@ func (s stress) hold(ctx context.Context, members []process, options []string) e
 		case <-ctx.Done():
 			return nil
 		case failure := <-ended:
-			if oomKills(hostGroups, groups) <= killsBefore {
+			if oomKills(cgroupRoot, cgroups) <= killsBefore {
 				return failure
 			}
 			// The worker stands for the container's own memory. With cgroup v2 the kernel kills the whole container, with v1 one process.
 			time.Sleep(oomNotice)
-			_, err := killPod(s.at, selection{member: s.member})
+			_, err := killPod(s.pod, selection{containerID: s.containerID})
 			return err
 		case <-time.After(containerPoll):
 		}
-		if !slices.ContainsFunc(members, func(p process) bool { return isAlive(p.pid) }) {
+		if !slices.ContainsFunc(running, func(p process) bool { return isAlive(p.pid) }) {
 			return nil
 		}
 	}
 }
 
-func (s stress) work(ctx context.Context, beside process) error {
+func (s stress) work(ctx context.Context, sibling process) error {
 	// If a pod's own process were the OOM killer's choice, its parent might replace it, and the container would survive.
 	if err := os.WriteFile("/proc/self/oom_score_adj", []byte("1000"), 0); err != nil {
 		return err
 	}
-	if err := enterGroups(hostGroups, beside.groups, os.Getpid()); err != nil {
+	if err := joinCgroups(cgroupRoot, sibling.cgroups, os.Getpid()); err != nil {
 		return err
 	}
 	if s.mebibytes > 0 {
@@ -131,7 +132,7 @@ func (s stress) work(ctx context.Context, beside process) error {
 			return err
 		}
 		for at := 0; at < len(memory); at += os.Getpagesize() {
-			memory[at] = 1 // a page counts once it was written
+			memory[at] = 1 // the kernel allocates a page on its first write
 		}
 	}
 	runtime.GOMAXPROCS(s.threads + 1)
@@ -139,7 +140,7 @@ func (s stress) work(ctx context.Context, beside process) error {
 	for range s.threads {
 		go func() {
 			for {
-				for began := time.Now(); time.Since(began) < busy; {
+				for start := time.Now(); time.Since(start) < busy; {
 				}
 				time.Sleep(dutyCycle - busy)
 			}
@@ -150,22 +151,22 @@ func (s stress) work(ctx context.Context, beside process) error {
 }
 
 // oomKills counts the processes that the OOM killer has ended in a cgroup; 0 if that is gone.
-func oomKills(folder string, groups map[string]string) uint64 {
-	file := path.Join(folder, groups[""], "memory.events")
-	if group, versionOne := groups["memory"]; versionOne {
-		file = path.Join(folder, "memory", group, "memory.oom_control")
+func oomKills(dir string, cgroups map[string]string) uint64 {
+	file := path.Join(dir, cgroups[""], "memory.events")
+	if cgroup, v1 := cgroups["memory"]; v1 {
+		file = path.Join(dir, "memory", cgroup, "memory.oom_control")
 	}
 	kills, _ := numberIn(file, "oom_kill")
 	return kills
 }
 
-// containerLoad is what the kernel counts for one container of a pod. A limit of 0 is none.
+// containerLoad is the cgroup accounting of one container in a pod. A limit of 0 means unlimited.
 type containerLoad struct {
 	Member         string `json:"member"`
 	Millicores     uint64 `json:"millicores"`
 	LimitBytes     uint64 `json:"limit_bytes"`
 	ThrottledNanos uint64 `json:"throttled_nanos"`
-	// The use of the workers that the kernel lists in the container's cgroups.
+	// The usage of the stress workers in the container's cgroups.
 	StressNanos uint64 `json:"stress_nanos"`
 	StressBytes uint64 `json:"stress_bytes"`
 }
@@ -177,8 +178,8 @@ type stressReport struct {
 	FreeBytes uint64 `json:"free_bytes"`
 }
 
-func lookAtStress(arguments []string, out io.Writer) error {
-	containers, err := parseContainers("stress", arguments, nil)
+func reportStress(args []string, out io.Writer) error {
+	containers, err := parseContainers("stress", args, nil)
 	if err != nil {
 		return err
 	}
@@ -188,20 +189,20 @@ func lookAtStress(arguments []string, out io.Writer) error {
 	}
 	byMember := map[string][]process{}
 	for _, p := range slices.Concat(nodes...) {
-		if member := p.memberOf(); member != "" && !p.isExiting() {
+		if member := p.podContainerID(); member != "" && !p.isExiting() {
 			byMember[member] = append(byMember[member], p)
 		}
 	}
 	report := stressReport{Containers: []containerLoad{}}
 	for member, processes := range byMember {
-		own := slices.IndexFunc(processes, func(p process) bool { return !p.isOurs() })
+		own := slices.IndexFunc(processes, func(p process) bool { return !p.isNetops() })
 		if own < 0 {
 			continue
 		}
-		load := limitsOf(hostGroups, processes[own].groups)
+		load := limitsOf(cgroupRoot, processes[own].cgroups)
 		load.Member = member
 		for _, p := range processes {
-			if p.isOurs() {
+			if p.isNetops() {
 				kibibytes, _ := numberIn(fmt.Sprintf("/proc/%d/status", p.pid), "RssAnon:")
 				swapped, _ := numberIn(fmt.Sprintf("/proc/%d/status", p.pid), "VmSwap:")
 				load.StressBytes += (kibibytes + swapped) << 10
@@ -210,9 +211,9 @@ func lookAtStress(arguments []string, out io.Writer) error {
 		}
 		report.Containers = append(report.Containers, load)
 	}
-	kills, unknownKills := numberIn("/proc/vmstat", "oom_kill")
-	free, unknownFree := numberIn("/proc/meminfo", "MemAvailable:")
-	if err := errors.Join(unknownKills, unknownFree); err != nil {
+	kills, killsErr := numberIn("/proc/vmstat", "oom_kill")
+	free, freeErr := numberIn("/proc/meminfo", "MemAvailable:")
+	if err := errors.Join(killsErr, freeErr); err != nil {
 		return err
 	}
 	report.OOMKills, report.FreeBytes = kills, free<<10
@@ -220,22 +221,22 @@ func lookAtStress(arguments []string, out io.Writer) error {
 }
 
 // limitsOf reads 0 for what is unlimited, which the kernel writes as "max", as -1, or as nearly 2^63.
-func limitsOf(folder string, groups map[string]string) containerLoad {
+func limitsOf(dir string, cgroups map[string]string) containerLoad {
 	var load containerLoad
 	var quota, period uint64
-	if group, versionOne := groups["cpu"]; versionOne {
-		cpu := path.Join(folder, "cpu", group)
+	if cgroup, v1 := cgroups["cpu"]; v1 {
+		cpu := path.Join(dir, "cpu", cgroup)
 		quota, _ = numberIn(path.Join(cpu, quotaFile), "")
 		period, _ = numberIn(path.Join(cpu, periodFile), "")
 		load.ThrottledNanos, _ = numberIn(path.Join(cpu, "cpu.stat"), "throttled_time")
-		load.LimitBytes, _ = numberIn(path.Join(folder, "memory", groups["memory"], "memory.limit_in_bytes"), "")
+		load.LimitBytes, _ = numberIn(path.Join(dir, "memory", cgroups["memory"], "memory.limit_in_bytes"), "")
 	} else {
-		group := path.Join(folder, groups[""])
-		text, _ := os.ReadFile(path.Join(group, "cpu.max"))
+		cgroup := path.Join(dir, cgroups[""])
+		text, _ := os.ReadFile(path.Join(cgroup, "cpu.max"))
 		_, _ = fmt.Fscan(strings.NewReader(string(text)), &quota, &period)
-		micros, _ := numberIn(path.Join(group, "cpu.stat"), "throttled_usec")
+		micros, _ := numberIn(path.Join(cgroup, "cpu.stat"), "throttled_usec")
 		load.ThrottledNanos = micros * 1000
-		load.LimitBytes, _ = numberIn(path.Join(group, "memory.max"), "")
+		load.LimitBytes, _ = numberIn(path.Join(cgroup, "memory.max"), "")
 	}
 	if period > 0 {
 		load.Millicores = quota * 1000 / period
@@ -250,6 +251,6 @@ func limitsOf(folder string, groups map[string]string) containerLoad {
 func cpuNanosOf(pid int) uint64 {
 	const userTime, tick = 11, 10 * time.Millisecond
 	line, _ := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
-	ticks, _ := strconv.ParseUint(fieldIn(string(line), userTime), 10, 64)
+	ticks, _ := strconv.ParseUint(statField(string(line), userTime), 10, 64)
 	return ticks * uint64(tick)
 }

@@ -7,7 +7,7 @@ import (
 )
 
 func TestLimitsAndOOMKillsAreReadFromBothVersionsOfCgroups(t *testing.T) {
-	folder := t.TempDir()
+	dir := t.TempDir()
 	for file, text := range map[string]string{
 		"cpu/one/cpu.cfs_quota_us":          "20000\n",
 		"cpu/one/cpu.cfs_period_us":         "100000\n",
@@ -24,20 +24,20 @@ func TestLimitsAndOOMKillsAreReadFromBothVersionsOfCgroups(t *testing.T) {
 		"free/cpu.max":                      "max 100000\n",
 		"free/memory.max":                   "max\n",
 	} {
-		file = filepath.Join(folder, file)
+		file = filepath.Join(dir, file)
 		if os.MkdirAll(filepath.Dir(file), 0o755) != nil || os.WriteFile(file, []byte(text), 0o644) != nil {
 			t.Fatal(file)
 		}
 	}
-	for _, groups := range []map[string]string{{"cpu": "/one", "memory": "/one"}, {"": "/two"}} {
+	for _, cgroups := range []map[string]string{{"cpu": "/one", "memory": "/one"}, {"": "/two"}} {
 		want := containerLoad{Millicores: 200, LimitBytes: 1 << 20, ThrottledNanos: 7000}
-		if got, kills := limitsOf(folder, groups), oomKills(folder, groups); got != want || kills != 2 {
-			t.Errorf("%v: got %+v and %d kills", groups, got, kills)
+		if got, kills := limitsOf(dir, cgroups), oomKills(dir, cgroups); got != want || kills != 2 {
+			t.Errorf("%v: got %+v and %d kills", cgroups, got, kills)
 		}
 	}
-	for _, groups := range []map[string]string{{"cpu": "/free", "memory": "/free"}, {"": "/free"}} {
-		if got := limitsOf(folder, groups); got != (containerLoad{}) {
-			t.Errorf("%v: got %+v", groups, got)
+	for _, cgroups := range []map[string]string{{"cpu": "/free", "memory": "/free"}, {"": "/free"}} {
+		if got := limitsOf(dir, cgroups); got != (containerLoad{}) {
+			t.Errorf("%v: got %+v", cgroups, got)
 		}
 	}
 }

@@ -24,35 +24,35 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Everything of one act carries its tag; a table of the packet filter holds
-// all its rules in one namespace and takes them along when it goes.
+// A tag identifies one fault. In each network namespace, one nftables table holds the fault's rules, so deleting it
+// removes them all.
 var tagFormat = regexp.MustCompile(`^[a-z0-9]{4,16}$`)
 
-// mangling is where packets have their final destination already and still
-// their first source.
-var mangling = nftables.ChainPriority(*nftables.ChainPriorityMangle)
+// chainPriority is the priority of the mangle table, which comes before DNAT in prerouting and before SNAT in
+// postrouting.
+var chainPriority = nftables.ChainPriority(*nftables.ChainPriorityMangle)
 
-// rule is what happens to packets of one kind in one direction.
+// rule selects packets in one direction and applies an action to them.
 type rule struct {
-	Hook     string `json:"hook"`               // "in": packets that arrive at the place, "out": packets that leave it
-	From     string `json:"from,omitempty"`     // network that they come from
-	To       string `json:"to,omitempty"`       // network that they go to
+	Hook     string `json:"hook"`               // "in" for packets that arrive at the target, "out" for those that leave it
+	From     string `json:"from,omitempty"`     // source CIDR
+	To       string `json:"to,omitempty"`       // destination CIDR
 	Protocol string `json:"protocol,omitempty"` // tcp or udp
 	Port     uint16 `json:"port,omitempty"`     // destination port
-	Act      string `json:"act"`                // drop, lose, queue or classify
-	// PerTenThousand of the packets are lost.
+	Action   string `json:"act"`                // drop, lose, queue or classify
+	// PerTenThousand is the share of packets that "lose" drops.
 	PerTenThousand uint32 `json:"per_ten_thousand,omitempty"`
 	Queue          uint16 `json:"queue,omitempty"`
 }
 
-type trafficAt struct {
-	place
-	Rules []rule `json:"rules"`
-	Shape *shape `json:"shape,omitempty"`
+type targetRules struct {
+	target
+	Rules []rule          `json:"rules"`
+	Shape *bandwidthLimit `json:"shape,omitempty"`
 }
 
 type trafficCounts struct {
-	place
+	target
 	Tag     string `json:"tag"`
 	Rules   int    `json:"rules"`
 	Packets uint64 `json:"packets"`
@@ -60,47 +60,48 @@ type trafficCounts struct {
 	Shaped  bool   `json:"shaped"`
 }
 
-func runTraffic(arguments []string, out io.Writer) error {
-	if len(arguments) == 0 {
-		return usageError{"traffic: say set, clear or list"}
+// runTraffic sets, clears or lists the packet filter rules and qdiscs of network faults. They exist only in the network
+// namespaces of nodes and pods, so they also disappear with those.
+func runTraffic(args []string, out io.Writer) error {
+	if len(args) == 0 {
+		return usageError{"traffic: specify set, clear or list"}
 	}
 	var tag, wanted string
-	containers := list[string]{parse: parseContainer}
-	options := flag.NewFlagSet("traffic", flag.ContinueOnError)
-	options.StringVar(&tag, "tag", "", "what names the act: 4 to 16 lower-case letters and digits")
-	options.StringVar(&wanted, "wanted", "", "JSON: a list of places with their rules")
-	options.Var(&containers, "container", "full id of a node's container")
-	if err := parseOptions(options, arguments[1:]); err != nil {
+	containers := listFlag[string]{parse: parseContainer}
+	flags := flag.NewFlagSet("traffic", flag.ContinueOnError)
+	flags.StringVar(&tag, "tag", "", "the fault's tag: 4 to 16 lower-case letters and digits")
+	flags.StringVar(&wanted, "wanted", "", "JSON: a list of targets with their rules")
+	flags.Var(&containers, "container", "full id of a node's container")
+	if err := parseFlags(flags, args[1:]); err != nil {
 		return err
 	}
-	switch arguments[0] {
+	switch args[0] {
 	case "set":
 		if !tagFormat.MatchString(tag) {
-			return usageError{fmt.Sprintf("traffic: %q is no tag", tag)}
+			return usageError{fmt.Sprintf("traffic: %q is not a valid tag", tag)}
 		}
-		var places []trafficAt
-		if err := json.Unmarshal([]byte(wanted), &places); err != nil {
+		var targets []targetRules
+		if err := json.Unmarshal([]byte(wanted), &targets); err != nil {
 			return usageError{"traffic: --wanted: " + err.Error()}
 		}
-		return setTraffic(tag, places)
+		return setTraffic(tag, targets)
 	case "clear":
 		if !tagFormat.MatchString(tag) {
-			return usageError{fmt.Sprintf("traffic: %q is no tag", tag)}
+			return usageError{fmt.Sprintf("traffic: %q is not a valid tag", tag)}
 		}
 		return clearTraffic(tag, containers.values)
 	case "list":
 		return listTraffic(containers.values, json.NewEncoder(out))
 	}
-	return usageError{fmt.Sprintf("traffic: %q is none of set, clear, list", arguments[0])}
+	return usageError{fmt.Sprintf("traffic: %q is not one of set, clear, list", args[0])}
 }
 
-func tableOf(tag string) string { return mark + "-" + tag }
+func tableOf(tag string) string { return marker + "-" + tag }
 
-// setTraffic prepares every place first, so that the acts themselves follow
-// each other within milliseconds.
-func setTraffic(tag string, places []trafficAt) error {
+// setTraffic prepares all targets first, so that their rules take effect within milliseconds of each other.
+func setTraffic(tag string, targets []targetRules) error {
 	type prepared struct {
-		at    trafficAt
+		at    targetRules
 		space netns.NsHandle
 		conn  *nftables.Conn
 	}
@@ -110,36 +111,36 @@ func setTraffic(tag string, places []trafficAt) error {
 			p.space.Close()
 		}
 	}()
-	for _, at := range places {
-		space, err := at.network()
+	for _, at := range targets {
+		ns, err := at.openNetns()
 		if err != nil {
 			return err
 		}
-		conn, err := nftables.New(nftables.WithNetNSFd(int(space)))
+		conn, err := nftables.New(nftables.WithNetNSFd(int(ns)))
 		if err != nil {
-			space.Close()
+			ns.Close()
 			return err
 		}
-		ready = append(ready, prepared{at, space, conn})
+		ready = append(ready, prepared{at, ns, conn})
 		for _, r := range at.Rules {
-			if r.Act == "queue" {
-				if err := awaitQueue(at.place, r.Queue); err != nil {
+			if r.Action == "queue" {
+				if err := awaitQueue(at.target, r.Queue); err != nil {
 					return err
 				}
 			}
 		}
 		if err := addRules(conn, tag, at.Rules); err != nil {
-			return fmt.Errorf("%s: %w", at.place, err)
+			return fmt.Errorf("%s: %w", at.target, err)
 		}
 	}
 	for _, p := range ready {
 		if err := p.conn.Flush(); err != nil {
-			return fmt.Errorf("%s: %w", p.at.place, err)
+			return fmt.Errorf("%s: %w", p.at.target, err)
 		}
-		// After the table, by which the way back knows that there may be something to undo.
+		// Create the qdisc after the table, because the rollback removes a qdisc only where it finds the table.
 		if p.at.Shape != nil {
 			if err := p.at.Shape.set(p.space); err != nil {
-				return fmt.Errorf("%s: %w", p.at.place, err)
+				return fmt.Errorf("%s: %w", p.at.target, err)
 			}
 		}
 	}
@@ -152,15 +153,15 @@ func addRules(conn *nftables.Conn, tag string, rules []rule) error {
 	for hook, at := range map[string]*nftables.ChainHook{"in": nftables.ChainHookPrerouting, "out": nftables.ChainHookPostrouting} {
 		if slices.ContainsFunc(rules, func(r rule) bool { return r.Hook == hook }) {
 			chains[hook] = conn.AddChain(&nftables.Chain{
-				Name: strings.ToUpper(mark) + "-" + hook, Table: table, Type: nftables.ChainTypeFilter,
-				Hooknum: at, Priority: &mangling,
+				Name: strings.ToUpper(marker) + "-" + hook, Table: table, Type: nftables.ChainTypeFilter,
+				Hooknum: at, Priority: &chainPriority,
 			})
 		}
 	}
 	for _, r := range rules {
 		chain := chains[r.Hook]
 		if chain == nil {
-			return fmt.Errorf("%q is no hook", r.Hook)
+			return fmt.Errorf("%q is not a valid hook", r.Hook)
 		}
 		expressions, err := r.expressions()
 		if err != nil {
@@ -191,7 +192,7 @@ func (r rule) expressions() ([]expr.Any, error) {
 	if r.Protocol != "" {
 		number, known := map[string]byte{"tcp": unix.IPPROTO_TCP, "udp": unix.IPPROTO_UDP}[r.Protocol]
 		if !known {
-			return nil, fmt.Errorf("%q is no protocol", r.Protocol)
+			return nil, fmt.Errorf("%q is not a supported protocol", r.Protocol)
 		}
 		all = append(all,
 			&expr.Meta{Key: expr.MetaKeyL4PROTO, Register: register},
@@ -202,12 +203,12 @@ func (r rule) expressions() ([]expr.Any, error) {
 			&expr.Payload{DestRegister: register, Base: expr.PayloadBaseTransportHeader, Offset: 2, Len: 2},
 			&expr.Cmp{Op: expr.CmpOpEq, Register: register, Data: binary.BigEndian.AppendUint16(nil, r.Port)})
 	}
-	switch r.Act {
+	switch r.Action {
 	case "drop":
 		return append(all, &expr.Counter{}, &expr.Verdict{Kind: expr.VerdictDrop}), nil
 	case "lose":
 		if r.PerTenThousand < 1 || r.PerTenThousand > 10_000 {
-			return nil, fmt.Errorf("%d of ten thousand packets cannot be lost", r.PerTenThousand)
+			return nil, fmt.Errorf("a packet loss of %d in 10000 is out of range", r.PerTenThousand)
 		}
 		return append(all,
 			&expr.Numgen{Register: register, Modulus: 10_000, Type: unix.NFT_NG_RANDOM},
@@ -215,8 +216,8 @@ func (r rule) expressions() ([]expr.Any, error) {
 			&expr.Cmp{Op: expr.CmpOpLt, Register: register, Data: binary.BigEndian.AppendUint32(nil, r.PerTenThousand)},
 			&expr.Counter{}, &expr.Verdict{Kind: expr.VerdictDrop}), nil
 	case "queue":
-		// One queue, and past it when no process listens: a delayer that dies must not cut the network. The newer filter's own
-		// way to a queue is missing in some kernels, the older one's is everywhere.
+		// struct xt_NFQ_info_v3: the queue number, one queue, and the bypass flag, so that a dead delay process does
+		// not block traffic. The xtables target is used because some kernels lack nft_queue.
 		info := make([]byte, 8)
 		binary.NativeEndian.PutUint16(info[0:], r.Queue)
 		binary.NativeEndian.PutUint16(info[2:], 1)
@@ -228,13 +229,13 @@ func (r rule) expressions() ([]expr.Any, error) {
 			&expr.Immediate{Register: register, Data: binary.NativeEndian.AppendUint32(nil, shapedClass)},
 			&expr.Meta{Key: expr.MetaKeyPRIORITY, SourceRegister: true, Register: register}), nil
 	}
-	return nil, fmt.Errorf("%q is none of drop, lose, queue, classify", r.Act)
+	return nil, fmt.Errorf("%q is not one of drop, lose, queue, classify", r.Action)
 }
 
 func matchNetwork(network string, offset uint32) ([]expr.Any, error) {
 	prefix, err := netip.ParsePrefix(network)
 	if err != nil || !prefix.Addr().Is4() {
-		return nil, fmt.Errorf("%q is no IPv4 network", network)
+		return nil, fmt.Errorf("%q is not an IPv4 CIDR", network)
 	}
 	bits := binary.BigEndian.AppendUint32(nil, ^uint32(0)<<(32-prefix.Bits()))
 	address := prefix.Masked().Addr().As4()
@@ -245,47 +246,47 @@ func matchNetwork(network string, offset uint32) ([]expr.Any, error) {
 	}, nil
 }
 
-// spaces calls back once for every network namespace in the containers.
-func spaces(containers []string, visit func(at place, space netns.NsHandle) error) error {
+// eachNetns calls visit once for every network namespace in the containers.
+func eachNetns(containers []string, visit func(at target, ns netns.NsHandle) error) error {
 	processes, err := processesOf(containers)
 	if err != nil {
 		return err
 	}
 	var failed error
 	for i, container := range containers {
-		looked := map[string]bool{}
+		seen := map[string]bool{}
 		for _, p := range processes[i] {
 			link, err := os.Readlink(fmt.Sprintf("/proc/%d/ns/net", p.pid))
-			if err != nil || looked[link] || p.leaving(container) {
+			if err != nil || seen[link] || p.leftContainer(container) {
 				continue
 			}
-			space, err := networkNamespaceOf(p.pid)
+			ns, err := networkNamespaceOf(p.pid)
 			if err != nil {
 				continue // it has ended meanwhile
 			}
-			looked[link] = true
-			failed = errors.Join(failed, visit(place{container, p.podOf()}, space))
-			space.Close()
+			seen[link] = true
+			failed = errors.Join(failed, visit(target{container, p.podUID()}, ns))
+			ns.Close()
 		}
 	}
 	return failed
 }
 
-// clearTraffic takes away whatever of the tag there is, also of an act that
-// failed half-way; what is not there is fine.
+// clearTraffic removes a fault's rules, qdiscs and delay processes. It also accepts a fault that was partly injected or
+// is already gone.
 func clearTraffic(tag string, containers []string) error {
-	failed := spaces(containers, func(at place, space netns.NsHandle) error {
-		if err := clearTable(space, tag); err != nil {
+	failed := eachNetns(containers, func(at target, ns netns.NsHandle) error {
+		if err := clearTable(ns, tag); err != nil {
 			return fmt.Errorf("%s: %w", at, err)
 		}
 		return nil
 	})
-	return errors.Join(failed, endHelpers("delay", tag))
+	return errors.Join(failed, killFaultProcesses("delay", tag))
 }
 
-// clearTable removes the tag's table. The queueing discipline goes too, unless it belongs to another fault on the same node.
-func clearTable(space netns.NsHandle, tag string) error {
-	conn, err := nftables.New(nftables.WithNetNSFd(int(space)))
+// clearTable removes the tag's table. It also removes the qdisc, unless that belongs to another fault on the same node.
+func clearTable(ns netns.NsHandle, tag string) error {
+	conn, err := nftables.New(nftables.WithNetNSFd(int(ns)))
 	if err != nil {
 		return err
 	}
@@ -301,9 +302,9 @@ func clearTable(space netns.NsHandle, tag string) error {
 		if err != nil {
 			return err
 		}
-		// Before the table, which a repeated rollback needs to find the queueing discipline.
+		// Remove the qdisc first, because a repeated rollback needs the table to find it.
 		if slices.ContainsFunc(expressions, classifies) {
-			if err := unshape(space); err != nil {
+			if err := removeQdisc(ns); err != nil {
 				return err
 			}
 		}
@@ -316,14 +317,14 @@ func clearTable(space netns.NsHandle, tag string) error {
 }
 
 func classifies(e expr.Any) bool {
-	meta, is := e.(*expr.Meta)
-	return is && meta.Key == expr.MetaKeyPRIORITY
+	meta, ok := e.(*expr.Meta)
+	return ok && meta.Key == expr.MetaKeyPRIORITY
 }
 
 // rulesOf returns the expressions of all rules of a table, and the number of rules.
 func rulesOf(conn *nftables.Conn, table *nftables.Table) (expressions []expr.Any, count int, err error) {
 	for _, hook := range []string{"in", "out"} {
-		rules, err := conn.GetRules(table, &nftables.Chain{Name: strings.ToUpper(mark) + "-" + hook, Table: table})
+		rules, err := conn.GetRules(table, &nftables.Chain{Name: strings.ToUpper(marker) + "-" + hook, Table: table})
 		if err != nil && !errors.Is(err, unix.ENOENT) {
 			return nil, 0, err
 		}
@@ -336,8 +337,8 @@ func rulesOf(conn *nftables.Conn, table *nftables.Table) (expressions []expr.Any
 }
 
 func listTraffic(containers []string, lines *json.Encoder) error {
-	return spaces(containers, func(at place, space netns.NsHandle) error {
-		conn, err := nftables.New(nftables.WithNetNSFd(int(space)))
+	return eachNetns(containers, func(at target, ns netns.NsHandle) error {
+		conn, err := nftables.New(nftables.WithNetNSFd(int(ns)))
 		if err != nil {
 			return err
 		}
@@ -346,12 +347,12 @@ func listTraffic(containers []string, lines *json.Encoder) error {
 			return fmt.Errorf("%s: %w", at, err)
 		}
 		for _, table := range tables {
-			tag, ours := strings.CutPrefix(table.Name, mark+"-")
+			tag, ours := strings.CutPrefix(table.Name, marker+"-")
 			if !ours {
 				continue
 			}
-			counts := trafficCounts{place: at, Tag: tag}
-			if counts.Shaped, err = shaped(space); err != nil {
+			counts := trafficCounts{target: at, Tag: tag}
+			if counts.Shaped, err = hasQdisc(ns); err != nil {
 				return err
 			}
 			expressions, rules, err := rulesOf(conn, table)
@@ -360,7 +361,7 @@ func listTraffic(containers []string, lines *json.Encoder) error {
 			}
 			counts.Rules = rules
 			for _, e := range expressions {
-				if counter, is := e.(*expr.Counter); is {
+				if counter, ok := e.(*expr.Counter); ok {
 					counts.Packets += counter.Packets
 					counts.Bytes += counter.Bytes
 				}
@@ -373,15 +374,15 @@ func listTraffic(containers []string, lines *json.Encoder) error {
 	})
 }
 
-// awaitQueue waits until a delayer listens: packets sent before would pass.
-func awaitQueue(at place, queue uint16) error {
-	members, err := at.members()
+// awaitQueue waits until the delay process has bound the queue. Packets would bypass it until then.
+func awaitQueue(at target, queue uint16) error {
+	processes, err := at.processes()
 	if err != nil {
 		return err
 	}
 	for end := time.Now().Add(3 * time.Second); time.Now().Before(end); time.Sleep(5 * time.Millisecond) {
-		for _, member := range members {
-			listening, err := os.ReadFile(fmt.Sprintf("/proc/%d/net/netfilter/nfnetlink_queue", member.pid))
+		for _, p := range processes {
+			listening, err := os.ReadFile(fmt.Sprintf("/proc/%d/net/netfilter/nfnetlink_queue", p.pid))
 			if err != nil {
 				continue
 			}
@@ -393,11 +394,12 @@ func awaitQueue(at place, queue uint16) error {
 			break
 		}
 	}
-	return fmt.Errorf("%s: no process listens to queue %d; latency needs the kernel modules nfnetlink_queue and xt_NFQUEUE", at, queue)
+	return fmt.Errorf("%s: no process has bound queue %d; latency needs the kernel modules nfnetlink_queue and xt_NFQUEUE", at, queue)
 }
 
-// endHelpers ends the processes of an act, those that another netops started included.
-func endHelpers(verb, tag string) error {
+// killFaultProcesses kills the netops processes with this subcommand and tag, including those that an earlier netops
+// started.
+func killFaultProcesses(verb, tag string) error {
 	entries, err := os.ReadDir("/proc")
 	if err != nil {
 		return err
@@ -411,11 +413,11 @@ func endHelpers(verb, tag string) error {
 		if err != nil {
 			continue
 		}
-		words := strings.Split(string(line), "\x00")
-		if len(words) < 4 || !strings.HasPrefix(path.Base(words[0]), mark) || words[1] != verb {
+		argv := strings.Split(string(line), "\x00")
+		if len(argv) < 4 || !strings.HasPrefix(path.Base(argv[0]), marker) || argv[1] != verb {
 			continue
 		}
-		if at := slices.Index(words, "--tag"); at < 0 || words[at+1] != tag {
+		if at := slices.Index(argv, "--tag"); at < 0 || argv[at+1] != tag {
 			continue
 		}
 		if err := syscall.Kill(pid, syscall.SIGKILL); err != nil && !errors.Is(err, syscall.ESRCH) {
@@ -425,16 +427,16 @@ func endHelpers(verb, tag string) error {
 	return nil
 }
 
-// runEnd ends what an act started and left running.
-func runEnd(arguments []string, _ io.Writer) error {
+// runEnd kills the background processes of a fault.
+func runEnd(args []string, _ io.Writer) error {
 	var tag string
-	options := flag.NewFlagSet("end", flag.ContinueOnError)
-	options.StringVar(&tag, "tag", "", "what names the act")
-	if err := parseOptions(options, arguments); err != nil {
+	flags := flag.NewFlagSet("end", flag.ContinueOnError)
+	flags.StringVar(&tag, "tag", "", "the fault's tag")
+	if err := parseFlags(flags, args); err != nil {
 		return err
 	}
 	if !tagFormat.MatchString(tag) {
-		return usageError{fmt.Sprintf("end: %q is no tag", tag)}
+		return usageError{fmt.Sprintf("end: %q is not a valid tag", tag)}
 	}
-	return errors.Join(endHelpers("burn", tag), endHelpers("stress", tag), endHelpers("delay", tag))
+	return errors.Join(killFaultProcesses("burn", tag), killFaultProcesses("stress", tag), killFaultProcesses("delay", tag))
 }

@@ -14,17 +14,17 @@ import (
 	"github.com/vishvananda/netns"
 )
 
-// freshNetwork is a namespace of the test's own.
-func freshNetwork(t *testing.T) netns.NsHandle {
+// newTestNetns creates a network namespace for the test.
+func newTestNetns(t *testing.T) netns.NsHandle {
 	t.Helper()
 	runtime.LockOSThread()
 	origin, err := netns.Get()
 	if err != nil {
 		t.Fatal(err)
 	}
-	space, err := netns.New()
+	ns, err := netns.New()
 	if errors.Is(err, syscall.EPERM) {
-		t.Skip("making network namespaces needs root")
+		t.Skip("creating network namespaces needs root")
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -33,21 +33,21 @@ func freshNetwork(t *testing.T) netns.NsHandle {
 		t.Fatal(err)
 	}
 	runtime.UnlockOSThread()
-	t.Cleanup(func() { origin.Close(); space.Close() })
-	return space
+	t.Cleanup(func() { origin.Close(); ns.Close() })
+	return ns
 }
 
-func TestRulesOfEveryActAreTakenByTheKernelAndGoWithTheirTable(t *testing.T) {
-	space := freshNetwork(t)
-	conn, err := nftables.New(nftables.WithNetNSFd(int(space)))
+func TestTheKernelAcceptsEveryActionAndDeletesRulesWithTheirTable(t *testing.T) {
+	ns := newTestNetns(t)
+	conn, err := nftables.New(nftables.WithNetNSFd(int(ns)))
 	if err != nil {
 		t.Fatal(err)
 	}
 	wanted := []rule{
-		{Hook: "in", From: "10.1.0.0/16", Act: "drop"},
-		{Hook: "out", To: "10.2.0.0/24", Protocol: "udp", Port: 53, Act: "lose", PerTenThousand: 2500},
-		{Hook: "out", To: "10.3.0.1/32", Act: "queue", Queue: 7},
-		{Hook: "out", From: "10.4.0.0/24", To: "10.5.0.0/24", Act: "classify"},
+		{Hook: "in", From: "10.1.0.0/16", Action: "drop"},
+		{Hook: "out", To: "10.2.0.0/24", Protocol: "udp", Port: 53, Action: "lose", PerTenThousand: 2500},
+		{Hook: "out", To: "10.3.0.1/32", Action: "queue", Queue: 7},
+		{Hook: "out", From: "10.4.0.0/24", To: "10.5.0.0/24", Action: "classify"},
 	}
 	if err := addRules(conn, "abcd", wanted); err != nil {
 		t.Fatal(err)
@@ -80,30 +80,30 @@ func TestRulesOfEveryActAreTakenByTheKernelAndGoWithTheirTable(t *testing.T) {
 }
 
 func TestOnlyTheFaultThatShapesTrafficRemovesTheQueueingDiscipline(t *testing.T) {
-	space := freshNetwork(t)
-	links, err := netlink.NewHandleAt(space)
+	ns := newTestNetns(t)
+	links, err := netlink.NewHandleAt(ns)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer links.Close()
-	conn, err := nftables.New(nftables.WithNetNSFd(int(space)))
+	conn, err := nftables.New(nftables.WithNetNSFd(int(ns)))
 	if err != nil {
 		t.Fatal(err)
 	}
 	if err := errors.Join(
 		links.LinkAdd(&netlink.Veth{LinkAttrs: netlink.LinkAttrs{Name: "eth0"}, PeerName: "peer"}),
-		addRules(conn, "slow", []rule{{Hook: "out", To: "10.5.0.0/24", Act: "classify"}}),
-		addRules(conn, "deaf", []rule{{Hook: "in", Protocol: "udp", Port: 53, Act: "drop"}}),
+		addRules(conn, "slow", []rule{{Hook: "out", To: "10.5.0.0/24", Action: "classify"}}),
+		addRules(conn, "deaf", []rule{{Hook: "in", Protocol: "udp", Port: 53, Action: "drop"}}),
 		conn.Flush(),
-		(&shape{KilobitsPerSecond: 100}).set(space),
+		(&bandwidthLimit{KilobitsPerSecond: 100}).set(ns),
 	); err != nil {
 		t.Fatal(err)
 	}
 	for _, tag := range []string{"deaf", "slow"} {
-		if err := clearTable(space, tag); err != nil {
+		if err := clearTable(ns, tag); err != nil {
 			t.Fatal(err)
 		}
-		if stays, err := shaped(space); err != nil || stays != (tag == "deaf") {
+		if stays, err := hasQdisc(ns); err != nil || stays != (tag == "deaf") {
 			t.Errorf("after clearing %s: shaped is %v, %v", tag, stays, err)
 		}
 	}
@@ -121,17 +121,17 @@ func TestANetworkIsMatchedByItsPrefix(t *testing.T) {
 	}
 }
 
-func TestRulesThatMeanNothingAreRefused(t *testing.T) {
+func TestInvalidRulesAreRejected(t *testing.T) {
 	for _, c := range []struct {
 		rule   rule
 		reason string
 	}{
-		{rule{Hook: "out", Act: "bend"}, `"bend" is none of`},
-		{rule{Hook: "out", To: "10.0.0.0/33", Act: "drop"}, "is no IPv4 network"},
-		{rule{Hook: "out", To: "fd00::/8", Act: "drop"}, "is no IPv4 network"},
-		{rule{Hook: "out", Protocol: "icmp", Act: "drop"}, "is no protocol"},
-		{rule{Hook: "out", Act: "lose"}, "cannot be lost"},
-		{rule{Hook: "out", Act: "lose", PerTenThousand: 10_001}, "cannot be lost"},
+		{rule{Hook: "out", Action: "bend"}, `"bend" is not one of`},
+		{rule{Hook: "out", To: "10.0.0.0/33", Action: "drop"}, "is not an IPv4 CIDR"},
+		{rule{Hook: "out", To: "fd00::/8", Action: "drop"}, "is not an IPv4 CIDR"},
+		{rule{Hook: "out", Protocol: "icmp", Action: "drop"}, "is not a supported protocol"},
+		{rule{Hook: "out", Action: "lose"}, "out of range"},
+		{rule{Hook: "out", Action: "lose", PerTenThousand: 10_001}, "out of range"},
 	} {
 		if _, err := c.rule.expressions(); err == nil || !strings.Contains(err.Error(), c.reason) {
 			t.Errorf("%+v: got %v, want %q", c.rule, err, c.reason)

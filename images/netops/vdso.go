@@ -85,8 +85,9 @@ func originalVDSO() (vdso, error) {
 	return v, nil
 }
 
-// clockCode has the three functions for amd64, after the offset as data. Each asks the kernel, and adds the offset to a wall clock's
-// time. The instructions are at the same places for every offset, so a thread that is within them survives a change.
+// clockCode returns the offset as data, followed by the three functions for amd64. Each makes the system call and adds
+// the offset to a wall clock's time. The instructions have the same positions for every offset, so a thread inside them
+// survives a change.
 func clockCode(offset time.Duration) (code []byte, starts [3]int) {
 	le := binary.LittleEndian
 	seconds, nanos := int64(offset/time.Second), offset%time.Second
@@ -159,8 +160,8 @@ func (v vdso) offsetOf(image []byte) time.Duration {
 	return 0
 }
 
-// bytesFor is what to write at the start of a process's vDSO. A restoration leaves the added code in the padding, where nothing calls
-// it: a thread may still have to return through it.
+// bytesFor returns the bytes to write at the start of a process's vDSO. A rollback leaves the added code in the
+// padding, where nothing calls it, because a thread may still have to return through it.
 func (v vdso) bytesFor(offset time.Duration) []byte {
 	if offset == 0 {
 		return v.image[:v.spare]
@@ -168,7 +169,7 @@ func (v vdso) bytesFor(offset time.Duration) []byte {
 	return v.skewed(offset)
 }
 
-// splitsJump tells whether a thread that continues at this offset would run a part of a jump.
+// splitsJump reports whether a thread that resumes at this offset would execute the middle of a jump instruction.
 func (v vdso) splitsJump(at int64) bool {
 	return slices.ContainsFunc(v.entries[:], func(entry int) bool { return at > int64(entry) && at < int64(entry+jumpSize) })
 }

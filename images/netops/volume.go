@@ -17,7 +17,7 @@ const (
 	imageSuffix = ".ext4"
 	loopMajor   = 7
 
-	// Requests that act on the whole file system behind a descriptor.
+	// The ioctls EXT4_IOC_SHUTDOWN, FIFREEZE and FITHAW, which act on the whole file system behind a descriptor.
 	ext4Shutdown = 0x8004587d
 	fsFreeze     = 0xc0045877
 	fsThaw       = 0xc0045878
@@ -37,12 +37,12 @@ func kernelIoctl(fd int, request uint, argument *uint32) error {
 type storage struct {
 	directory *os.File
 	// system has the devices of the node's own file systems.
-	system map[uint64]bool
-	ioctl  ioctlFunc
+	nodeDevices map[uint64]bool
+	ioctl       ioctlFunc
 }
 
-// volume is an open descriptor that storage.open has proven to be on one of the harness's loop devices. Nothing else creates one.
-// A shutdown of any other file system could take the whole machine down.
+// volume is an open descriptor that storage.open has verified to be on one of the harness's loop devices. Nothing else
+// may create one: a shutdown of any other file system could take down the host.
 type volume struct {
 	name   string
 	device uint64
@@ -53,17 +53,17 @@ type volume struct {
 
 var errNodeOff = errors.New("does not run")
 
-// initOf is the first process of a node's container.
+// initOf returns the host PID of a node's init process.
 func initOf(container string) (int, error) {
-	members, err := place{Container: container}.members()
+	processes, err := target{Container: container}.processes()
 	if err != nil {
 		return 0, err
 	}
 	inside := map[int]bool{}
-	for _, p := range members {
+	for _, p := range processes {
 		inside[p.pid] = true
 	}
-	for _, p := range members {
+	for _, p := range processes {
 		status, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", p.pid))
 		_, after, _ := strings.Cut(string(status), "NSpid:")
 		numbers, _, _ := strings.Cut(after, "\n")
@@ -71,7 +71,7 @@ func initOf(container string) (int, error) {
 			return p.pid, nil
 		}
 	}
-	return 0, fmt.Errorf("%s: %w", place{Container: container}, errNodeOff)
+	return 0, fmt.Errorf("%s: %w", target{Container: container}, errNodeOff)
 }
 
 // isAlive is false as soon as a process begins to exit. A node's init stays in the process table until all its processes have ended.
@@ -80,23 +80,23 @@ func isAlive(pid int) bool {
 	return err == nil
 }
 
-// volumesOf opens all volumes of the node whose init that is, or only the named one. Those that pass the proof are returned even
-// with an error. The caller closes them.
+// volumesOf opens the volumes of the node with this init process, or only the named volume. It returns the verified
+// ones even with an error. The caller closes them.
 func volumesOf(pid int, container, only string) ([]*volume, error) {
 	root, err := os.OpenRoot(fmt.Sprintf("/proc/%d/root", pid))
 	if err != nil {
 		return nil, err
 	}
 	defer root.Close()
-	// After the root is open: the number may have passed to another process before.
-	if groups, err := os.ReadFile(fmt.Sprintf("/proc/%d/cgroup", pid)); err != nil || !strings.Contains(string(groups), container) {
+	// Check after opening the root, because the PID may have been reused before that.
+	if cgroups, err := os.ReadFile(fmt.Sprintf("/proc/%d/cgroup", pid)); err != nil || !strings.Contains(string(cgroups), container) {
 		return nil, fmt.Errorf("pid %d is not in the container %s", pid, container)
 	}
 	return volumesBelow(root, only, kernelIoctl)
 }
 
 func volumesBelow(root *os.Root, only string, ioctl ioctlFunc) ([]*volume, error) {
-	directory, err := root.Open(volumeFolder[1:])
+	directory, err := root.Open(volumeDir[1:])
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil // the node never had a volume
 	}
@@ -105,11 +105,11 @@ func volumesBelow(root *os.Root, only string, ioctl ioctlFunc) ([]*volume, error
 	}
 	defer directory.Close()
 	s := storage{directory, map[uint64]bool{}, ioctl}
-	for _, own := range []string{".", volumeFolder[1:], "var/lib/kubelet", "var/lib/rancher", "var/log"} {
+	for _, own := range []string{".", volumeDir[1:], "var/lib/kubelet", "var/lib/rancher", "var/log"} {
 		if file, err := root.Open(own); err == nil {
 			var stat unix.Stat_t
 			if unix.Fstat(int(file.Fd()), &stat) == nil {
-				s.system[stat.Dev] = true
+				s.nodeDevices[stat.Dev] = true
 			}
 			file.Close()
 		}
@@ -121,8 +121,8 @@ func volumesBelow(root *os.Root, only string, ioctl ioctlFunc) ([]*volume, error
 		if !isImage || (only != "" && name != only) {
 			continue
 		}
-		if v, refused := s.open(name); refused != nil {
-			err = errors.Join(err, fmt.Errorf("refusing the volume %s: %w", name, refused))
+		if v, verifyErr := s.open(name); verifyErr != nil {
+			err = errors.Join(err, fmt.Errorf("refusing the volume %s: %w", name, verifyErr))
 		} else {
 			found = append(found, v)
 		}
@@ -138,8 +138,8 @@ func (s storage) openEntry(name string, flags int) (*os.File, error) {
 	return os.NewFile(uintptr(fd), name), nil
 }
 
-// open resolves a volume's paths once. The proof and every later request use the descriptors alone. While the root is open, its file
-// system holds the loop device, so the device cannot be given to another file.
+// open resolves a volume's paths once. The verification and every later ioctl use only the descriptors. While the root
+// is open, its file system holds the loop device, so the device cannot be attached to another file.
 func (s storage) open(name string) (*volume, error) {
 	root, err := s.openEntry(name, unix.O_DIRECTORY)
 	if err != nil {
@@ -151,22 +151,22 @@ func (s storage) open(name string) (*volume, error) {
 		return nil, err
 	}
 	v := &volume{name: name, root: root, image: image, ioctl: s.ioctl}
-	if v.device, err = s.prove(int(root.Fd()), int(image.Fd())); err != nil {
+	if v.device, err = s.verify(int(root.Fd()), int(image.Fd())); err != nil {
 		v.close()
 		return nil, err
 	}
 	return v, nil
 }
 
-// prove returns the device of the root, if that is a journaled ext4 on a loop device whose backing file is the image.
-func (s storage) prove(root, image int) (uint64, error) {
+// verify returns the root's device if that is a loop device that is backed by the image and holds a journaled ext4.
+func (s storage) verify(root, image int) (uint64, error) {
 	var mounted, file unix.Stat_t
 	var system unix.Statfs_t
 	if err := errors.Join(unix.Fstat(root, &mounted), unix.Fstat(image, &file), unix.Fstatfs(root, &system)); err != nil {
 		return 0, err
 	}
 	switch {
-	case s.system[mounted.Dev] || mounted.Dev == file.Dev:
+	case s.nodeDevices[mounted.Dev] || mounted.Dev == file.Dev:
 		return 0, errors.New("it is on one of the node's own file systems")
 	case unix.Major(mounted.Dev) != loopMajor:
 		return 0, errors.New("it is not on a loop device")
@@ -202,9 +202,9 @@ func deviceNumbers(device uint64) string {
 
 func (v *volume) fd() int { return int(v.root.Fd()) }
 
-// request is the only place that sends a request to a whole file system.
+// request is the only function that sends an ioctl to a whole file system.
 func (v *volume) request(request uint, argument uint32) error {
-	// Or a finalizer could close the descriptor, and another file get its number.
+	// Otherwise a finalizer could close the descriptor, and another file could get its number.
 	defer runtime.KeepAlive(v.root)
 	return v.ioctl(v.fd(), request, &argument)
 }

@@ -10,7 +10,7 @@ import (
 	"strings"
 )
 
-// storageReport tells where the pods of a node can keep data.
+// storageReport lists where the pods of a node can keep data.
 type storageReport struct {
 	Container string     `json:"container"`
 	Volumes   []string   `json:"volumes"`
@@ -25,26 +25,26 @@ type podMount struct {
 	Volume string `json:"volume"`
 }
 
-// parseContainers reads the options of a command that names nodes, and those that more defines.
-func parseContainers(command string, arguments []string, more func(*flag.FlagSet)) ([]string, error) {
-	containers := list[string]{parse: parseContainer}
-	options := flag.NewFlagSet(command, flag.ContinueOnError)
-	options.Var(&containers, "container", "full id of a node's container")
+// parseContainers parses one or more --container flags, and any flags that more defines.
+func parseContainers(command string, args []string, more func(*flag.FlagSet)) ([]string, error) {
+	containers := listFlag[string]{parse: parseContainer}
+	flags := flag.NewFlagSet(command, flag.ContinueOnError)
+	flags.Var(&containers, "container", "full id of a node's container")
 	if more != nil {
-		more(options)
+		more(flags)
 	}
-	if err := parseOptions(options, arguments); err != nil {
+	if err := parseFlags(flags, args); err != nil {
 		return nil, err
 	}
 	if len(containers.values) == 0 {
-		return nil, usageError{command + ": name at least one --container"}
+		return nil, usageError{command + ": specify at least one --container"}
 	}
 	return containers.values, nil
 }
 
-// runVolumes lists the volumes of nodes and the mounts of their pods. It fails if a volume does not pass the proof.
-func runVolumes(arguments []string, out io.Writer) error {
-	containers, err := parseContainers("volumes", arguments, nil)
+// runVolumes lists the volumes of nodes and the mounts of their pods. It fails if a volume fails verification.
+func runVolumes(args []string, out io.Writer) error {
+	containers, err := parseContainers("volumes", args, nil)
 	if err != nil {
 		return err
 	}
@@ -78,12 +78,12 @@ func storageOf(container string) (storageReport, error) {
 	}
 	processes, err := processesIn(container)
 	for _, p := range processes {
-		// The runtime's helper is in the pod's control group while it still has the node's mounts.
-		if p.podOf() == "" || p.isOurs() || strings.HasPrefix(nameOf(p.pid), "runc") {
+		// The runtime's helper is in the pod's cgroup while it still has the node's mounts.
+		if p.podUID() == "" || p.isNetops() || strings.HasPrefix(commOf(p.pid), "runc") {
 			continue
 		}
 		text, _ := os.ReadFile(fmt.Sprintf("/proc/%d/mountinfo", p.pid)) // it may have ended
-		for _, mount := range dataMounts(p.podOf(), string(text), byDevice) {
+		for _, mount := range dataMounts(p.podUID(), string(text), byDevice) {
 			if !slices.Contains(report.Mounts, mount) {
 				report.Mounts = append(report.Mounts, mount)
 			}

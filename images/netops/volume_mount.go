@@ -18,9 +18,9 @@ import (
 
 const (
 	releaseInterval = 100 * time.Millisecond
-	// A file system that stays this many intervals after its node's end is taken for frozen.
+	// A file system that still exists this many intervals after its node has stopped is assumed to be frozen.
 	intervalsUntilThaw = 30
-	intervalsAtMost    = 3000
+	maxIntervals       = 3000
 	// A testbed runs about a hundred Go programs, whose runtimes poll in sleeps of 20 µs. With this slack the kernel wakes them less often.
 	timerSlack = 2 * time.Millisecond
 )
@@ -65,18 +65,18 @@ func raiseOpenFiles() error {
 }
 
 // runVolume serves the storage provisioner, whose helper pod has formatted DIRECTORY.ext4.
-func runVolume(arguments []string, _ io.Writer) error {
-	if len(arguments) == 2 {
-		parent, name := path.Split(path.Clean(arguments[1]))
+func runVolume(args []string, _ io.Writer) error {
+	if len(args) == 2 {
+		parent, name := path.Split(path.Clean(args[1]))
 		node := nodeStorage{"/", kernelIoctl, time.Sleep}
-		if act := map[string]func(string) error{"create": node.create, "remove": node.remove}[arguments[0]]; act != nil && parent == volumeFolder+"/" {
-			return act(name)
+		if action := map[string]func(string) error{"create": node.create, "remove": node.remove}[args[0]]; action != nil && parent == volumeDir+"/" {
+			return action(name)
 		}
 	}
-	return usageError{"volume: specify create or remove, and a directory in " + volumeFolder}
+	return usageError{"volume: specify create or remove, and a directory in " + volumeDir}
 }
 
-func (n nodeStorage) directory(name string) string { return path.Join(n.root, volumeFolder, name) }
+func (n nodeStorage) directory(name string) string { return path.Join(n.root, volumeDir, name) }
 
 func (n nodeStorage) create(name string) error {
 	if err := n.mount(name); err != nil {
@@ -134,7 +134,7 @@ func (n nodeStorage) mount(name string) error {
 // awaitRelease waits while the kernel still writes what the killed node has left: a second loop device would corrupt the file system.
 // If the node was killed during a stall, the old device stays until its file system is thawed.
 func (n nodeStorage) awaitRelease(name string, image *os.File) error {
-	for waits := 1; waits <= intervalsAtMost; waits++ {
+	for waits := 1; waits <= maxIntervals; waits++ {
 		old, err := attachedLoop(image)
 		if old == nil {
 			return err
@@ -148,7 +148,7 @@ func (n nodeStorage) awaitRelease(name string, image *os.File) error {
 		}
 		n.sleep(releaseInterval)
 	}
-	return fmt.Errorf("its earlier loop device is still in use after %s", intervalsAtMost*releaseInterval)
+	return fmt.Errorf("its earlier loop device is still in use after %s", maxIntervals*releaseInterval)
 }
 
 func (n nodeStorage) mountDevice(name string, loop *os.File) error {
@@ -167,8 +167,8 @@ func (n nodeStorage) isMounted(name string) bool {
 	return unix.Lstat(n.directory(name), &own) == nil && unix.Stat(n.directory(""), &parent) == nil && own.Dev != parent.Dev
 }
 
-// withVolume acts only on a volume that passes the proof.
-func (n nodeStorage) withVolume(name string, act func(*volume) error) error {
+// withVolume calls action only for a verified volume.
+func (n nodeStorage) withVolume(name string, action func(*volume) error) error {
 	root, err := os.OpenRoot(n.root)
 	if err != nil {
 		return err
@@ -176,5 +176,5 @@ func (n nodeStorage) withVolume(name string, act func(*volume) error) error {
 	defer root.Close()
 	volumes, err := volumesBelow(root, name, n.ioctl)
 	defer closeVolumes(volumes)
-	return errors.Join(err, inParallel(volumes, act))
+	return errors.Join(err, inParallel(volumes, action))
 }

@@ -75,7 +75,7 @@ func TestABootNeverAttachesAnImageThatIsStillInUse(t *testing.T) {
 
 func TestOnlyAVolumeCanBeRemoved(t *testing.T) {
 	other := t.TempDir()
-	for _, directory := range []string{other, volumeFolder + "/../../../../.." + other} {
+	for _, directory := range []string{other, volumeDir + "/../../../../.." + other} {
 		if err := runVolume([]string{"remove", directory}, io.Discard); !errors.As(err, &usageError{}) {
 			t.Errorf("%s: got %v", directory, err)
 		}

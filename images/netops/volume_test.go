@@ -24,7 +24,7 @@ type testNode struct {
 
 func newTestNode(t *testing.T) *testNode {
 	n := &testNode{t: t, root: t.TempDir()}
-	n.storage = filepath.Join(n.root, volumeFolder)
+	n.storage = filepath.Join(n.root, volumeDir)
 	n.must(os.MkdirAll(filepath.Join(n.storage, "data"), 0o755))
 	n.must(os.WriteFile(n.path("data.ext4"), nil, 0o600))
 	return n
@@ -86,7 +86,8 @@ func (n *testNode) volume(ioctl ioctlFunc) *volume {
 	return volumes[0]
 }
 
-// onOwnImage passes requests to the kernel only for the loop device that the test has mounted, even if the proof were broken.
+// onOwnImage passes ioctls to the kernel only for the loop device that the test has mounted, even if the verification
+// is broken.
 func (n *testNode) onOwnImage(fd int, request uint, argument *uint32) error {
 	var stat unix.Stat_t
 	err := unix.Fstat(fd, &stat)
@@ -97,7 +98,7 @@ func (n *testNode) onOwnImage(fd int, request uint, argument *uint32) error {
 	return kernelIoctl(fd, request, argument)
 }
 
-func TestNoRequestReachesWhatIsNotTheNodesOwnVolume(t *testing.T) {
+func TestNoIoctlReachesAnUnverifiedVolume(t *testing.T) {
 	for name, c := range map[string]struct {
 		prepare func(n *testNode)
 		refusal string
@@ -108,7 +109,7 @@ func TestNoRequestReachesWhatIsNotTheNodesOwnVolume(t *testing.T) {
 		}, "opening data"},
 		"another kind of device": {func(n *testNode) {
 			if unix.Mount("none", n.path("data"), "tmpfs", 0, "") != nil {
-				n.t.Skip("needs the right to mount")
+				n.t.Skip("needs permission to mount")
 			}
 			n.t.Cleanup(func() { _ = unix.Unmount(n.path("data"), unix.MNT_DETACH) })
 		}, "not on a loop device"},
@@ -145,7 +146,7 @@ func TestNoRequestReachesWhatIsNotTheNodesOwnVolume(t *testing.T) {
 	}
 }
 
-func TestTheRequestGoesToTheProvenDescriptorWhateverBecomesOfThePath(t *testing.T) {
+func TestAnIoctlUsesTheVerifiedDescriptorAfterAnUnmount(t *testing.T) {
 	n := newTestNode(t)
 	n.mountNew("data.ext4", "has_journal")
 	var reached unix.Stat_t
@@ -264,14 +265,14 @@ func TestAWriteBlocksDuringAStallAndOnlyThen(t *testing.T) {
 	probe()
 	n.must(v.stallWhile(probe, &bytes.Buffer{}))
 	probe()
-	// Nobody reads the answer any more.
+	// The reader of the result is gone.
 	reader, gone := io.Pipe()
 	reader.Close()
-	unheard := v.stallWhile(func() bool { return true }, gone)
+	writeErr := v.stallWhile(func() bool { return true }, gone)
 	probe()
 
-	if !reflect.DeepEqual(seen, []bool{false, true, false, false}) || unheard == nil || v.thaw() != nil {
-		t.Errorf("blocked: %v; without a reader: %v", seen, unheard)
+	if !reflect.DeepEqual(seen, []bool{false, true, false, false}) || writeErr == nil || v.thaw() != nil {
+		t.Errorf("blocked: %v; without a reader: %v", seen, writeErr)
 	}
 }
 

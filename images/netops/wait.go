@@ -7,10 +7,9 @@ import (
 	"syscall"
 )
 
-// runWait keeps a container alive in which acts are run as further processes:
-// starting a process takes a tenth of the time that starting a container takes.
-func runWait(arguments []string, _ io.Writer) error {
-	if len(arguments) > 0 {
+// runWait keeps the netops container alive for docker exec, which takes a tenth of the time of starting a container.
+func runWait(args []string, _ io.Writer) error {
+	if len(args) > 0 {
 		return usageError{"wait: takes no options"}
 	}
 	ended := make(chan os.Signal, 1)

@@ -29,20 +29,20 @@ func parseWeight(text string) (int, error) {
 }
 
 // runYield gives nodes the lowest CPU weight. They still get all CPU time that the other nodes leave. cpuwait restores their weights.
-func runYield(arguments []string, _ io.Writer) error {
-	containers := list[string]{parse: parseContainer}
-	options := flag.NewFlagSet("yield", flag.ContinueOnError)
-	options.Var(&containers, "container", "full id of a node's container")
-	if err := parseOptions(options, arguments); err != nil {
+func runYield(args []string, _ io.Writer) error {
+	containers := listFlag[string]{parse: parseContainer}
+	flags := flag.NewFlagSet("yield", flag.ContinueOnError)
+	flags.Var(&containers, "container", "full id of a node's container")
+	if err := parseFlags(flags, args); err != nil {
 		return err
 	}
 	if len(containers.values) == 0 {
-		return usageError{"yield: name at least one --container"}
+		return usageError{"yield: specify at least one --container"}
 	}
-	groups := map[string]string{}
-	err := findCPUGroups(containers.values, groups)
-	for _, group := range groups {
-		err = errors.Join(err, setWeight(group, yieldingWeight))
+	cgroups := map[string]string{}
+	err := findCPUCgroups(containers.values, cgroups)
+	for _, cgroup := range cgroups {
+		err = errors.Join(err, setWeight(cgroup, yieldingWeight))
 	}
 	return err
 }
@@ -56,8 +56,8 @@ type weightKeeper struct {
 }
 
 // keep takes the monotonic time.
-func (k *weightKeeper) keep(group string, weight int, now time.Duration) {
-	current := weightOf(group)
+func (k *weightKeeper) keep(cgroup string, weight int, now time.Duration) {
+	current := weightOf(cgroup)
 	if current == 0 {
 		return
 	}
@@ -67,19 +67,19 @@ func (k *weightKeeper) keep(group string, weight int, now time.Duration) {
 	passed := 1 - float64(max(0, k.caughtUpAt-now))/float64(catchUpTime)
 	k.last = yieldingWeight + int(float64(weight-yieldingWeight)*passed*passed)
 	if current != k.last {
-		_ = setWeight(group, k.last) // the node may have just stopped; the next interval tries again
+		_ = setWeight(cgroup, k.last) // the node may have just stopped; the next interval tries again
 	}
 }
 
 // weightOf is 0 if the cgroup is gone or has no cpu controller.
-func weightOf(group string) int {
-	return int(numberOr(group, "cpu.weight", numberOr(group, "cpu.shares", 0)/sharesPerWeight))
+func weightOf(cgroup string) int {
+	return int(numberOr(cgroup, "cpu.weight", numberOr(cgroup, "cpu.shares", 0)/sharesPerWeight))
 }
 
-func setWeight(group string, weight int) error {
-	file := path.Join(group, "cpu.weight")
+func setWeight(cgroup string, weight int) error {
+	file := path.Join(cgroup, "cpu.weight")
 	if _, err := os.Stat(file); err != nil {
-		file, weight = path.Join(group, "cpu.shares"), weight*sharesPerWeight
+		file, weight = path.Join(cgroup, "cpu.shares"), weight*sharesPerWeight
 	}
 	return os.WriteFile(file, []byte(strconv.Itoa(weight)), 0)
 }

@@ -10,16 +10,16 @@ func TestAYieldingNodeRegainsItsWeightGradually(t *testing.T) {
 	for file, unit := range map[string]int64{"cpu.weight": 1, "cpu.shares": 10} {
 		k := newFakeKernel(t)
 		k.write("node/"+file, "4096\n")
-		group := path.Join(k.root, "node")
+		cgroup := path.Join(k.root, "node")
 		var keeper weightKeeper
 		for step, want := range []int64{12, 1, 1, 2, 3, 5, 8, 12, 12} {
 			if step == 1 {
-				if err := setWeight(group, yieldingWeight); err != nil {
+				if err := setWeight(cgroup, yieldingWeight); err != nil {
 					t.Fatal(err)
 				}
 			}
-			keeper.keep(group, 12, time.Duration(step)*15*time.Second)
-			if got := numberOr(group, file, 0); got != want*unit {
+			keeper.keep(cgroup, 12, time.Duration(step)*15*time.Second)
+			if got := numberOr(cgroup, file, 0); got != want*unit {
 				t.Errorf("%s is %d at step %d, want %d", file, got, step, want*unit)
 			}
 		}
@@ -29,9 +29,9 @@ func TestAYieldingNodeRegainsItsWeightGradually(t *testing.T) {
 func TestANewKeeperEndsALeftoverYield(t *testing.T) {
 	k := newFakeKernel(t)
 	k.write("node/cpu.weight", "1\n")
-	group := path.Join(k.root, "node")
-	new(weightKeeper).keep(group, 12, time.Hour)
-	if got := weightOf(group); got != 12 {
+	cgroup := path.Join(k.root, "node")
+	new(weightKeeper).keep(cgroup, 12, time.Hour)
+	if got := weightOf(cgroup); got != 12 {
 		t.Errorf("the weight is %d", got)
 	}
 }

@@ -139,7 +139,7 @@ class WordsTest {
     @Test
     void usersReadStandardTerms() {
         var texts = sources("README.md", "CONTRIBUTING.md", "docs", "stack", "kind-config", "examples", "scenarios");
-        mainSources("harness")
+        mainSources("harness", "images/netops")
                 .forEach((file, lines) -> texts.put(
                         file,
                         file.endsWith("package-info.java")
@@ -163,8 +163,8 @@ class WordsTest {
 
     @Test
     void commentsUseStandardTerms() {
-        var main = mainSources("harness");
-        assertThat(main).hasSizeGreaterThan(500);
+        var main = mainSources("harness", "images/netops");
+        assertThat(main).hasSizeGreaterThan(500).containsKey(Path.of("images/netops/main.go"));
         assertThat(main.entrySet().stream()
                         .flatMap(file -> bannedInComments(String.join("\n", file.getValue()))
                                 .map(found -> file.getKey() + ": " + found)))
@@ -217,7 +217,7 @@ class WordsTest {
     /** Deprecated aliases are left out: they keep their released names. */
     private static List<Path> files(Path folder) {
         try (var files = Files.walk(folder)) {
-            return files.filter(file -> file.toString().matches(".*\\.(java|md|yaml)"))
+            return files.filter(file -> file.toString().matches(".*\\.(java|go|md|yaml)"))
                     .filter(file -> !file.toString().matches(".*/(target|deprecated|resources)/.*"))
                     .toList();
         } catch (IOException unreadable) {

@@ -18,7 +18,7 @@ func veth(index, parent, namespaceID int) netlink.Link {
 	return &netlink.Veth{LinkAttrs: netlink.LinkAttrs{Name: "veth", Index: index, ParentIndex: parent, NetNsID: namespaceID}}
 }
 
-func TestOnlyTheTrueOtherEndIsACable(t *testing.T) {
+func TestVerifyPeersAcceptsOnlyARealVethPair(t *testing.T) {
 	const container = 3
 	for _, c := range []struct {
 		name            string
@@ -29,11 +29,11 @@ func TestOnlyTheTrueOtherEndIsACable(t *testing.T) {
 		{"a pair", veth(8, 9, 0), veth(9, 8, container), container, ""},
 		{"not a veth inside", &netlink.Macvlan{LinkAttrs: netlink.LinkAttrs{Index: 8, ParentIndex: 9}}, veth(9, 8, container), container, "macvlan, not a veth"},
 		{"not a veth outside", veth(8, 9, 0), &netlink.Bridge{LinkAttrs: netlink.LinkAttrs{Index: 9, ParentIndex: 8}}, container, "a bridge and not a veth"},
-		{"leads elsewhere", veth(8, 9, 0), veth(9, 7, container), container, "another interface"},
+		{"another peer", veth(8, 9, 0), veth(9, 7, container), container, "another interface"},
 		{"same numbers, another container", veth(8, 9, 0), veth(9, 8, 5), container, "another container"},
 		{"a namespace that the host does not know", veth(8, 9, 0), veth(9, 8, -1), -1, "another container"},
 	} {
-		err := ends(c.inside, c.outside, c.id)
+		err := verifyPeers(c.inside, c.outside, c.id)
 		if c.reason == "" && err != nil {
 			t.Errorf("%s: %v", c.name, err)
 		}
@@ -43,9 +43,8 @@ func TestOnlyTheTrueOtherEndIsACable(t *testing.T) {
 	}
 }
 
-// laidCable makes a veth pair between two fresh namespaces, so that the test
-// touches no interface of the machine.
-func laidCable(t *testing.T) *cable {
+// newTestVethPair creates a veth pair between two new namespaces, so that the test touches no interface of the host.
+func newTestVethPair(t *testing.T) *vethPair {
 	t.Helper()
 	runtime.LockOSThread()
 	origin, err := netns.Get()
@@ -54,7 +53,7 @@ func laidCable(t *testing.T) *cable {
 	}
 	host, err := netns.New()
 	if errors.Is(err, syscall.EPERM) {
-		t.Skip("making network namespaces needs root")
+		t.Skip("creating network namespaces needs root")
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -82,7 +81,7 @@ func laidCable(t *testing.T) *cable {
 	if err := hostHandle.LinkSetUp(pair); err != nil {
 		t.Fatal(err)
 	}
-	found, err := findCable(42, container, hostHandle, "eth0")
+	found, err := findVethPair(42, container, hostHandle, "eth0")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -97,19 +96,19 @@ func laidCable(t *testing.T) *cable {
 	return found
 }
 
-func TestACableIsPulledAndPluggedAsOftenAsAsked(t *testing.T) {
-	laid := laidCable(t)
+func TestLinkDownAndUpAreIdempotent(t *testing.T) {
+	pair := newTestVethPair(t)
 	for _, step := range []struct {
-		wanted  position
+		wanted  linkState
 		changed bool
 	}{{down, true}, {down, false}, {up, true}, {up, false}} {
-		current, err := laid.host.LinkByIndex(laid.hostEnd.Attrs().Index)
+		current, err := pair.host.LinkByIndex(pair.hostEnd.Attrs().Index)
 		if err != nil {
 			t.Fatal(err)
 		}
-		laid.hostEnd = current // as a new run of the program would find it
+		pair.hostEnd = current // as a new run of the program would find it
 		var out bytes.Buffer
-		if err := act([]*cable{laid}, step.wanted, &out); err != nil {
+		if err := switchLinks([]*vethPair{pair}, step.wanted, &out); err != nil {
 			t.Fatal(err)
 		}
 		var report linkReport
@@ -123,8 +122,8 @@ func TestACableIsPulledAndPluggedAsOftenAsAsked(t *testing.T) {
 	}
 }
 
-func TestAnInterfaceThatIsNotThereIsNamed(t *testing.T) {
-	laid := laidCable(t)
+func TestAMissingInterfaceIsReported(t *testing.T) {
+	pair := newTestVethPair(t)
 	runtime.LockOSThread()
 	defer runtime.UnlockOSThread()
 	here, err := netns.Get()
@@ -132,7 +131,7 @@ func TestAnInterfaceThatIsNotThereIsNamed(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer here.Close()
-	if _, err := findCable(42, here, laid.host, "eth77"); err == nil || !strings.Contains(err.Error(), "pid 42: interface eth77") {
+	if _, err := findVethPair(42, here, pair.host, "eth77"); err == nil || !strings.Contains(err.Error(), "pid 42: interface eth77") {
 		t.Errorf("got %v", err)
 	}
 }

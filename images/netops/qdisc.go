@@ -9,23 +9,22 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Our queueing disciplines are known by this major number.
+// The major number identifies the qdiscs that netops created.
 const (
-	qdiscMajor  = 0xae7e
-	openClass   = qdiscMajor<<16 | 1
-	shapedClass = qdiscMajor<<16 | 2
-	// What is not to be slowed down passes through a class that no machine here fills.
-	openRate = 10_000_000_000 / 8
+	qdiscMajor   = 0xae7e
+	defaultClass = qdiscMajor<<16 | 1
+	shapedClass  = qdiscMajor<<16 | 2
+	// Unshaped traffic uses a class with 10 Gbit/s, which a testbed does not reach.
+	defaultRate = 10_000_000_000 / 8
 )
 
-// shape is what becomes of the packets that rules put into the shaped class on
-// their way out of a node.
-type shape struct {
+// bandwidthLimit is an HTB qdisc on eth0. It limits the outgoing packets that a classify rule puts into shapedClass.
+type bandwidthLimit struct {
 	KilobitsPerSecond uint64 `json:"kilobits_per_second,omitempty"`
 }
 
-func (s *shape) set(space netns.NsHandle) error {
-	handle, link, err := cableIn(space)
+func (s *bandwidthLimit) set(ns netns.NsHandle) error {
+	handle, link, err := openEth0(ns)
 	if err != nil {
 		return err
 	}
@@ -37,7 +36,7 @@ func (s *shape) set(space netns.NsHandle) error {
 		return fmt.Errorf("htb: %w", err)
 	}
 	rate := s.KilobitsPerSecond * 1000 / 8
-	for class, bytesPerSecond := range map[uint32]uint64{openClass: openRate, shapedClass: rate} {
+	for class, bytesPerSecond := range map[uint32]uint64{defaultClass: defaultRate, shapedClass: rate} {
 		attributes := netlink.ClassAttrs{LinkIndex: index, Parent: netlink.MakeHandle(qdiscMajor, 0), Handle: class}
 		if err := handle.ClassReplace(netlink.NewHtbClass(attributes, netlink.HtbClassAttrs{Rate: bytesPerSecond * 8})); err != nil {
 			return fmt.Errorf("htb class: %w", err)
@@ -46,8 +45,8 @@ func (s *shape) set(space netns.NsHandle) error {
 	return nil
 }
 
-func cableIn(space netns.NsHandle) (*netlink.Handle, netlink.Link, error) {
-	handle, err := netlink.NewHandleAt(space, unix.NETLINK_ROUTE)
+func openEth0(ns netns.NsHandle) (*netlink.Handle, netlink.Link, error) {
+	handle, err := netlink.NewHandleAt(ns, unix.NETLINK_ROUTE)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -59,7 +58,7 @@ func cableIn(space netns.NsHandle) (*netlink.Handle, netlink.Link, error) {
 	return handle, link, nil
 }
 
-func ourQdisc(handle *netlink.Handle, link netlink.Link) (netlink.Qdisc, error) {
+func findQdisc(handle *netlink.Handle, link netlink.Link) (netlink.Qdisc, error) {
 	all, err := handle.QdiscList(link)
 	if err != nil {
 		return nil, err
@@ -72,23 +71,24 @@ func ourQdisc(handle *netlink.Handle, link netlink.Link) (netlink.Qdisc, error) 
 	return nil, nil
 }
 
-func shaped(space netns.NsHandle) (bool, error) {
-	handle, link, err := cableIn(space)
+func hasQdisc(ns netns.NsHandle) (bool, error) {
+	handle, link, err := openEth0(ns)
 	if err != nil {
-		return false, nil // a pod on its node's network, or one without any
+		return false, nil // the namespace has no eth0
 	}
 	defer handle.Close()
-	found, err := ourQdisc(handle, link)
+	found, err := findQdisc(handle, link)
 	return found != nil, err
 }
 
-func unshape(space netns.NsHandle) error {
-	handle, link, err := cableIn(space)
+// removeQdisc deletes only a qdisc that netops created. The kernel then restores the interface's default.
+func removeQdisc(ns netns.NsHandle) error {
+	handle, link, err := openEth0(ns)
 	if err != nil {
-		return nil // nothing of ours can be where there is no cable
+		return nil // without eth0 there is no qdisc to remove
 	}
 	defer handle.Close()
-	found, err := ourQdisc(handle, link)
+	found, err := findQdisc(handle, link)
 	if err != nil || found == nil {
 		return err
 	}

@@ -8,22 +8,22 @@ import (
 	"github.com/vishvananda/netlink/nl"
 )
 
-func TestTheMarkIsFoundWhereverItStands(t *testing.T) {
+func TestTheMarkerIsFoundInNamesAndComments(t *testing.T) {
 	message := []byte("\x01\x00comment\x00aeterna-chaos: cut zone-b\x00\x00AETERNA-CHAOS-IN\x00tail")
 	want := []string{"aeterna-chaos: cut zone-b", "AETERNA-CHAOS-IN"}
-	if got := marked(message); !slices.Equal(got, want) {
+	if got := findMarkers(message); !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
-	if got := marked([]byte("aeterna-postgres KUBE-FIREWALL")); got != nil {
+	if got := findMarkers([]byte("aeterna-postgres KUBE-FIREWALL")); got != nil {
 		t.Errorf("got %q from rules that are not ours", got)
 	}
 }
 
-func TestACommandThatLooksLikeAStateIsNone(t *testing.T) {
-	if got := fieldIn("12 (a) T (b) S 1 12", 0); got != "S" {
+func TestStatFieldSkipsParenthesesInComm(t *testing.T) {
+	if got := statField("12 (a) T (b) S 1 12", 0); got != "S" {
 		t.Errorf("got %q", got)
 	}
-	if got := fieldIn("12 (sleep) T 1 12", 0); got != "T" {
+	if got := statField("12 (sleep) T 1 12", 0); got != "T" {
 		t.Errorf("got %q", got)
 	}
 }
@@ -34,27 +34,27 @@ func TestAMountIsReadWithAndWithoutOptionalFields(t *testing.T) {
 		"36 35 98:0 / /data rw - ext4 /dev/vda1 rw":                   {"/data", "/dev/vda1"},
 		"": {"", ""},
 	} {
-		if point, source := mountOf(line); point != want[0] || source != want[1] {
+		if point, source := parseMount(line); point != want[0] || source != want[1] {
 			t.Errorf("%q: got %q from %q", line, point, source)
 		}
 	}
 }
 
-func TestOnlyGroupsBelowTheNodesOwnCount(t *testing.T) {
-	for group, want := range map[string]bool{
+func TestIsBelowNodeAcceptsOnlyDescendants(t *testing.T) {
+	for cgroup, want := range map[string]bool{
 		"/docker/abc":               false,
 		"/docker/abc/kubepods/pod1": true,
 		"/docker/abcd":              false,
 		"/docker/other/kubepods":    false,
 		"/":                         false,
 	} {
-		if got := below(group, "abc"); got != want {
-			t.Errorf("%s: got %v", group, got)
+		if got := isBelowNode(cgroup, "abc"); got != want {
+			t.Errorf("%s: got %v", cgroup, got)
 		}
 	}
 }
 
-func TestOurOwnCommandIsKnown(t *testing.T) {
+func TestCommandAndStateOfTheTestProcess(t *testing.T) {
 	if got := commandOf(os.Getpid()); got == "" {
 		t.Error("no command")
 	}
@@ -63,9 +63,9 @@ func TestOurOwnCommandIsKnown(t *testing.T) {
 	}
 }
 
-func TestAListThatChangedWhileItWasReadIsReadAgain(t *testing.T) {
+func TestAnInterruptedDumpIsRetried(t *testing.T) {
 	asked := 0
-	found, err := whole(func() (int, error) {
+	found, err := retryDump(func() (int, error) {
 		asked++
 		if asked < 3 {
 			return 0, nl.ErrDumpInterrupted
@@ -75,7 +75,7 @@ func TestAListThatChangedWhileItWasReadIsReadAgain(t *testing.T) {
 	if found != 7 || err != nil {
 		t.Errorf("%d, %v", found, err)
 	}
-	if _, err := whole(func() (int, error) { return 0, nl.ErrDumpInterrupted }); err == nil {
-		t.Error("a list that always changes was taken for whole")
+	if _, err := retryDump(func() (int, error) { return 0, nl.ErrDumpInterrupted }); err == nil {
+		t.Error("an interrupted dump was accepted")
 	}
 }

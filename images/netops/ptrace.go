@@ -14,24 +14,24 @@ import (
 )
 
 // A throttled container needs CPU time even to stop.
-const halting = 5 * time.Second
+const haltTimeout = 5 * time.Second
 
-// whileHalted calls act while no thread of the process can run its own code, with the addresses at which they will continue. It uses
-// ptrace, because the kernel releases the threads when their tracer ends, for whatever reason.
-func whileHalted(pid int, act func(addresses []int64) error) error {
+// whileHalted stops all threads of a process and calls action with their instruction pointers. It uses ptrace, because
+// the kernel resumes the threads when the tracer exits, even by SIGKILL.
+func whileHalted(pid int, action func(addresses []int64) error) error {
 	result := make(chan error, 1)
 	go func() {
 		// The thread ends with this goroutine, which releases the process.
 		runtime.LockOSThread()
 		if unix.Gettid() == os.Getpid() {
-			// Go never ends the main thread. It stays occupied until another one has done the work.
+			// Go never ends the main thread. Keep it occupied, so that the nested call gets another one.
 			defer runtime.UnlockOSThread()
-			result <- whileHalted(pid, act)
+			result <- whileHalted(pid, action)
 			return
 		}
 		addresses, err := halt(pid)
 		if err == nil {
-			err = act(addresses)
+			err = action(addresses)
 		}
 		result <- err
 	}()
@@ -40,14 +40,14 @@ func whileHalted(pid int, act func(addresses []int64) error) error {
 
 func halt(pid int) ([]int64, error) {
 	seized := map[int]bool{}
-	var refusal error
-	for end := time.Now().Add(halting); time.Now().Before(end); time.Sleep(200 * time.Microsecond) {
+	var attachErr error
+	for end := time.Now().Add(haltTimeout); time.Now().Before(end); time.Sleep(200 * time.Microsecond) {
 		threads, err := os.ReadDir(fmt.Sprintf("/proc/%d/task", pid))
 		if err != nil {
 			return nil, err
 		}
 		var addresses []int64
-		// Only a list that was read after all had halted is complete.
+		// A running thread may create another. Only a list that was read after all threads had stopped is complete.
 		complete := true
 		for _, thread := range threads {
 			id, _ := strconv.Atoi(thread.Name())
@@ -56,12 +56,12 @@ func halt(pid int) ([]int64, error) {
 			}
 			if _, known := seized[id]; !known {
 				// An earlier tracer may still be ending.
-				if refusal = errors.Join(unix.PtraceSeize(id), unix.PtraceInterrupt(id)); refusal != nil {
+				if attachErr = errors.Join(unix.PtraceSeize(id), unix.PtraceInterrupt(id)); attachErr != nil {
 					complete = false
 					continue
 				}
 			}
-			address, halted := continuesAt(id)
+			address, halted := instructionPointer(id)
 			complete = complete && halted && seized[id]
 			seized[id] = halted
 			addresses = append(addresses, address)
@@ -70,14 +70,15 @@ func halt(pid int) ([]int64, error) {
 			return addresses, nil
 		}
 	}
-	if errors.Is(refusal, syscall.EPERM) {
+	if errors.Is(attachErr, syscall.EPERM) {
 		return nil, errors.New("it has another tracer, or the kernel forbids ptrace")
 	}
-	return nil, fmt.Errorf("its threads have not halted after %s", halting)
+	return nil, fmt.Errorf("its threads have not halted after %s", haltTimeout)
 }
 
-// continuesAt is false for a running thread. An interrupted one that waits in the kernel stops before it returns from there.
-func continuesAt(thread int) (int64, bool) {
+// instructionPointer returns false for a running thread. An interrupted thread that waits in the kernel stops before it
+// returns to user space.
+func instructionPointer(thread int) (int64, bool) {
 	line, _ := os.ReadFile(fmt.Sprintf("/proc/%d/syscall", thread))
 	text := strings.TrimSpace(string(line))
 	address, err := strconv.ParseInt(text[strings.LastIndexByte(text, ' ')+1:], 0, 64)

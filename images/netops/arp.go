@@ -9,11 +9,10 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// announce lets traffic flow the moment the cable is back. While it was out,
-// both sides kept asking for each other's hardware address once a second, and
-// would go on waiting for their next turn. So the container speaks up first,
-// and forgets the neighbours that it could not find.
-func (c *cable) announce() error {
+// announce restores traffic as soon as the link is up. While it was down, both sides sent an ARP request once a second,
+// and they would wait for the next one. So the container deletes its failed neighbour entries and sends a gratuitous
+// ARP.
+func (c *vethPair) announce() error {
 	link, err := c.container.LinkByName(c.containerEnd)
 	if err != nil {
 		return err
@@ -26,7 +25,7 @@ func (c *cable) announce() error {
 		if neighbour.State&(netlink.NUD_INCOMPLETE|netlink.NUD_FAILED) == 0 {
 			continue
 		}
-		// One that is already gone is as good as forgotten.
+		// The kernel may have deleted the entry meanwhile.
 		if err := c.container.NeighDel(&neighbour); err != nil && !errors.Is(err, unix.ENOENT) {
 			return err
 		}
@@ -40,9 +39,9 @@ func (c *cable) announce() error {
 	return <-done
 }
 
-// broadcast stays inside the container's namespace: give it a goroutine of its own.
-func (c *cable) broadcast(end *netlink.LinkAttrs, addresses []netlink.Addr) error {
-	if err := enter(c.inside); err != nil {
+// broadcast leaves its thread in the container's network namespace, so it must run in its own goroutine.
+func (c *vethPair) broadcast(end *netlink.LinkAttrs, addresses []netlink.Addr) error {
+	if err := enterNetns(c.namespace); err != nil {
 		return err
 	}
 	// Protocol 0: this socket only sends.
@@ -53,16 +52,15 @@ func (c *cable) broadcast(end *netlink.LinkAttrs, addresses []netlink.Addr) erro
 	defer unix.Close(socket)
 	for _, address := range addresses {
 		to := &unix.SockaddrLinklayer{Ifindex: end.Index, Protocol: unix.ETH_P_ARP, Halen: 6}
-		if err := unix.Sendto(socket, announcement(end.HardwareAddr, address.IP), 0, to); err != nil {
+		if err := unix.Sendto(socket, arpAnnouncement(end.HardwareAddr, address.IP), 0, to); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// announcement is the Ethernet frame of an ARP announcement (RFC 5227): a
-// request for one's own address, which needs no answer and tells all neighbours the address.
-func announcement(hardware net.HardwareAddr, ip net.IP) []byte {
+// arpAnnouncement returns the Ethernet frame of a gratuitous ARP (RFC 5227): a request for the sender's own address.
+func arpAnnouncement(hardware net.HardwareAddr, ip net.IP) []byte {
 	const ethernet, ipv4, request = 1, unix.ETH_P_IP, 1
 	frame := append([]byte{0xff, 0xff, 0xff, 0xff, 0xff, 0xff}, hardware...)
 	for _, field := range []uint16{unix.ETH_P_ARP, ethernet, ipv4, 6<<8 | 4, request} {

@@ -15,15 +15,16 @@ const (
 	betweenWrites = 5 * time.Millisecond
 )
 
-// delayWhile freezes the volume again right after each thaw. The kernel completes the writes that were waiting, and their successors
-// wait for the next thaw. So each write takes up to one pause.
+// delayWhile freezes the volume again right after each thaw. The kernel completes the writes that were waiting, and
+// their successors wait for the next thaw. So each write takes up to one pause. If this process is killed, `stall end`
+// thaws the volume.
 func (v *volume) delayWhile(wanted func() bool, pause func(), out io.Writer) error {
 	for first := true; first || wanted(); first = false {
 		if err := v.request(fsFreeze, 0); err != nil {
 			return fmt.Errorf("freezing the volume %s: %w", v.name, err)
 		}
 		if first {
-			// The volume must be thawed even if nobody reads this.
+			// The volume must be thawed even if the reader is gone.
 			_ = json.NewEncoder(out).Encode(map[string]string{"stalled": v.name})
 		}
 		pause()
@@ -34,9 +35,10 @@ func (v *volume) delayWhile(wanted func() bool, pause func(), out io.Writer) err
 	return nil
 }
 
-// delaysWrites times a few writes, and tells whether they take at least half the delay. One that fails is not delayed.
+// delaysWrites times a few writes, and reports whether they take at least half the delay. A failed write does not count
+// as delayed.
 func (v *volume) delaysWrites(delay time.Duration) (bool, error) {
-	own, err := v.forWriter()
+	own, err := v.dup()
 	if err != nil {
 		return false, err
 	}
@@ -52,8 +54,8 @@ func (v *volume) delaysWrites(delay time.Duration) (bool, error) {
 		slow := 0
 		for n := 0; n < timedWrites && slow < slowWrites; n++ {
 			time.Sleep(betweenWrites)
-			began := time.Now()
-			if _, err := file.WriteString(mark); err == nil && time.Since(began) >= delay/2 {
+			start := time.Now()
+			if _, err := file.WriteString(marker); err == nil && time.Since(start) >= delay/2 {
 				slow++
 			}
 		}
