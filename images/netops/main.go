@@ -59,7 +59,7 @@ func commands() []command {
 		{name: "burn", synopsis: "--tag T --container ID [--cores N] [--mebibytes N]", run: runBurn},
 		{name: "stress", synopsis: "hold|work --tag T --container ID --pod UID --member ID [--threads N --percent N] [--mebibytes N] | look --container ID …", runContext: runStress},
 		{name: "skew", synopsis: "set --container ID --pod UID --offset 5m | look --container ID … | tell", run: runSkew},
-		{name: "end", synopsis: "--tag T", run: runEnd},
+		{name: "end", synopsis: "--tag T --container ID [--container ID …]", run: runEnd},
 		{name: "machine", synopsis: "[--path P] [--watch 2s]", run: runMachine},
 		{name: "limits", synopsis: "", run: runLimits},
 		{name: "bridgefilter", synopsis: "", run: runBridgeFilter},

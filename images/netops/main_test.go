@@ -34,7 +34,7 @@ func TestUsageErrorsExitWithTwoAndAReason(t *testing.T) {
 		"ops --wanted {":                        "ops: --wanted",
 		"clock now":                             "takes no options",
 		"serve me":                              "takes no options",
-		"end":                                   `"" is not a valid tag`,
+		"end":                                   "at least one --container",
 		"load look":                             "at least one --container",
 		"limits all":                            "takes no options",
 		"disk fill":                             "absolute --path",

@@ -9,12 +9,10 @@ import (
 	"io"
 	"net/netip"
 	"os"
-	"path"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
-	"syscall"
 	"time"
 
 	"github.com/google/nftables"
@@ -281,7 +279,7 @@ func clearTraffic(tag string, containers []string) error {
 		}
 		return nil
 	})
-	return errors.Join(failed, killFaultProcesses("delay", tag))
+	return errors.Join(failed, killFaultProcesses(tag, containers, "delay"))
 }
 
 // clearTable removes the tag's table. It also removes the qdisc, unless that belongs to another fault on the same node.
@@ -395,48 +393,4 @@ func awaitQueue(at target, queue uint16) error {
 		}
 	}
 	return fmt.Errorf("%s: no process has bound queue %d; latency needs the kernel modules nfnetlink_queue and xt_NFQUEUE", at, queue)
-}
-
-// killFaultProcesses kills the netops processes with this subcommand and tag, including those that an earlier netops
-// started.
-func killFaultProcesses(verb, tag string) error {
-	entries, err := os.ReadDir("/proc")
-	if err != nil {
-		return err
-	}
-	for _, entry := range entries {
-		pid, err := strconv.Atoi(entry.Name())
-		if err != nil || pid == os.Getpid() {
-			continue
-		}
-		line, err := os.ReadFile(path.Join("/proc", entry.Name(), "cmdline"))
-		if err != nil {
-			continue
-		}
-		argv := strings.Split(string(line), "\x00")
-		if len(argv) < 4 || !strings.HasPrefix(path.Base(argv[0]), marker) || argv[1] != verb {
-			continue
-		}
-		if at := slices.Index(argv, "--tag"); at < 0 || argv[at+1] != tag {
-			continue
-		}
-		if err := syscall.Kill(pid, syscall.SIGKILL); err != nil && !errors.Is(err, syscall.ESRCH) {
-			return err
-		}
-	}
-	return nil
-}
-
-// runEnd kills the background processes of a fault.
-func runEnd(args []string, _ io.Writer) error {
-	var tag string
-	flags := flag.NewFlagSet("end", flag.ContinueOnError)
-	flags.StringVar(&tag, "tag", "", "the fault's tag")
-	if err := parseFlags(flags, args); err != nil {
-		return err
-	}
-	if !tagFormat.MatchString(tag) {
-		return usageError{fmt.Sprintf("end: %q is not a valid tag", tag)}
-	}
-	return errors.Join(killFaultProcesses("burn", tag), killFaultProcesses("stress", tag), killFaultProcesses("delay", tag))
 }

@@ -88,8 +88,8 @@ public record NodeStress(Netops netops) implements Strain {
 
     @Override
     public void end(String tag, Collection<String> nodes) {
-        netops.run(Stream.of("end", "--tag", tag));
         var containers = netops.nodes();
+        netops.runOn(containers.values(), "end", "--tag", tag);
         var limited = nodes.stream()
                 .filter(containers::containsKey)
                 .map(containers::get)
