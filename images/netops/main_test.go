@@ -73,3 +73,15 @@ func TestJoinedErrorsStayOnOneLine(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+func TestTargetsInJSONNeedAFullContainerID(t *testing.T) {
+	for _, command := range []string{"traffic set --tag abcd", "reach", "ops"} {
+		err := runCommand(context.Background(), strings.Fields(command+` --wanted [{"container":"not-a-container"}]`), &bytes.Buffer{})
+		if !errors.As(err, &usageError{}) || !strings.Contains(err.Error(), "not the full id") {
+			t.Errorf("%s: got %v", command, err)
+		}
+	}
+	if (target{}).validate() == nil {
+		t.Error("an empty id was accepted")
+	}
+}

@@ -59,6 +59,9 @@ func runOps(ctx context.Context, args []string, out io.Writer) error {
 		return usageError{"ops: --wanted: " + err.Error()}
 	}
 	for _, c := range clients {
+		if err := c.validate(); err != nil {
+			return usageError{"ops: --wanted: " + err.Error()}
+		}
 		var err error
 		if c.address, err = netip.ParseAddrPort(c.To); err != nil {
 			return usageError{fmt.Sprintf("ops: %s: %v", c.Name, err)}

@@ -59,6 +59,11 @@ func runReach(args []string, out io.Writer) error {
 	if err := json.Unmarshal([]byte(wanted), &attempts); err != nil {
 		return usageError{"reach: --wanted: " + err.Error()}
 	}
+	for _, one := range attempts {
+		if err := one.validate(); err != nil {
+			return usageError{"reach: --wanted: " + err.Error()}
+		}
+	}
 	if timeout <= 0 {
 		return usageError{fmt.Sprintf("reach: --timeout %s must be positive", timeout)}
 	}

@@ -64,6 +64,12 @@ type target struct {
 	Pod       string `json:"pod,omitempty"`
 }
 
+// validate checks a target that was decoded from JSON. An empty container id would match every process on the host.
+func (p target) validate() error {
+	_, err := parseContainer(p.Container)
+	return err
+}
+
 func (p target) String() string {
 	if p.Pod == "" {
 		return "container " + p.Container[:12]

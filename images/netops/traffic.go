@@ -82,6 +82,11 @@ func runTraffic(args []string, out io.Writer) error {
 		if err := json.Unmarshal([]byte(wanted), &targets); err != nil {
 			return usageError{"traffic: --wanted: " + err.Error()}
 		}
+		for _, at := range targets {
+			if err := at.validate(); err != nil {
+				return usageError{"traffic: --wanted: " + err.Error()}
+			}
+		}
 		return setTraffic(tag, targets)
 	case "clear":
 		if !tagFormat.MatchString(tag) {
