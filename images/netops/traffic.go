@@ -258,7 +258,7 @@ func eachNetns(containers []string, visit func(at target, ns netns.NsHandle) err
 	var failed error
 	for i, container := range containers {
 		seen := map[string]bool{}
-		for _, p := range processes[i] {
+		for _, p := range nodeProcessesFirst(processes[i]) {
 			link, err := os.Readlink(fmt.Sprintf("/proc/%d/ns/net", p.pid))
 			if err != nil || seen[link] || p.leftContainer(container) {
 				continue
@@ -273,6 +273,19 @@ func eachNetns(containers []string, visit func(at target, ns netns.NsHandle) err
 		}
 	}
 	return failed
+}
+
+// nodeProcessesFirst ensures that the node's namespace is attributed to the node, and not to a pod with hostNetwork.
+func nodeProcessesFirst(processes []process) []process {
+	var node, pods []process
+	for _, p := range processes {
+		if p.podUID() == "" {
+			node = append(node, p)
+		} else {
+			pods = append(pods, p)
+		}
+	}
+	return append(node, pods...)
 }
 
 // clearTraffic removes a fault's rules, qdiscs and delay processes. It also accepts a fault that was partly injected or
@@ -383,6 +396,8 @@ func awaitQueue(at target, queue uint16) error {
 	if err != nil {
 		return err
 	}
+	// A stress process is in the target's cgroup, but in the host's network namespace.
+	processes = slices.DeleteFunc(processes, process.isNetops)
 	for end := time.Now().Add(3 * time.Second); time.Now().Before(end); time.Sleep(5 * time.Millisecond) {
 		for _, p := range processes {
 			listening, err := os.ReadFile(fmt.Sprintf("/proc/%d/net/netfilter/nfnetlink_queue", p.pid))

@@ -138,3 +138,11 @@ func TestInvalidRulesAreRejected(t *testing.T) {
 		}
 	}
 }
+
+func TestANodesProcessesComeBeforeThoseOfItsPods(t *testing.T) {
+	pod := process{pid: 10000, cgroups: map[string]string{"": podContainerCgroup(someNode)}}
+	node := process{pid: 9999, cgroups: map[string]string{"": initCgroup(someNode)}}
+	if got := nodeProcessesFirst([]process{pod, node}); len(got) != 2 || got[0].pid != node.pid {
+		t.Errorf("got %v", got)
+	}
+}
