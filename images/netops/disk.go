@@ -113,22 +113,12 @@ func inspectDisk(pod target, dir string) (diskReport, error) {
 	}
 	report.TotalBytes = system.Blocks * uint64(system.Bsize)
 	report.FreeBytes = system.Bavail * uint64(system.Bsize)
-	var volume, one unix.Stat_t
-	if err := unix.Stat(dir, &volume); err != nil {
-		return report, err
-	}
-	node, err := target{Container: pod.Container}.processes()
+	nodeInit, err := initOf(pod.Container)
 	if err != nil {
 		return report, err
 	}
-	report.Own = len(node) > 0
-	for _, shared := range []string{"/", "/var/lib/kubelet", "/var/lib/rancher", "/var/log"} {
-		for _, p := range node {
-			if unix.Stat(fmt.Sprintf("/proc/%d/root%s", p.pid, shared), &one) == nil && one.Dev == volume.Dev {
-				report.Own = false
-			}
-			break
-		}
+	if report.Own, err = isSeparateFileSystem(dir, fmt.Sprintf("/proc/%d/root", nodeInit)); err != nil {
+		return report, err
 	}
 	if info, err := os.Lstat(path.Join(dir, fillerFile)); err == nil {
 		report.FillerBytes = info.Size()
@@ -136,10 +126,26 @@ func inspectDisk(pod target, dir string) (diskReport, error) {
 	return report, nil
 }
 
+// isSeparateFileSystem reports whether dir is on none of the node's own file systems. It fails if it cannot read the
+// node's root, because the result permits filling the file system.
+func isSeparateFileSystem(dir, nodeRoot string) (bool, error) {
+	var volume, node unix.Stat_t
+	if err := errors.Join(unix.Stat(dir, &volume), unix.Stat(nodeRoot, &node)); err != nil {
+		return false, err
+	}
+	separate := node.Dev != volume.Dev
+	for _, shared := range []string{"/var/lib/kubelet", "/var/lib/rancher", "/var/log"} {
+		if unix.Stat(nodeRoot+shared, &node) == nil && node.Dev == volume.Dev {
+			separate = false
+		}
+	}
+	return separate, nil
+}
+
 // fill allocates all free space to a file. It uses fallocate, because writing a gigabyte would slow down every user of
-// the host's disk.
+// the host's disk. The pod controls the directory, so a symbolic link is refused.
 func fill(file string) error {
-	out, err := os.OpenFile(file, os.O_CREATE|os.O_WRONLY, 0o600)
+	out, err := os.OpenFile(file, os.O_CREATE|os.O_WRONLY|unix.O_NOFOLLOW, 0o600)
 	if err != nil {
 		return err
 	}
