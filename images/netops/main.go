@@ -2,8 +2,8 @@
 // depends on a tool in the image under test.
 //
 // It runs in a privileged container with the host's PID and network namespaces, and the host's cgroups at /host-cgroup.
-// The exceptions are boot, volume and relay, which run inside a node or pod. A target is identified by the container id
-// and pod UID in a process's cgroup path, or by the PID of a container's init process.
+// The exceptions are boot, dns, volume and relay, which run inside a node or pod. A target is identified by the
+// container id and pod UID in a process's cgroup path, or by the PID of a container's init process.
 //
 // netops keeps no record of faults. The harness journals each rollback before the injection, and a rollback finds the
 // fault in the kernel's state. Rollbacks are idempotent, so they also work after a partial injection or a SIGKILL. The
@@ -68,6 +68,7 @@ func commands() []command {
 		{name: "yield", synopsis: "--container ID [--container ID …]", run: runYield},
 		{name: "disk", synopsis: "state|fill|empty --container ID --pod UID --path P [--at-most BYTES]", run: runDisk},
 		{name: "boot", synopsis: "[PROGRAM ARGUMENT …]", run: runBoot},
+		{name: "dns", synopsis: "", runContext: runDNS},
 		{name: "volume", synopsis: "create|remove DIRECTORY", run: runVolume},
 		{name: "volumes", synopsis: "--container ID [--container ID …]", run: runVolumes},
 		{name: "powercut", synopsis: "cut|collect --container ID [--container ID …]", run: runPowerCut},

@@ -32,7 +32,8 @@ type nodeStorage struct {
 	sleep func(time.Duration)
 }
 
-// runBoot prepares a starting node's mounts. It then replaces itself with the given program, which therefore keeps PID 1.
+// runBoot prepares a starting node's mounts. If a program is given, it also starts the DNS relay, and then replaces
+// itself with the program, which therefore keeps PID 1.
 func runBoot(program []string, _ io.Writer) error {
 	// Pods with mountPropagation do not start on private mounts.
 	if err := unix.Mount("", "/", "", unix.MS_SHARED|unix.MS_REC, ""); err != nil {
@@ -48,6 +49,9 @@ func runBoot(program []string, _ io.Writer) error {
 	runtime.LockOSThread()
 	if err := unix.Prctl(unix.PR_SET_TIMERSLACK, uintptr(timerSlack), 0, 0, 0); err != nil {
 		return fmt.Errorf("setting the timer slack: %w", err)
+	}
+	if err := startDNS(); err != nil {
+		return fmt.Errorf("starting the DNS relay: %w", err)
 	}
 	return fmt.Errorf("%s: %w", program[0], syscall.Exec(program[0], program, os.Environ()))
 }

@@ -40,12 +40,8 @@ func (n *node) keepRunning(p *program) {
 
 // join makes this container a node of the cluster behind agent's access.
 func (n *node) join(ctx context.Context, api access, net network, client dynamic.Interface) error {
-	resolv, err := prepareDNS(ctx)
-	if err != nil {
-		return err
-	}
 	userConfig, kubeletArgs := take(n.kubeletArgs, "config")
-	if err := n.writeKubeletConfig(net, resolv, userConfig); err != nil {
+	if err := n.writeKubeletConfig(net, userConfig); err != nil {
 		return err
 	}
 	if err := api.write(proxyKubeconfig, 0o600); err != nil {
@@ -118,7 +114,7 @@ func verbosity(debug bool) string {
 
 // writeKubeletConfig writes ours, and beside it the user's (--kubelet-arg=config=…) as a drop-in, which the kubelet lays
 // over it.
-func (n *node) writeKubeletConfig(net network, resolv, userFile string) error {
+func (n *node) writeKubeletConfig(net network, userFile string) error {
 	if err := os.RemoveAll(kubeletDropIns); err != nil {
 		return err
 	}
@@ -134,7 +130,7 @@ func (n *node) writeKubeletConfig(net network, resolv, userFile string) error {
 			return err
 		}
 	}
-	content, err := yaml.Marshal(kubeletSettings(resolv, net))
+	content, err := yaml.Marshal(kubeletSettings(n.resolvConf, net))
 	if err != nil {
 		return err
 	}

@@ -38,6 +38,7 @@ type options struct {
 	flannelBackend      string
 	pauseImage          string
 	snapshotter         string
+	resolvConf          string
 	kubeletArgs         []string
 	proxyArgs           []string
 	apiServerArgs       []string
@@ -100,6 +101,7 @@ func parse(args []string, env func(string) string) (options, error) {
 	flags.StringArrayVar(&o.proxyArgs, "kube-proxy-arg", nil, "argument for kube-proxy, flag=value; repeatable")
 	flags.StringVar(&o.pauseImage, "pause-image", defaultPauseImage, "image of the pod sandboxes")
 	flags.StringVar(&o.snapshotter, "snapshotter", "overlayfs", "containerd snapshotter: overlayfs or native")
+	flags.StringVar(&o.resolvConf, "resolv-conf", fromEnv("K3S_RESOLV_CONF", "/etc/resolv.conf"), "the kubelet's resolv.conf for pods [$K3S_RESOLV_CONF]")
 	if o.server {
 		flags.StringVar(&o.advertiseAddress, "advertise-address", "", "address under which the API server is announced (default: node-ip)")
 		flags.StringArrayVar(&o.tlsSANs, "tls-san", nil, "name or address to add to the API server's certificate; repeatable")

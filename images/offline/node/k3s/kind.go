@@ -31,6 +31,9 @@ const (
 	kindReady = "Reached target Multi-User System"
 )
 
+// netopsResolvConf is written by `netops dns` once its relay is ready.
+const netopsResolvConf = "/run/netops/resolv.conf"
+
 // prepareKind puts containerd's folder where the image holds Kubernetes' own images: kind's clusters pull nothing to start.
 // It also shares the mounts, as the entrypoint of kindest/node does.
 func prepareKind() error {
@@ -49,8 +52,12 @@ func prepareKind() error {
 // runKind is a node as kind wants it: kind enters it to run kubeadm, which writes the kubelet's settings and expects something
 // else to run the kubelet by them, now and after every start of the container.
 func (n *node) runKind(ctx context.Context) error {
-	resolv, err := prepareDNS(ctx)
-	if err != nil {
+	// kindest/node gives pods Docker's resolver by itself. Here the relay of netops does.
+	n.keepRunning(&program{
+		name: "netops", path: programsFolder + "/netops", grace: time.Second,
+		args: func() []string { return []string{"dns"} },
+	})
+	if _, err := awaitFile(ctx, netopsResolvConf); err != nil {
 		return err
 	}
 	if err := awaitSocket(ctx, containerdSocket); err != nil {
@@ -75,7 +82,7 @@ func (n *node) runKind(ctx context.Context) error {
 	if name, _ := take(kubelet, "hostname-override"); name != "" {
 		n.name = name
 	}
-	if err := writeKindDropIn(resolv); err != nil {
+	if err := writeKindDropIn(); err != nil {
 		return err
 	}
 	if err := n.runBeforeKubelet(ctx); err != nil {
@@ -180,7 +187,7 @@ func kubeletFlagsOf(written, address string) []string {
 }
 
 // writeKindDropIn lays over kubeadm's settings what is different in a node without systemd.
-func writeKindDropIn(resolv string) error {
+func writeKindDropIn() error {
 	content, err := yaml.Marshal(map[string]any{
 		"apiVersion": "kubelet.config.k8s.io/v1beta1",
 		"kind":       "KubeletConfiguration",
@@ -188,7 +195,7 @@ func writeKindDropIn(resolv string) error {
 		"cgroupDriver":        "cgroupfs",
 		"cgroupRoot":          "/",
 		"failCgroupV1":        false,
-		"resolvConf":          resolv,
+		"resolvConf":          netopsResolvConf,
 		"serializeImagePulls": false,
 		"registryPullQPS":     0,
 	})

@@ -72,13 +72,3 @@ func TestCNIConfig(t *testing.T) {
 		t.Error("an unknown MTU is written as 0")
 	}
 }
-
-func TestPodResolvConf(t *testing.T) {
-	content, upstream := podResolvConf("search example\nnameserver 127.0.0.11\nnameserver 127.0.0.12\noptions ndots:0\n")
-	if upstream != "127.0.0.11" || content != "search example\nnameserver "+dnsAddress+"\noptions ndots:0\n" {
-		t.Errorf("upstream %q:\n%s", upstream, content)
-	}
-	if _, upstream := podResolvConf("nameserver 10.0.0.1\n"); upstream != "" {
-		t.Errorf("a resolver that pods can reach is relayed: %s", upstream)
-	}
-}

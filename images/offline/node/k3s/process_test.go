@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"fmt"
-	"net"
 	"os"
 	"path/filepath"
 	"strings"
@@ -110,38 +109,5 @@ func TestALogDoesNotGrowBeyondItsSize(t *testing.T) {
 	defer again.Close()
 	if before, _ := os.ReadFile(name); again.size != int64(len(before)) {
 		t.Errorf("a reopened log counts from %d, holds %d", again.size, len(before))
-	}
-}
-
-func TestDNSRelay(t *testing.T) {
-	upstream, err := net.ListenPacket("udp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer upstream.Close()
-	go func() {
-		buffer := make([]byte, 512)
-		for {
-			n, from, err := upstream.ReadFrom(buffer)
-			if err != nil {
-				return
-			}
-			upstream.WriteTo(append([]byte("re:"), buffer[:n]...), from)
-		}
-	}()
-	ctx, cancel := context.WithCancel(context.Background())
-	defer cancel()
-	// The relay also listens on TCP, where far more ports are in use.
-	free, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	listen := free.Addr().String()
-	free.Close()
-	if err := relayDNS(ctx, listen, upstream.LocalAddr().String()); err != nil {
-		t.Fatal(err)
-	}
-	if answer, err := ask(listen, []byte("query")); err != nil || string(answer) != "re:query" {
-		t.Errorf("%q %v", answer, err)
 	}
 }

@@ -25,6 +25,9 @@ import org.testcontainers.utility.MountableFile;
 final class K3sNodes {
     private static final String KUBELET_CONFIG = "/etc/rancher/k3s/kubelet.yaml";
 
+    /** Written by {@code netops boot}. Without it, k3s replaces Docker's loopback resolver with 8.8.8.8. */
+    private static final String POD_RESOLV_CONF = "/run/netops/resolv.conf";
+
     private final TestbedRequest request;
     private final Blueprint.Materials materials;
     private final Addresses addresses;
@@ -141,6 +144,7 @@ final class K3sNodes {
                         node.taints().stream().map(taint -> "--node-taint=" + taint),
                         Stream.of(
                                 "--pause-image=" + materials.sandbox().reference(),
+                                "--resolv-conf=" + POD_RESOLV_CONF,
                                 "--kubelet-arg=config=" + KUBELET_CONFIG),
                         // Passed as flags, because k3s overrides the thresholds in the configuration file.
                         Stream.of("imagefs.available", "imagefs.inodesFree", "nodefs.available", "nodefs.inodesFree")
