@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /** Finds the top-level types of the public API. */
 public final class ApiTypes {
@@ -22,7 +23,9 @@ public final class ApiTypes {
                 }
             }
         }
-        types.removeIf(PublicApiTest::isInternal);
+        types.removeIf(type -> !type.isAnnotationPresent(API.class)
+                || type.isAnnotationPresent(Deprecated.class)
+                || SignatureListing.isMarkedInternal(type));
         return types;
     }
 }

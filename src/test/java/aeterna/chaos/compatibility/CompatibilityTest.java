@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
+import org.apiguardian.api.API;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,7 +18,7 @@ public class CompatibilityTest {
     private static final String HERE = CompatibilityTest.class.getCanonicalName();
 
     @ParameterizedTest
-    @ValueSource(strings = {"39a2f9a", "217d76d", "92a772fd"})
+    @ValueSource(strings = {"39a2f9a", "217d76d", "92a772fd", "7d043323"})
     void theApiOfAReleaseStillCompiles(String release) throws IOException {
         var listing = Files.readAllLines(LISTINGS.resolve(release + ".txt"));
         assertThat(listing).hasSizeGreaterThan(700).contains("class aeterna.chaos.run.Experiment");
@@ -39,14 +40,33 @@ public class CompatibilityTest {
                 .isEmpty();
     }
 
+    /** The first two releases had no {@code @API}. */
+    @ParameterizedTest
+    @ValueSource(strings = {"92a772fd", "7d043323"})
+    void stableSignaturesStayStable(String release) throws IOException, ClassNotFoundException {
+        var listing = Files.readAllLines(LISTINGS.resolve(release + ".txt"));
+
+        assertThat(SignatureListing.madeInternal(listing, ApiTypes.all())).isEmpty();
+    }
+
+    @Test
+    void findsAMemberThatWasMadeInternal() {
+        assertThat(SignatureListing.madeInternal(releasedUnderTheNewName(), List.of(Changed.class)))
+                .containsExactly(HERE + ".Changed.Client: method void madeInternal()");
+    }
+
+    private static List<String> releasedUnderTheNewName() {
+        return SignatureListing.of(List.of(Released.class)).stream()
+                .map(line -> line.replace(".Released", ".Changed"))
+                .toList();
+    }
+
     @Test
     void findsEachKindOfBreakAndNothingElse() throws IOException {
         var listing = SignatureListing.of(List.of(Released.class));
         assertThat(SourceCompatibility.breaks(listing)).isEmpty();
 
-        var breaks = SourceCompatibility.breaks(listing.stream()
-                .map(line -> line.replace(".Released", ".Changed"))
-                .toList());
+        var breaks = SourceCompatibility.breaks(releasedUnderTheNewName());
 
         assertThat(breaks.keySet().stream().map(signature -> signature.replace(HERE + ".Changed.", "")))
                 .containsExactlyInAnyOrder(
@@ -63,6 +83,14 @@ public class CompatibilityTest {
                         "Client: method void newException()",
                         "Client: method void noException() throws java.io.IOException",
                         "Client: static void notStatic()",
+                        "Base: can be extended",
+                        "Base: protected new (String)",
+                        "Base: protected field int limit",
+                        "Base: protected method void removed()",
+                        "Base: protected static void removedStatic()",
+                        "Base: protected overridable void hidden()",
+                        "Base: protected overridable void madeFinal()",
+                        "Base: protected overridable void madePublic()",
                         "Colour: constant Colour RED",
                         "Listener: can be implemented",
                         "Marker: needs no further elements");
@@ -86,6 +114,27 @@ public class CompatibilityTest {
 
         /** Gains a required element. */
         public @interface Marker {}
+
+        /** Gains an abstract method, and its protected members change as their names say. */
+        public abstract class Base {
+            protected int limit;
+
+            protected Base(String name) {}
+
+            protected Base(int size) {}
+
+            protected abstract String kept(int value) throws IOException;
+
+            protected final void removed() {}
+
+            protected static void removedStatic() {}
+
+            protected void hidden() {}
+
+            protected void madeFinal() {}
+
+            protected void madePublic() {}
+        }
 
         /** Changes in every way that its members' names say. */
         public final class Client implements Runnable {
@@ -115,6 +164,8 @@ public class CompatibilityTest {
             public void noException() throws IOException {}
 
             public static void notStatic() {}
+
+            public void madeInternal() {}
         }
     }
 
@@ -137,7 +188,22 @@ public class CompatibilityTest {
             String value();
         }
 
-        /** Only {@code run} and {@code widerParameter} are compatible. */
+        /** Only {@code kept} and one constructor are compatible. */
+        public abstract class Base {
+            protected Base(int size) {}
+
+            protected abstract String kept(int value) throws IOException;
+
+            protected abstract void added();
+
+            void hidden() {}
+
+            protected final void madeFinal() {}
+
+            public void madePublic() {}
+        }
+
+        /** Only {@code run}, {@code widerParameter} and {@code madeInternal} still compile. */
         public final class Client {
             public void run() {}
 
@@ -158,6 +224,9 @@ public class CompatibilityTest {
             public void noException() {}
 
             public void notStatic() {}
+
+            @API(status = API.Status.INTERNAL)
+            public void madeInternal() {}
         }
     }
 }

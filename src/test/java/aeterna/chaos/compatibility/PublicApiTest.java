@@ -123,13 +123,12 @@ class PublicApiTest {
         return isInternal(member.getOwner().reflect()) || isExcluded((AnnotatedElement) member.reflect());
     }
 
-    static boolean isInternal(Class<?> type) {
+    private static boolean isInternal(Class<?> type) {
         var enclosing = type.getEnclosingClass();
         return isExcluded(type) || (enclosing == null ? !type.isAnnotationPresent(API.class) : isInternal(enclosing));
     }
 
     private static boolean isExcluded(AnnotatedElement element) {
-        var api = element.getAnnotation(API.class);
-        return element.isAnnotationPresent(Deprecated.class) || (api != null && api.status() == API.Status.INTERNAL);
+        return element.isAnnotationPresent(Deprecated.class) || SignatureListing.isMarkedInternal(element);
     }
 }

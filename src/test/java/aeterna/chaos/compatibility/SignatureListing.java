@@ -1,15 +1,13 @@
 package aeterna.chaos.compatibility;
 
 import java.io.IOException;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
+import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -18,66 +16,89 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
- * Writes the signature listing of a release: one line for each type, followed by indented lines for its supertypes and public members.
- * A member whose signature names a type outside the listing is internal and is left out.
+ * Writes the signature listing of a release: one line for each type, followed by indented lines for its supertypes and its public and
+ * protected members. A member is left out if it is marked internal, or if its signature names a type outside the listing.
  */
 final class SignatureListing {
-    private SignatureListing() {}
+    private final Set<Class<?>> listed = new TreeSet<>(Comparator.comparing(Class::getName));
+    private final Predicate<AnnotatedElement> included;
 
-    /**
-     * Prints a listing. The class path must have the release's libraries, and must not have today's classes.
-     *
-     * @param arguments the directory with the release's classes, and a file with the names of the top-level types to list
-     */
+    private SignatureListing(Collection<Class<?>> types, Predicate<AnnotatedElement> included) {
+        this.included = included;
+        types.forEach(this::addWithNested);
+    }
+
+    /** Prints the listing of all modules in the working directory. */
     public static void main(String[] arguments) throws IOException, ClassNotFoundException {
-        try (var release =
-                new URLClassLoader(new URL[] {Path.of(arguments[0]).toUri().toURL()})) {
-            var types = new ArrayList<Class<?>>();
-            for (var name : Files.readAllLines(Path.of(arguments[1]))) {
-                types.add(Class.forName(name, false, release));
-            }
-            of(types).forEach(System.out::println);
-        }
+        of(ApiTypes.all()).forEach(System.out::println);
     }
 
     /** The listing of these types and their public nested types. */
     static List<String> of(Collection<Class<?>> types) {
-        var listed = new TreeSet<Class<?>>(Comparator.comparing(Class::getName));
-        types.stream().flatMap(SignatureListing::withNested).forEach(listed::add);
+        return new SignatureListing(types, element -> !isMarkedInternal(element)).lines();
+    }
+
+    /** The signatures of a release that these types mark as internal, as {@code type} or {@code type: member}. They still compile. */
+    static Set<String> madeInternal(List<String> release, Collection<Class<?>> types) {
+        var internal = qualified(new SignatureListing(types, element -> true).lines());
+        internal.removeAll(qualified(of(types)));
+        internal.retainAll(qualified(release));
+        return internal;
+    }
+
+    private static Set<String> qualified(List<String> listing) {
+        var signatures = new TreeSet<String>();
+        var type = "";
+        for (var line : listing) {
+            if (line.startsWith(" ")) {
+                signatures.add(type + ": " + line.strip());
+            } else {
+                type = line.substring(line.indexOf(' ') + 1);
+                signatures.add(type);
+            }
+        }
+        return signatures;
+    }
+
+    private void addWithNested(Class<?> type) {
+        listed.add(type);
+        Arrays.stream(type.getDeclaredClasses())
+                .filter(nested -> Modifier.isPublic(nested.getModifiers()) && included.test(nested))
+                .forEach(this::addWithNested);
+    }
+
+    private List<String> lines() {
         var lines = new ArrayList<String>();
         for (var type : listed) {
-            lines.add(kind(type, listed) + " " + type.getCanonicalName() + variables(type.getTypeParameters()));
-            members(type, listed).forEach(member -> lines.add("  " + member));
+            lines.add(kind(type) + " " + type.getCanonicalName() + variables(type.getTypeParameters()));
+            members(type).forEach(member -> lines.add("  " + member));
         }
         return lines;
     }
 
-    private static Stream<Class<?>> withNested(Class<?> type) {
-        return Stream.concat(
-                Stream.of(type),
-                Arrays.stream(type.getDeclaredClasses())
-                        .filter(SignatureListing::isPublic)
-                        .flatMap(SignatureListing::withNested));
-    }
-
-    private static String kind(Class<?> type, Set<Class<?>> listed) {
+    private String kind(Class<?> type) {
         if (type.isAnnotation()) {
             return "annotation";
         }
+        var needsInternals = abstractMethods(type).anyMatch(method -> !isListed(type, method));
         if (type.isInterface()) {
-            var needsInternals = Arrays.stream(type.getMethods())
-                    .anyMatch(method -> Modifier.isAbstract(method.getModifiers())
-                            && !allListed(SignatureTypes.in(method), listed));
             return type.isSealed() || needsInternals ? "closed-interface" : "interface";
         }
-        return type.isEnum() ? "enum" : "class";
+        if (type.isEnum()) {
+            return "enum";
+        }
+        var hasConstructor =
+                Arrays.stream(type.getDeclaredConstructors()).anyMatch(constructor -> isListed(type, constructor));
+        return isExtensible(type) && hasConstructor && !needsInternals ? "open-class" : "class";
     }
 
-    private static Set<String> members(Class<?> type, Set<Class<?>> listed) {
+    private Set<String> members(Class<?> type) {
         var members = new TreeSet<String>();
         for (var ancestor : lineage(type)) {
             if (ancestor != type && (listed.contains(ancestor) || isFromJdk(ancestor))) {
@@ -86,36 +107,63 @@ final class SignatureListing {
             Stream.concat(
                             Stream.ofNullable(ancestor.getGenericSuperclass()),
                             Stream.of(ancestor.getGenericInterfaces()))
-                    .filter(parent -> isWorthListing(SignatureTypes.raw(parent), listed))
+                    .filter(parent -> isWorthListing(SignatureTypes.raw(parent)))
                     .forEach(parent -> members.add("is " + name(parent)));
             Arrays.stream(ancestor.getDeclaredFields())
-                    .filter(field -> Modifier.isPublic(field.getModifiers())
-                            && allListed(SignatureTypes.in(field.getGenericType()), listed))
-                    .forEach(field -> members.add((field.isEnumConstant() ? "constant " : "field ")
+                    .filter(field -> isAccessible(type, field)
+                            && included.test(field)
+                            && allListed(SignatureTypes.in(field.getGenericType())))
+                    .forEach(field -> members.add(access(field) + (field.isEnumConstant() ? "constant " : "field ")
                             + name(field.getGenericType()) + " " + field.getName()));
             Arrays.stream(ancestor.getDeclaredMethods())
-                    .filter(method -> Modifier.isPublic(method.getModifiers())
-                            && !method.isSynthetic()
-                            && !isOfEveryObject(method))
-                    .filter(method -> allListed(SignatureTypes.in(method), listed))
+                    .filter(method -> isListed(type, method) && !method.isSynthetic() && !isOfEveryObject(method))
                     // Static methods of an interface are not inherited.
                     .filter(method ->
                             ancestor == type || !ancestor.isInterface() || !Modifier.isStatic(method.getModifiers()))
-                    .forEach(method -> members.add(signature(type, method)));
+                    .forEach(method -> members.add(signature(method)));
         }
-        if (!Modifier.isAbstract(type.getModifiers())) {
-            Arrays.stream(type.getConstructors())
-                    .filter(constructor -> allListed(SignatureTypes.in(constructor), listed))
-                    .forEach(constructor -> members.add("new " + parameters(constructor)));
-        }
-        if (type.isInterface()) {
-            // A program that implements the interface also implements what it inherits.
-            Arrays.stream(type.getMethods())
-                    .filter(method -> Modifier.isAbstract(method.getModifiers()) && !isOfEveryObject(method))
-                    .filter(method -> allListed(SignatureTypes.in(method), listed))
-                    .forEach(method -> members.add(signature(type, method)));
-        }
+        // Only a subclass can call the constructor of an abstract class.
+        var isAbstract = Modifier.isAbstract(type.getModifiers());
+        Arrays.stream(type.getDeclaredConstructors())
+                .filter(constructor -> isListed(type, constructor))
+                .forEach(constructor -> members.add(
+                        (isAbstract ? "protected " : access(constructor)) + "new " + parameters(constructor)));
+        // A program that implements the type also implements what it inherits.
+        abstractMethods(type)
+                .filter(method -> isListed(type, method))
+                .forEach(method -> members.add(signature(method)));
         return members;
+    }
+
+    private static Stream<Method> abstractMethods(Class<?> type) {
+        var protectedMethods =
+                Arrays.stream(type.getDeclaredMethods()).filter(method -> Modifier.isProtected(method.getModifiers()));
+        return Stream.concat(Arrays.stream(type.getMethods()), protectedMethods)
+                .filter(method -> Modifier.isAbstract(method.getModifiers()) && !isOfEveryObject(method));
+    }
+
+    private boolean isListed(Class<?> type, Executable member) {
+        return isAccessible(type, member) && included.test(member) && allListed(SignatureTypes.in(member));
+    }
+
+    private static boolean isAccessible(Class<?> type, Member member) {
+        return Modifier.isPublic(member.getModifiers())
+                || (Modifier.isProtected(member.getModifiers()) && isExtensible(type));
+    }
+
+    private static boolean isExtensible(Class<?> type) {
+        return !Modifier.isFinal(type.getModifiers())
+                && !type.isSealed()
+                && SignatureTypes.superConstructor(type).isPresent();
+    }
+
+    static boolean isMarkedInternal(AnnotatedElement element) {
+        var api = element.getAnnotation(API.class);
+        return api != null && api.status() == API.Status.INTERNAL;
+    }
+
+    private static String access(Member member) {
+        return Modifier.isProtected(member.getModifiers()) ? "protected " : "";
     }
 
     private static Set<Class<?>> lineage(Class<?> type) {
@@ -125,22 +173,18 @@ final class SignatureListing {
         return lineage;
     }
 
-    private static boolean isWorthListing(Class<?> parent, Set<Class<?>> listed) {
+    private boolean isWorthListing(Class<?> parent) {
         return listed.contains(parent)
                 || (isFromJdk(parent)
                         && !Set.of(Object.class, Record.class, Enum.class).contains(parent));
     }
 
-    private static boolean allListed(Stream<Class<?>> types, Set<Class<?>> listed) {
+    private boolean allListed(Stream<Class<?>> types) {
         return types.allMatch(type -> type.isPrimitive() || isFromJdk(type) || listed.contains(type));
     }
 
     private static boolean isFromJdk(Class<?> type) {
         return type.getName().startsWith("java.");
-    }
-
-    private static boolean isPublic(Class<?> type) {
-        return Modifier.isPublic(type.getModifiers());
     }
 
     private static boolean isOfEveryObject(Method method) {
@@ -150,13 +194,16 @@ final class SignatureListing {
                         && Arrays.equals(common.getParameterTypes(), method.getParameterTypes()));
     }
 
-    private static String signature(Class<?> type, Method method) {
+    private static String signature(Method method) {
         var modifiers = method.getModifiers();
-        var required = type.isInterface() && Modifier.isAbstract(modifiers) && method.getDefaultValue() == null;
-        var kind = Modifier.isStatic(modifiers) ? "static" : required ? "abstract" : "method";
+        var required = Modifier.isAbstract(modifiers) && method.getDefaultValue() == null;
+        var overridable = Modifier.isProtected(modifiers) && !Modifier.isFinal(modifiers);
+        var kind = Modifier.isStatic(modifiers)
+                ? "static"
+                : required ? "abstract" : overridable ? "overridable" : "method";
         var variables = variables(method.getTypeParameters());
-        return kind + " " + (variables.isEmpty() ? "" : variables + " ") + name(method.getGenericReturnType()) + " "
-                + method.getName() + parameters(method);
+        return access(method) + kind + " " + (variables.isEmpty() ? "" : variables + " ")
+                + name(method.getGenericReturnType()) + " " + method.getName() + parameters(method);
     }
 
     private static String parameters(Executable executable) {

@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaFileObject;
@@ -26,9 +27,11 @@ import javax.tools.ToolProvider;
  */
 final class SourceCompatibility {
     private static final Pattern TYPE = Pattern.compile("(?<kind>[\\w-]+) (?<name>[\\w.]+)(?<variables><.*>)?");
-    private static final Pattern CALL =
-            Pattern.compile("(?<kind>new|static|abstract|method) (?:(?<variables><.*?>) (?=\\w))?"
+    private static final Pattern CALL = Pattern.compile(
+            "(?:protected )?(?<kind>new|static|abstract|overridable|method) (?:(?<variables><.*?>) (?=\\w))?"
                     + "(?:(?<result>.+) (?<name>\\w+))?\\((?<parameters>.*)\\)(?: throws (?<thrown>.+))?");
+
+    private static final String PROTECTED = "protected ";
 
     private final List<Use> uses = new ArrayList<>();
 
@@ -40,7 +43,7 @@ final class SourceCompatibility {
         Use(int number, String signature, String source) {
             super(URI.create("string:///Use" + number + ".java"), Kind.SOURCE);
             this.signature = signature;
-            this.source = source.replace("class Use", "class Use" + number);
+            this.source = source.replaceAll("\\bUse\\b", "Use" + number);
         }
 
         @Override
@@ -101,25 +104,33 @@ final class SourceCompatibility {
     private void addType(Matcher header, List<String> members) {
         var name = header.group("name");
         var variables = text(header, "variables");
-        var type = name + variables.replaceAll(" extends [^,>]+", "");
+        var parameters = variables.replaceAll(" extends [^,>]+", "");
+        var type = name + parameters;
         var use = "class Use" + variables;
         // An import needs the canonical name: a nested type that is merely inherited does not do.
         add(name, "import " + name + "; " + use + " {}");
-        members.forEach(member -> add(name + ": " + member, use + " { " + useOf(name, type, member) + " }"));
+        for (var member : members) {
+            add(
+                    name + ": " + member,
+                    member.startsWith(PROTECTED)
+                            ? "abstract " + use + " extends " + type + " { "
+                                    + useInSubclass(name, "Use" + parameters, member.substring(PROTECTED.length()))
+                                    + " }"
+                            : use + " { " + useOf(name, type, member) + " }");
+        }
         var required = members.stream()
-                .filter(member -> member.startsWith("abstract "))
+                .filter(member -> member.matches("(protected )?abstract .*"))
                 .map(member -> match(CALL, member))
                 .toList();
+        var implementations =
+                required.stream().map(SourceCompatibility::override).collect(Collectors.joining(" "));
         switch (header.group("kind")) {
             case "interface" ->
+                add(name + ": can be implemented", use + " implements " + type + " { " + implementations + " }");
+            case "open-class" ->
                 add(
-                        name + ": can be implemented",
-                        use + " implements " + type + " { "
-                                + required.stream()
-                                        .map(method -> "public " + declaration(method, method.group("name"), "")
-                                                + " { throw new Error(); }")
-                                        .collect(Collectors.joining(" "))
-                                + " }");
+                        name + ": can be extended",
+                        use + " extends " + type + " { " + anyConstructor(name) + implementations + " }");
             case "annotation" ->
                 add(
                         name + ": needs no further elements",
@@ -133,6 +144,38 @@ final class SourceCompatibility {
         }
     }
 
+    /** The body of a subclass that calls a protected member, and overrides it if the release allowed that. */
+    private static String useInSubclass(String name, String subclass, String member) {
+        if (member.startsWith("new ")) {
+            var call = match(CALL, member);
+            return declaration(call, "Use", "").replace("void Use(", "Use(") + " { super" + arguments(call) + "; }";
+        }
+        var overrides = member.matches("(overridable|abstract) .*");
+        return anyConstructor(name)
+                + useOf(name, subclass, member)
+                + (overrides ? " @Override " + override(match(CALL, PROTECTED + member)) : "");
+    }
+
+    /** A constructor for a subclass. It calls one of today's, because those of the release may take internal types. */
+    private static String anyConstructor(String name) {
+        try {
+            var binaryName = name.replaceAll("(\\b[A-Z]\\w*)\\.", "$1\\$");
+            var type = Class.forName(binaryName, false, SourceCompatibility.class.getClassLoader());
+            return SignatureTypes.superConstructor(type).stream()
+                    .flatMap(constructor -> Stream.of(constructor.getParameterTypes()))
+                    .map(parameter -> "(" + parameter.getCanonicalName() + ") (Object) null")
+                    .collect(Collectors.joining(", ", "Use() throws Throwable { super(", "); } "));
+        } catch (ClassNotFoundException removed) {
+            // The compiler reports the missing class.
+            return "";
+        }
+    }
+
+    private static String override(Matcher method) {
+        return (method.group().startsWith(PROTECTED) ? PROTECTED : "public ")
+                + declaration(method, method.group("name"), "") + " { throw new Error(); }";
+    }
+
     private static String useOf(String name, String type, String member) {
         var rest = member.substring(member.indexOf(' ') + 1);
         var last = rest.substring(rest.lastIndexOf(' ') + 1);
@@ -144,11 +187,15 @@ final class SourceCompatibility {
         };
     }
 
-    private static String call(String name, String type, Matcher call) {
+    private static String arguments(Matcher call) {
         var parameters = split(call, "parameters");
-        var arguments = IntStream.range(0, parameters.size())
+        return IntStream.range(0, parameters.size())
                 .mapToObj(i -> parameters.get(i).endsWith("...") ? "p" + i + "[0], p" + i + "[1]" : "p" + i)
                 .collect(Collectors.joining(", ", "(", ")"));
+    }
+
+    private static String call(String name, String type, Matcher call) {
+        var arguments = arguments(call);
         var expression =
                 switch (call.group("kind")) {
                     case "new" -> "new " + type + arguments;

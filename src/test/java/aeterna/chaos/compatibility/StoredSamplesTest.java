@@ -51,7 +51,7 @@ class StoredSamplesTest {
                 json.readTree(Summary.of(histories).json()));
     }
 
-    private static void assertKept(String path, JsonNode released, JsonNode now) {
+    static void assertKept(String path, JsonNode released, JsonNode now) {
         if (path.endsWith("/stages")) {
             // The stages are not recorded. Each version derives them from the history.
             assertThat(now.isArray()).isTrue();

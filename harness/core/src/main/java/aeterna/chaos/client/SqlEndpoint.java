@@ -53,11 +53,11 @@ public class SqlEndpoint implements CustomEndpoint {
      * @param name the name in reports
      * @param address the primary's host and port, such as {@code 127.0.0.1:30433}
      */
-    @API(status = INTERNAL)
     public SqlEndpoint(String name, String address, Login login) {
         this(name, address, login, true, Timeouts.QUESTION, Optional.empty());
     }
 
+    /** As {@link #SqlEndpoint(String, String, Login)}, with a request deadline and TLS settings. A read-only endpoint creates no table. */
     public SqlEndpoint(
             String name, String address, Login login, boolean writable, Duration deadline, Optional<TlsSettings> tls) {
         this.tls = tls.map(HttpOnce.JSON::writeValueAsString);

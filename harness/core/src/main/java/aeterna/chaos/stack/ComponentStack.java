@@ -14,6 +14,7 @@ import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.SteadyCheck;
+import aeterna.chaos.model.testbed.Capability;
 import aeterna.chaos.observe.RoleWatch;
 import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
@@ -324,7 +325,20 @@ public class ComponentStack {
      *
      * @throws Problem listing the errors
      */
-    protected void requireAccepted() {}
+    protected void requireAccepted() {
+        // Subclasses written for earlier releases override the old name.
+        demandAccepted();
+    }
+
+    /** @deprecated override {@link #requireAccepted} */
+    @Deprecated
+    protected void demandAccepted() {}
+
+    /** @deprecated a fault or client that needs access to the zones checks for it itself */
+    @Deprecated
+    protected final boolean seesZones() {
+        return settings.testbed().capabilities().contains(Capability.TRAFFIC);
+    }
 
     /** The manifests to apply, in order. */
     protected List<String> texts() {
