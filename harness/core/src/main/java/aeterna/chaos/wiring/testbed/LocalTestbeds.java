@@ -121,7 +121,8 @@ public final class LocalTestbeds {
         return new KindProgram(programs, environment).require(images, progress);
     }
 
-    private Blueprint blueprint(Distribution distribution, Progress progress) {
+    /** The recipe for a distribution's testbeds. */
+    public Blueprint blueprint(Distribution distribution, Progress progress) {
         var recipes = images.recipes();
         var node = recipes.get(NODES.get(distribution.name()));
         var nodeImages = new HashSet<String>();

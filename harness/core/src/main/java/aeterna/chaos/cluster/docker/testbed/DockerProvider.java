@@ -24,7 +24,6 @@ import aeterna.chaos.model.Node;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Topology;
-import aeterna.chaos.model.testbed.Image;
 import aeterna.chaos.model.testbed.Machine;
 import aeterna.chaos.time.Timekeeper;
 import com.github.dockerjava.api.model.Container;
@@ -167,9 +166,9 @@ public final class DockerProvider implements Provider {
         } else if (!engine.networks(request.name()).isEmpty()) {
             down(request.name());
         }
+        var fallback = new NodeFallback(blueprint(request.provider()), progress);
         return FreePorts.retrying(
-                progress,
-                () -> make(request, blueprint(request.provider()).materials().get(), progress));
+                progress, () -> fallback.make((materials, starting) -> make(request, materials, starting, progress)));
     }
 
     private Optional<String> whyNotReusable(TestbedRequest request, List<Container> there) {
@@ -231,7 +230,8 @@ public final class DockerProvider implements Provider {
         return Optional.empty();
     }
 
-    private Testbed make(TestbedRequest request, Blueprint.Materials materials, Progress progress) {
+    private Testbed make(
+            TestbedRequest request, Blueprint.Materials materials, Runnable startingNodes, Progress progress) {
         var blueprint = blueprint(request.provider());
         var digest = RequestLabel.digest(request, blueprint.fingerprint());
         var placed = new TestbedRequest(
@@ -245,22 +245,15 @@ public final class DockerProvider implements Provider {
                     digest,
                     new KernelLimits(netops::run),
                     state.resolve(request.name() + "-support.zip"));
-            var making = new NewTestbed(testbedParts, placed, progress, time, () -> down(request.name()));
-            try {
-                return making.make(() -> find(request.name())
-                        .orElseThrow(() -> new Problem(
-                                "the testbed " + request.name() + " disappeared while it was being created",
-                                "Check whether another program removes containers, then run the command again.")));
-            } catch (Problem failed) {
-                var node = materials.node();
-                var ours = blueprint
-                        .withOurNode()
-                        .filter(any -> node.flavour() == Image.Flavour.REAL && making.nodesMayHaveCaused(failed))
-                        .orElseThrow(() -> failed);
-                progress.tell(node.reference() + " does not work on this machine: " + failed.getMessage());
-                progress.tell("using this project's node image instead; --images local-node selects it at once");
-                return make(request, ours.get(), progress);
-            }
+            return new NewTestbed(testbedParts, placed, progress, time, () -> down(request.name()))
+                    .make(
+                            startingNodes,
+                            () -> find(request.name())
+                                    .orElseThrow(
+                                            () -> new Problem(
+                                                    "the testbed " + request.name()
+                                                            + " disappeared while it was being created",
+                                                    "Check whether another program removes containers, then run the command again.")));
         }
     }
 

@@ -84,7 +84,7 @@ public final class NewTestbed {
     }
 
     /** @param find opens the new testbed once its API server responds */
-    Testbed make(Supplier<Testbed> find) {
+    Testbed make(Runnable startingNodes, Supplier<Testbed> find) {
         requireContainerReuse();
         rejectNameConflicts();
         requirePrivateCgroups(engine.isPodman(), engine.cgroupVersion());
@@ -93,7 +93,7 @@ public final class NewTestbed {
         boolean made = false;
         var bundle = new SupportBundle();
         try {
-            start();
+            start(startingNodes);
             try (var testbed = find.get()) {
                 finish(testbed, bundle);
                 markComplete(testbed);
@@ -111,13 +111,8 @@ public final class NewTestbed {
         }
     }
 
-    /** False if the creation failed before any node started, or for a reason that is known to lie elsewhere. */
-    boolean nodesMayHaveCaused(Problem failed) {
-        return !starts.isEmpty() && !Thread.currentThread().isInterrupted() && !FreePorts.wasTaken(failed.getMessage());
-    }
-
     private Problem withBundle(Problem failed, SupportBundle bundle) {
-        if (!nodesMayHaveCaused(failed)) {
+        if (starts.isEmpty() || !NodeFallback.nodesMayHaveCaused(failed)) {
             return failed;
         }
         bundle.add("docker.txt", () -> engine.client().versionCmd().exec() + "\ncgroup v" + engine.cgroupVersion());
@@ -214,7 +209,7 @@ public final class NewTestbed {
         }));
     }
 
-    private void start() {
+    private void start(Runnable startingNodes) {
         parts.kernelLimits().require(parts.materials().node(), progress);
         var labels = RequestLabel.labels(request, parts.digest());
         var addresses = createNetwork(labels);
@@ -222,6 +217,7 @@ public final class NewTestbed {
         var container = new NodeContainer(request, addresses, labels, distribution.apiPort());
         var step = progress.begin("testbed " + request.name() + ": starting the control plane", USUAL_SERVER);
         try {
+            startingNodes.run();
             // The registry answers within a second; the nodes need it only once pods are scheduled.
             starts.add(inParallel(() -> startRegistry(labels, addresses)));
             var nodes = distribution.starts(parts.materials(), container, progress).stream()
