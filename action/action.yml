@@ -39,6 +39,9 @@ inputs:
   keep-testbed:
     description: Whether to leave the testbed running.
     default: "false"
+  free-disk:
+    description: Whether to delete the Android, .NET, Haskell, Swift and CodeQL toolchains of a GitHub-hosted runner before the run.
+    default: "false"
   java-version:
     description: The JDK to set up. Empty to use the runner's.
     default: "17"
@@ -84,6 +87,7 @@ runs:
         INPUT_NAME: ${{ inputs.name }}
         INPUT_TESTBED: ${{ inputs.testbed }}
         INPUT_KEEP_TESTBED: ${{ inputs.keep-testbed }}
+        INPUT_FREE_DISK: ${{ inputs.free-disk }}
         JOB_INDEX: ${{ strategy.job-index }}
       run: exec "$GITHUB_ACTION_PATH/plan.sh"
 
@@ -105,6 +109,11 @@ runs:
         DOWNLOAD: ${{ steps.download.outcome }}
         MERGE: ${{ inputs.merge }}
       run: exec "$GITHUB_ACTION_PATH/restore.sh"
+
+    - name: Free disk space
+      if: steps.restore.outputs.final != 'true' && inputs.free-disk == 'true'
+      shell: bash
+      run: exec "$GITHUB_ACTION_PATH/free-disk.sh"
 
     - name: Set up Java
       if: steps.restore.outputs.final != 'true' && inputs.java-version != ''

@@ -20,6 +20,9 @@ require_boolean gate "$INPUT_GATE"
 require_boolean merge "$INPUT_MERGE"
 require_boolean record-baseline "$INPUT_RECORD_BASELINE"
 require_boolean keep-testbed "$INPUT_KEEP_TESTBED"
+require_boolean free-disk "$INPUT_FREE_DISK"
+[[ $INPUT_FREE_DISK == false || ${RUNNER_ENVIRONMENT:-} == github-hosted ]] ||
+  refuse "The input free-disk is only for GitHub-hosted runners, because any other runner outlives the job. Omit it."
 [[ $INPUT_NAME =~ ^[A-Za-z0-9_-]+$ ]] || refuse "The input name must consist of letters, digits, hyphens and underscores."
 [[ -z $INPUT_BASELINE || $INPUT_GATE == true ]] || refuse "Only the gate uses the input baseline. Set gate to true."
 [[ -z $INPUT_AGAINST$INPUT_BUDGET || $INPUT_GATE == true ]] || refuse "Only the gate uses the inputs against and budget. Set gate to true."
@@ -28,8 +31,8 @@ require_boolean keep-testbed "$INPUT_KEEP_TESTBED"
 
 name=$INPUT_NAME
 if [ "$INPUT_MERGE" = true ]; then
-  [[ -z $INPUT_STACK$INPUT_SELECT$INPUT_TRIALS$INPUT_SHARD$INPUT_TESTBED && $INPUT_KEEP_TESTBED == false ]] ||
-    refuse "A merge runs no experiments. Omit the inputs stack, select, trials, shard, testbed and keep-testbed."
+  [[ -z $INPUT_STACK$INPUT_SELECT$INPUT_TRIALS$INPUT_SHARD$INPUT_TESTBED && $INPUT_KEEP_TESTBED == false && $INPUT_FREE_DISK == false ]] ||
+    refuse "A merge runs no experiments. Omit the inputs stack, select, trials, shard, testbed, keep-testbed and free-disk."
   [ -z "$INPUT_AGAINST$INPUT_IMAGES$INPUT_BUDGET" ] ||
     refuse "A merge uses what its shards measured. Omit the inputs against, images and budget."
   name+=.merged

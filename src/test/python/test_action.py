@@ -48,6 +48,8 @@ class ActionTest(unittest.TestCase):
         shutil.copytree(HOME / "action", directory / "checkout/action")
         write_script(directory / "checkout/chaos", LAUNCHER)
         write_script(directory / "tools/docker", 'printf "%s\\n" "$@" >"$RUNNER_TEMP/docker.arguments"')
+        # Records its arguments and runs nothing.
+        write_script(directory / "tools/sudo", 'printf "%s\\n" "$@" >"$RUNNER_TEMP/sudo-$2.arguments"\nexit "${SUDO:-0}"')
 
     def job(self, result: int | str, inputs: dict[str, str] | None = None, failing: str = "", index: str = "0") -> Job:
         return Job(self.workflow, inputs or {}, {"strategy.job-index": index}, {"RESULT": str(result)}, failing).execute()
@@ -105,9 +107,29 @@ class ActionTest(unittest.TestCase):
             self.assertEqual(job.code, int(code))
             self.assertIn(f"--baseline={Path(job.output('report')).parent}/latest/baseline.json", arguments(job, "baseline"))
 
+    def on_runner(self, kind: str, inputs: dict[str, str], sudo: str = "0") -> Job:
+        return Job(self.workflow, inputs, {}, {"RESULT": "0", "RUNNER_ENVIRONMENT": kind, "SUDO": sudo}).execute()
+
+    def test_disk_is_freed_only_on_request(self) -> None:
+        self.assertEqual(arguments(self.on_runner("github-hosted", {}), "sudo-rm"), [])
+        job = self.on_runner("github-hosted", {"free-disk": "true", "name": "freed"})
+        self.assertEqual((job.code, arguments(job, "sudo-rm")[:4]), (0, ["-n", "rm", "-rf", "/usr/local/lib/android"]), job.log)
+
+    def test_a_runner_that_outlives_the_job_keeps_its_files(self) -> None:
+        for kind in ("self-hosted", ""):
+            job = self.on_runner(kind, {"free-disk": "true"})
+            self.assertEqual((job.code, arguments(job, "sudo-rm"), arguments(job)), (2, [], []))
+            self.assertIn("only for GitHub-hosted runners", job.log)
+
+    def test_a_failed_deletion_only_warns(self) -> None:
+        job = self.on_runner("github-hosted", {"free-disk": "true"}, sudo="1")
+        self.assertEqual((job.code, arguments(job)[0]), (0, "run"))
+        self.assertIn("::warning::", job.log)
+
     def test_unusable_inputs_are_refused(self) -> None:
         for inputs in (
             {"gate": "yes"},
+            {"free-disk": "yes"},
             {"baseline": "baseline.json"},
             {"against": "main"},
             {"budget": "9m"},
