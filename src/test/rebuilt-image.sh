@@ -1,6 +1,6 @@
 #!/bin/bash
 # Builds an image and runs an experiment, then builds a defective version under the same tag and runs it again: HELD, then BROKEN.
-# Reuses a running testbed, and leaves it running. Exits with 3 if a run stays VOID.
+# Reuses a running testbed, and leaves it running. Exits with 3 if a run stays VOID. The arguments are options for the runs, such as --name.
 set -euo pipefail
 unset CDPATH
 cd "$(dirname "$0")/../.."
@@ -8,6 +8,7 @@ cd "$(dirname "$0")/../.."
 . .ci/common
 files=src/test/rebuilt-image
 image=aeterna-chaos-rebuilt:dev
+options=("$@")
 built=()
 trap 'docker image rm ${built[@]+"${built[@]}"} >/dev/null 2>&1 || true' EXIT
 
@@ -20,11 +21,12 @@ check() {
   local id since code=0
   docker build --quiet --tag $image --build-arg "BASE=$base" --build-arg "RECOVERY=$1" $files
   since=$(date +%s)
-  id=$(docker image inspect --format '{{.Id}}' $image)
-  built+=("$id")
-  proven --stack $files/stack.yaml crash || code=$?
+  built+=("$(docker image inspect --format '{{.Id}}' $image)")
+  proven ${options[@]+"${options[@]}"} --stack $files/stack.yaml crash || code=$?
   [ $code -ne 3 ] || exit 3
   [ $code -eq "$3" ] || { echo "FAILED: expected $2, but the exit code is $code" >&2; exit 1; }
+  # The digest of the configuration, which is not Docker's id in the containerd store.
+  id=sha256:$(docker save $image | tar -xOf - manifest.json | sed -E 's/.*"Config":"[^"]*([0-9a-f]{64}).*/\1/')
   python3 - $image "$id" "$2" "$since" <<'PYTHON'
 import datetime, json, sys
 image, built, verdict, since = sys.argv[1:]

@@ -175,9 +175,13 @@ public interface Testbed extends AutoCloseable {
                 "Use a provider that supports it, such as k3s.");
     }
 
-    /** Makes local images available for the nodes to pull. */
-    default void provide(Collection<Image> images, Progress progress) {
-        // By default, nodes pull from the upstream registries.
+    /**
+     * Makes local images available for the nodes to pull.
+     *
+     * @return those that Docker could not supply, which the nodes pull from their own registries
+     */
+    default Collection<Image> provide(Collection<Image> images, Progress progress) {
+        return List.of();
     }
 
     /**

@@ -34,15 +34,22 @@ public final class ImageResolver {
     private final Programs programs;
     private final HubMirror mirror;
     private final Retries retries;
+    private final ConfigDigests configurations;
     private final Map<String, LocalImage> found = new HashMap<>();
-    private String platform;
+    private Platform engine;
 
-    private record LocalImage(String id, String platform) {}
+    private record LocalImage(String id, String platform) {
+        /** Docker names no platform for an image whose configuration it has not kept. */
+        boolean mayRunOn(String wanted) {
+            return platform.equals(wanted) || platform.equals("/");
+        }
+    }
 
-    ImageResolver(Programs programs, HubMirror mirror, Retries retries) {
+    ImageResolver(Programs programs, HubMirror mirror, Retries retries, ConfigDigests configurations) {
         this.programs = programs;
         this.mirror = mirror;
         this.retries = retries;
+        this.configurations = configurations;
     }
 
     /** Those of the texts that name an image that Docker has, and that the testbed can run. Nothing is pulled. */
@@ -54,7 +61,7 @@ public final class ImageResolver {
         return texts.stream()
                 .filter(text -> listed.contains(ImageReference.normalized(text)))
                 .filter(text -> inspect(text)
-                        .filter(image -> image.platform().equals(platform()))
+                        .filter(image -> image.mayRunOn(platform()))
                         .isPresent())
                 .toList();
     }
@@ -146,30 +153,42 @@ public final class ImageResolver {
                 .orElseThrow(() -> new Problem(
                         "the image " + reference + " was removed during this command",
                         "Another program removes images from Docker. Stop it and run the command again."));
-        if (!image.platform().equals(platform())) {
+        if (!image.mayRunOn(platform())) {
             throw otherPlatform(reference, "is for " + image.platform());
         }
         return image.id();
     }
 
+    /** What identifies the build of an image that Docker has. It is the id if Docker's copy is incomplete. */
+    public String build(String reference) {
+        return configuration(reference).orElseGet(() -> id(reference));
+    }
+
+    private Optional<String> configuration(String reference) {
+        return configurations.of(id(reference), engine().architecture());
+    }
+
     /**
      * The same images with their ids. Two kinds of reference get a new tag, because the testbed's registry cannot serve them: a digest,
-     * whose manifest Docker does not keep, and references that differ only in their registry.
+     * whose manifest Docker does not keep, and references that differ only in their registry. An incomplete image keeps its reference,
+     * because the nodes pull it from its own registry.
      */
     public Map<String, Image> resolve(Map<String, Image> images) {
         var served = new HashMap<String, String>();
         var resolved = new LinkedHashMap<String, Image>();
         images.forEach((key, image) -> {
-            var id = id(image.reference());
+            var build = build(image.reference());
+            var complete = configuration(image.reference()).isPresent();
             var parsed = ImageReference.parse(image.reference());
             var reference = image.reference();
-            if (!parsed.digest().isEmpty()) {
+            if (complete && !parsed.digest().isEmpty()) {
                 reference = retagged(parsed, parsed.digest());
-            } else if (!served.computeIfAbsent(parsed.repository() + ":" + parsed.tag(), any -> id)
-                    .equals(id)) {
-                reference = retagged(parsed, id);
+            } else if (complete
+                    && !served.computeIfAbsent(parsed.repository() + ":" + parsed.tag(), any -> build)
+                            .equals(build)) {
+                reference = retagged(parsed, build);
             }
-            resolved.put(key, new Image(image.name(), image.flavour(), reference, id));
+            resolved.put(key, new Image(image.name(), image.flavour(), reference, id(image.reference()), build));
         });
         return resolved;
     }
@@ -203,9 +222,13 @@ public final class ImageResolver {
     }
 
     private String platform() {
-        if (platform == null) {
-            platform = "linux/" + Platform.ofEngine(programs).architecture();
+        return "linux/" + engine().architecture();
+    }
+
+    private Platform engine() {
+        if (engine == null) {
+            engine = Platform.ofEngine(programs);
         }
-        return platform;
+        return engine;
     }
 }

@@ -83,7 +83,7 @@ public final class Images {
 
     /** A new resolver, which looks up each reference once. */
     public ImageResolver resolver() {
-        return new ImageResolver(programs, mirror, retries);
+        return new ImageResolver(programs, mirror, retries, new ConfigDigests(programs, cache));
     }
 
     public Recipes recipes() {

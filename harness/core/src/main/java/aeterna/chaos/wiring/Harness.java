@@ -140,7 +140,8 @@ public final class Harness {
     List<Image> imagesInDocker(Set<String> references) {
         var resolver = testbeds.images().resolver();
         return resolver.present(references).stream()
-                .map(reference -> new Image(reference, Image.Flavour.REAL, reference, resolver.id(reference)))
+                .map(reference -> new Image(
+                        reference, Image.Flavour.REAL, reference, resolver.id(reference), resolver.build(reference)))
                 .toList();
     }
 

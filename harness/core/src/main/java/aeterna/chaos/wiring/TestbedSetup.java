@@ -193,7 +193,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         var onNodes = new TestbedImages(other, plan.namespace(), clock, progress);
         onNodes.beforeDeployment(plan.imageUse(images()), harness::imagesInDocker);
         var stack = redeploy(stackOn(other, wanted.profile()));
-        images().values().forEach(image -> imageIds.put(ImageReference.normalized(image.reference()), image.id()));
+        images().values().forEach(image -> imageIds.put(ImageReference.normalized(image.reference()), image.build()));
         imageIds.putAll(onNodes.afterDeployment());
         return stack;
     }

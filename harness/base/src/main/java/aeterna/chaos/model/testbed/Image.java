@@ -8,14 +8,20 @@ import java.util.Locale;
  * @param name the harness's name for it, such as {@code node} or {@code coredns}
  * @param flavour where it comes from
  * @param reference the image reference, with its tag
- * @param id Docker's id of the build; empty until the reference is resolved
+ * @param id Docker's id, by which it is exported or run; empty until the reference is resolved
+ * @param build the digest of its configuration, by which builds are compared; empty until the reference is resolved
  */
-public record Image(String name, Flavour flavour, String reference, String id) {
+public record Image(String name, Flavour flavour, String reference, String id, String build) {
     /** The prefix of the name of an image that runs upstream's software instead of a substitute. */
     public static final String UPSTREAM_PREFIX = "real.";
 
     public Image(String name, Flavour flavour, String reference) {
         this(name, flavour, reference, "");
+    }
+
+    /** An image whose id is the digest of its configuration, as in Docker's classic image store. */
+    public Image(String name, Flavour flavour, String reference, String id) {
+        this(name, flavour, reference, id, id);
     }
 
     /** Where an image comes from. */

@@ -55,7 +55,8 @@ public record ManifestImages(CustomManifests manifests) {
                         written,
                         images.get(written).flavour(),
                         written,
-                        images.get(written).id()));
+                        images.get(written).id(),
+                        images.get(written).build()));
     }
 
     /** The testbed's registry does not tell registries apart. */

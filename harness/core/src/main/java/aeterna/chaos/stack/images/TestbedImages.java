@@ -45,7 +45,7 @@ public final class TestbedImages {
     private final LoadedImages loaded;
     private final ImageLoaderPods loaders;
 
-    /** The ids of the images from Docker, by normalized reference. */
+    /** The builds of the images from Docker, by normalized reference. */
     private final Map<String, String> ids = new TreeMap<>();
 
     /** @throws Problem in an existing cluster */
@@ -74,10 +74,15 @@ public final class TestbedImages {
         images.forEach(this::remember);
         var changed = ids.keySet().stream()
                 .filter(reference -> !loaded.id(LoadedImages.PODS, reference).equals(ids.get(reference)))
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
         changed.forEach(reference -> loaded.set(LoadedImages.PODS, reference, LoadedImages.CHANGING));
         loaded.save();
-        testbed.provide(images, progress);
+        for (var remote : testbed.provide(images, progress)) {
+            var reference = ImageReference.normalized(remote.reference());
+            ids.remove(reference);
+            changed.remove(reference);
+            loaded.set(LoadedImages.PODS, reference, "");
+        }
         load(pods);
         reinstallIfNeeded(use, changed);
         restart(using(changed));
@@ -105,7 +110,7 @@ public final class TestbedImages {
     }
 
     private void remember(Image image) {
-        ids.put(ImageReference.normalized(image.reference()), image.id());
+        ids.put(ImageReference.normalized(image.reference()), image.build());
     }
 
     /** The images of the stack's pods that no manifest names, if a pod waits for them or they came from Docker before. */
@@ -218,7 +223,7 @@ public final class TestbedImages {
                 .flatMap(pod -> pod.references().stream().filter(changed::contains));
         var ofManifests = use.installed().stream().filter(reference -> {
             var before = loaded.id(LoadedImages.stack(namespace), reference);
-            return !before.isEmpty() && !before.equals(ids.get(reference));
+            return ids.containsKey(reference) && !before.isEmpty() && !before.equals(ids.get(reference));
         });
         var cause = Stream.concat(ofPods, ofManifests).findFirst();
         if (cause.isPresent() && use.deployedByHarness()) {

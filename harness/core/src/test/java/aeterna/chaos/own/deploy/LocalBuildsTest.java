@@ -12,6 +12,8 @@ import aeterna.chaos.model.testbed.Image;
 import aeterna.chaos.model.testbed.ImageReference;
 import aeterna.chaos.process.Output;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -19,6 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +32,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class LocalBuildsTest {
     private static final String DIGEST = "@sha256:" + "ab".repeat(32);
+    private static final String MANIFEST = "[{\"Config\": \"config\", \"Layers\": [\"layer\"]}]";
+    private static final String CONFIG = "{\"architecture\": \"amd64\", \"rootfs\": {\"diff_ids\": [\"sha256:d1\"]}}";
 
     private final Map<String, String> docker = new HashMap<>();
     private final FakePrograms programs = new FakePrograms().installed("docker");
@@ -90,6 +97,67 @@ class LocalBuildsTest {
                         .values())
                 .extracting(Image::reference)
                 .containsExactly("a.example/app:1", "b.example/app:1-cdcdcdcdcdcd", "db:17-abababababab");
+    }
+
+    /** Docker has the containerd store, and exports these files for every image. */
+    private void exports(Map<String, String> files) {
+        programs.prints("docker info", "[[driver-type io.containerd.snapshotter.v1]]");
+        programs.when("docker save", call -> {
+            try (var tar = new TarArchiveOutputStream(
+                    Files.newOutputStream(Path.of(call.command().get(3))))) {
+                for (var file : files.entrySet()) {
+                    var entry = new TarArchiveEntry(file.getKey());
+                    entry.setSize(file.getValue().length());
+                    tar.putArchiveEntry(entry);
+                    tar.write(file.getValue().getBytes(StandardCharsets.UTF_8));
+                    tar.closeArchiveEntry();
+                }
+            } catch (IOException failed) {
+                throw new UncheckedIOException(failed);
+            }
+            return new Output(0, "", "");
+        });
+    }
+
+    private Image app(String id) {
+        docker.put("app:dev", id + " linux/amd64");
+        return ensure(workload("Job", "app:dev", "")).get("app:dev");
+    }
+
+    @Test
+    void theContainerdStoresBuildsAreComparedByTheirConfiguration() {
+        exports(Map.of("manifest.json", MANIFEST, "config", CONFIG, "layer", "files"));
+        var first = app("sha256:1");
+        assertThat(first.build()).isEqualTo("sha256:" + DigestUtils.sha256Hex(CONFIG));
+        assertThat(app("sha256:2")).extracting(Image::id, Image::build).containsExactly("sha256:2", first.build());
+
+        exports(Map.of("manifest.json", MANIFEST, "config", CONFIG.replace("d1", "d2"), "layer", "other files"));
+        assertThat(app("sha256:3").build()).isNotEqualTo(first.build());
+        assertThat(app("sha256:1")).isEqualTo(first);
+        assertThat(programs.commands("docker save")).hasSize(3);
+    }
+
+    @Test
+    void theClassicStoresIdNeedsNoExport() {
+        assertThat(app("sha256:1").build()).isEqualTo("sha256:1");
+        assertThat(programs.commands("docker save")).isEmpty();
+    }
+
+    /** Docker 28.5 names no platform for such an image, and exports neither its configuration nor its layers. */
+    @Test
+    void anIncompleteImageKeepsTheReferenceThatTheNodesCanPull() {
+        exports(Map.of("manifest.json", MANIFEST));
+        docker.put("db" + DIGEST, "sha256:1 /");
+        assertThat(ensure(workload("Job", "db" + DIGEST, "")).values())
+                .extracting(Image::reference)
+                .containsExactly("db" + DIGEST);
+    }
+
+    @Test
+    void aFailedExportIsNoIncompleteImage() {
+        exports(Map.of());
+        programs.fails("docker save", "no space left on device");
+        assertThatThrownBy(() -> app("sha256:1")).hasMessageContaining("no space left");
     }
 
     @Test

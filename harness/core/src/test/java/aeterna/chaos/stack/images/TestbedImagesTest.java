@@ -13,6 +13,7 @@ import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.testbed.Image;
 import aeterna.chaos.yaml.Yaml;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +23,7 @@ import org.junit.jupiter.api.Test;
 
 class TestbedImagesTest {
     private final FakeCluster cluster = new FakeCluster();
-    private final Testbed testbed =
-            new FakeTestbed(new FakeMachines("node-1", "node-2"), Set.of(), () -> "", () -> cluster);
+    private Testbed testbed = new FakeTestbed(new FakeMachines("node-1", "node-2"), Set.of(), () -> "", () -> cluster);
     private final List<String> pulls = new ArrayList<>();
     private String kubelet = "CreateContainerConfigError: configmap not found";
 
@@ -114,6 +114,39 @@ class TestbedImagesTest {
         deploy("first", "app:dev").afterDeployment();
         assertThat(pulls).isEmpty();
         assertThat(cluster.podImages).containsOnlyKeys("web");
+    }
+
+    @Test
+    void anotherIdWithTheSameConfigurationIsTheSameBuild() {
+        running("old", "ReplicaSet/web-1", "app:dev");
+        deploy("first", "app:dev");
+        running("db", "StatefulSet/db", "app:dev");
+
+        var rebuilt = new Image("app", Image.Flavour.REAL, "app:dev", "attested again", "first");
+        var images = images();
+        images.beforeDeployment(new ImageUse(List.of(rebuilt), Set.of("app:dev"), true), any -> List.of());
+        assertThat(images.afterDeployment()).containsEntry("app:dev", "first");
+        assertThat(pulls).isEmpty();
+        assertThat(cluster.podImages).containsOnlyKeys("db");
+    }
+
+    @Test
+    void anImageThatDockerCannotSupplyIsPulledByTheNodesAndReportedWithTheirDigest() {
+        var whole = testbed;
+        testbed = (Testbed) Proxy.newProxyInstance(
+                Testbed.class.getClassLoader(),
+                new Class<?>[] {Testbed.class},
+                (proxy, method, arguments) ->
+                        method.getName().equals("provide") ? arguments[0] : method.invoke(whole, arguments));
+        var images = deploy("incomplete", "app:dev");
+        running("db", "StatefulSet/db", "app:dev");
+        assertThat(images.afterDeployment()).containsEntry("app:dev", "sha256:pulled");
+        assertThat(pulls)
+                .contains("node-2 app:dev IfNotPresent kube-system")
+                .noneMatch(pull -> pull.contains("Always"));
+
+        deploy("incomplete", "app:dev");
+        assertThat(cluster.podImages).containsOnlyKeys("db");
     }
 
     @Test

@@ -86,8 +86,8 @@ record DockerTestbed(
     }
 
     @Override
-    public void provide(Collection<Image> images, Progress progress) {
-        registry.fill(images, progress);
+    public Collection<Image> provide(Collection<Image> images, Progress progress) {
+        return registry.fill(images, progress);
     }
 
     @Override

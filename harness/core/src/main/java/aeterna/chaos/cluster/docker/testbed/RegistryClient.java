@@ -1,5 +1,6 @@
 package aeterna.chaos.cluster.docker.testbed;
 
+import aeterna.chaos.cluster.ImageArchive;
 import aeterna.chaos.model.testbed.ImageReference;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -97,6 +98,12 @@ final class RegistryClient {
                     .close();
         }
         put(name.repository(), name.tag(), manifest);
+    }
+
+    /** Whether the nodes get an image of that name from this registry. */
+    boolean serves(ImageReference name) throws IOException {
+        return name.digest().isEmpty()
+                && manifest(name.repository(), name.tag()).isPresent();
     }
 
     private static String key(String kind, String digest) {

@@ -1,5 +1,6 @@
 package aeterna.chaos.cluster.docker.testbed;
 
+import aeterna.chaos.cluster.ImageArchive;
 import aeterna.chaos.cluster.docker.Addresses;
 import aeterna.chaos.cluster.docker.DockerEngine;
 import aeterna.chaos.model.Problem;
@@ -19,9 +20,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -120,42 +123,78 @@ final class RegistryMirror {
         return tar.toByteArray();
     }
 
-    /** Serves each image under its reference. One without an id is resolved now. */
-    void fill(Collection<Image> images, Progress progress) {
+    /**
+     * Serves each image under its reference. One without an id is resolved now.
+     *
+     * @return the images that are left to the nodes, because Docker's copy is incomplete
+     */
+    List<Image> fill(Collection<Image> images, Progress progress) {
         var registry = client();
+        var incomplete = new ArrayList<Image>();
         for (var image : images) {
             var id = image.id().isEmpty() ? engine.imageId(image.reference()) : image.id();
+            var build = image.build().isEmpty() ? id : image.build();
             try {
-                var stored = registry.stored(id);
-                registry.tag(
-                        stored.isPresent() ? stored.get() : upload(registry, image.reference(), id, progress),
-                        ImageReference.parse(image.reference()));
+                var manifest = registry.stored(build);
+                if (manifest.isEmpty()) {
+                    manifest = upload(registry, image.reference(), id, build, progress);
+                }
+                if (manifest.isPresent()) {
+                    registry.tag(manifest.get(), ImageReference.parse(image.reference()));
+                } else {
+                    incomplete.add(image);
+                }
             } catch (IOException failed) {
-                throw new Problem(
-                        "cannot upload " + image.reference() + " to the testbed's registry: " + failed.getMessage(),
-                        "Check the free space of Docker's disk and of the temporary directory, and run the command again.",
-                        failed);
+                throw notUploaded(image.reference(), failed);
             }
         }
+        incomplete.forEach(image -> leaveToNodes(registry, image.reference(), progress));
+        return incomplete;
     }
 
-    private JsonNode upload(RegistryClient registry, String reference, String id, Progress progress)
-            throws IOException {
+    /** The nodes ask this registry first, so another build under the same name would be tested unnoticed. */
+    private static void leaveToNodes(RegistryClient registry, String reference, Progress progress) {
+        var defect = "Docker exports " + reference
+                + " without some of its layers. This is a bug of its containerd image store" + " (moby/moby#49473)";
+        try {
+            if (registry.serves(ImageReference.parse(reference))) {
+                throw new Problem(
+                        defect + ", and the testbed has another build under that name",
+                        "Run `./chaos down`. The nodes of a new testbed pull the image from its own registry.");
+            }
+        } catch (IOException failed) {
+            throw notUploaded(reference, failed);
+        }
+        progress.tell(
+                "warning: " + defect + ". The nodes pull the image from its own registry, without your Docker settings."
+                        + " They get the build that is published there");
+    }
+
+    private static Problem notUploaded(String reference, IOException failed) {
+        return new Problem(
+                "cannot upload " + reference + " to the testbed's registry: " + failed.getMessage(),
+                "Check the free space of Docker's disk and of the temporary directory, and run the command again.",
+                failed);
+    }
+
+    /** Empty if Docker's export is incomplete. */
+    private Optional<JsonNode> upload(
+            RegistryClient registry, String reference, String id, String build, Progress progress) throws IOException {
         var architecture = engine.architecture();
         var directory = Files.createTempDirectory("aeterna-chaos-image");
         var step = progress.begin(
-                "registry: uploading " + reference + " (" + ImageIds.abbreviated(id) + ")", Duration.ofSeconds(5));
+                "registry: uploading " + reference + " (" + ImageIds.abbreviated(build) + ")", Duration.ofSeconds(5));
         try (var saved = DockerEngine.ask(
                 "export the image " + reference,
                 () -> engine.client().saveImageCmd(id).exec())) {
-            var files = new ImageArchive(saved, directory)
-                    .image(architecture)
-                    .orElseThrow(() -> new Problem(
-                            "Docker has no complete image " + reference + " for linux/" + architecture,
-                            "Build or pull it with Docker's option `--platform linux/" + architecture + "`."));
-            var manifest = registry.store(id, files);
+            var files = new ImageArchive(saved, directory).image(architecture);
+            if (files.isEmpty()) {
+                step.failed("incomplete");
+                return Optional.empty();
+            }
+            var manifest = registry.store(build, files.get());
             step.close();
-            return manifest;
+            return Optional.of(manifest);
         } catch (IOException | RuntimeException failed) {
             step.failed("see below");
             throw failed;

@@ -1,4 +1,4 @@
-package aeterna.chaos.cluster.docker.testbed;
+package aeterna.chaos.cluster;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,19 +15,19 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The output of {@code docker save}, in the classic or the OCI layout. It is unpacked to disk, because its manifest comes last. */
-final class ImageArchive {
+public final class ImageArchive {
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private final Map<String, Path> files = new HashMap<>();
 
     /** The configuration of one image, and its layers from the bottom up. */
-    record ImageFiles(Path config, List<LayerFile> layers) {}
+    public record ImageFiles(Path config, List<LayerFile> layers) {}
 
     /** @param diffId the digest of the uncompressed layer; the file may be compressed */
-    record LayerFile(String diffId, Path file) {}
+    public record LayerFile(String diffId, Path file) {}
 
     /** Unpacks into an empty directory. The files are numbered, so no name in the archive becomes a path. */
-    ImageArchive(InputStream saved, Path directory) throws IOException {
+    public ImageArchive(InputStream saved, Path directory) throws IOException {
         var links = new HashMap<String, String>();
         var tar = new TarArchiveInputStream(saved);
         for (var entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
@@ -47,7 +47,7 @@ final class ImageArchive {
     }
 
     /** The complete image for an architecture. An index also lists attestations, and platforms that were never pulled. */
-    Optional<ImageFiles> image(String architecture) {
+    public Optional<ImageFiles> image(String architecture) {
         var classic = json("manifest.json")
                 .valueStream()
                 .flatMap(entry -> complete(

@@ -1,4 +1,4 @@
-package aeterna.chaos.cluster.docker.testbed;
+package aeterna.chaos.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
