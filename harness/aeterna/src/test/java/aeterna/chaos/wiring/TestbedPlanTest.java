@@ -66,7 +66,7 @@ class TestbedPlanTest {
                 .allMatch(command -> command.matches("docker (image ls|info|context inspect) .*"));
 
         assertThat(plan("two-zones", true))
-                .contains("needs   3.1 GiB of memory, 5.0 GiB of disk")
+                .contains("needs   3.1 GiB of memory, 6.1 GiB of disk")
                 .anyMatch(line -> line.contains("postgres") && line.contains("metrics-server"));
     }
 
@@ -83,10 +83,10 @@ class TestbedPlanTest {
     @Test
     void whatIsNeededDependsOnWhoseImagesRun() {
         upstreamsImagesAreThere();
-        assertThat(plan("three-zones", true)).anyMatch(line -> line.startsWith("needs   3.6 GiB of memory, 8."));
+        assertThat(plan("three-zones", true)).anyMatch(line -> line.startsWith("needs   3.6 GiB of memory, 9."));
 
         mode = ImageMode.AUTO;
-        assertThat(plan("three-zones", true)).contains("needs   7.0 GiB of memory, 17.5 GiB of disk");
+        assertThat(plan("three-zones", true)).contains("needs   6.9 GiB of memory, 18.2 GiB of disk");
         assertThat(plan("three-zones", false)).contains("needs   3.0 GiB of memory, 2.1 GiB of disk");
     }
 

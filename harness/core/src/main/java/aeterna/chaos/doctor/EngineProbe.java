@@ -59,6 +59,13 @@ public record EngineProbe(Programs programs, Recipes recipes) {
                 .or(this::totals);
     }
 
+    /** The size of an image in GiB. Empty if Docker does not have it. */
+    public OptionalDouble imageSize(String image) {
+        var bytes =
+                docker("image", "inspect", "--format", "{{.Size}}", image).out().strip();
+        return bytes.matches("\\d+") ? OptionalDouble.of(Long.parseLong(bytes) / GIB) : OptionalDouble.empty();
+    }
+
     /** Empty if the daemon does not respond. */
     Optional<EngineMachine> machine() {
         return Optional.of(docker("info", "--format", "{{.NCPU}} {{.Name}} {{.KernelVersion}}")

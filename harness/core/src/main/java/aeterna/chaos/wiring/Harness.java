@@ -4,6 +4,7 @@ import aeterna.chaos.cluster.Provider;
 import aeterna.chaos.cluster.TestbedRequest;
 import aeterna.chaos.cluster.docker.Labels;
 import aeterna.chaos.doctor.EngineProbe;
+import aeterna.chaos.doctor.Footprint;
 import aeterna.chaos.doctor.Headroom;
 import aeterna.chaos.doctor.Host;
 import aeterna.chaos.doctor.HostSpeedCheck;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** The harness for one testbed: its provider, images, journal and watcher. */
 public final class Harness {
@@ -97,14 +99,37 @@ public final class Harness {
      *
      * @param stack empty for the cluster alone
      * @param building shows the build of the image that measures; empty for a dry run
-     * @return warnings about resources that are below the estimate
      */
-    List<String> requireRoom(TestbedRequest wanted, Optional<StackRequest> stack, Optional<Progress> building) {
+    void requireRoom(TestbedRequest wanted, Optional<StackRequest> stack, Optional<Progress> building) {
         stack.ifPresent(one -> plan(one).requireSchedulable(one.profile().without(Set.of()), wanted.topology()));
+        headroom(building).require(wanted.topology().nodes().size(), stack.isPresent());
+    }
+
+    /** @param building shows the build of the image that measures; empty for a dry run */
+    Headroom headroom(Optional<Progress> building) {
         return new Headroom(
-                        engineProbe(),
-                        building.map(progress -> () -> ensureImages(List.of(EngineProbe.RECIPE), progress)))
-                .require(wanted.topology().nodes().size(), stack.isPresent(), upstreamShare(wanted.provider(), stack));
+                engineProbe(), building.map(progress -> () -> ensureImages(List.of(EngineProbe.RECIPE), progress)));
+    }
+
+    /**
+     * What a command adds to a testbed.
+     *
+     * @param added the resolved images that it does not run yet
+     * @param reused whether its nodes are running already
+     */
+    Footprint footprint(TestbedRequest wanted, Collection<Image> added, boolean reused) {
+        var byId = new TreeMap<String, Footprint.StackImage>();
+        added.forEach(image -> byId.computeIfAbsent(
+                image.id(),
+                id -> new Footprint.StackImage(
+                        image.flavour() == Image.Flavour.REAL, engineProbe().imageSize(id))));
+        return new Footprint(
+                wanted.topology().nodes().size(),
+                reused
+                        ? Footprint.NodeKind.RUNNING
+                        : testbeds.imageOutlook(wanted.provider(), false, List.of())
+                                .nodeKind(),
+                List.copyOf(byId.values()));
     }
 
     /** Measures the speed that this machine offers to the testbed, whether or not the testbed is running. */
@@ -160,11 +185,6 @@ public final class Harness {
                 provider,
                 stack.map(one -> plan(one).needsMetrics(one.profile())).orElse(true),
                 expectedImages(stack));
-    }
-
-    /** It does not depend on the add-ons, so no chart is rendered to find them. */
-    Headroom.UpstreamShare upstreamShare(String provider, Optional<StackRequest> stack) {
-        return testbeds.imageOutlook(provider, false, expectedImages(stack)).upstreamShare();
     }
 
     private Collection<Image> expectedImages(Optional<StackRequest> stack) {

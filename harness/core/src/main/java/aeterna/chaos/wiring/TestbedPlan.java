@@ -3,7 +3,7 @@ package aeterna.chaos.wiring;
 import aeterna.chaos.cluster.Provider;
 import aeterna.chaos.cluster.Provider.TestbedPreview;
 import aeterna.chaos.cluster.TestbedRequest;
-import aeterna.chaos.doctor.Headroom;
+import aeterna.chaos.doctor.Footprint;
 import aeterna.chaos.model.Node;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Topology;
@@ -37,16 +37,20 @@ public final class TestbedPlan {
                         + zone));
         lines.add("ports   " + look(lines, harness::ports).orElse("") + ":" + topology.apiPort()
                 + " for the API server; " + ports(topology));
-        var images = look(
-                lines, () -> harness.imageOutlook(request.provider(), stack).names());
-        images.ifPresent(outlook ->
-                outlook.forEach((state, names) -> lines.add("images  " + state + ": " + String.join(", ", names))));
-        var upstream =
-                images.isPresent() ? harness.upstreamShare(request.provider(), stack) : Headroom.UpstreamShare.NONE;
-        lines.add("needs   " + Headroom.needed(topology.nodes().size(), stack.isPresent(), upstream));
+        int nodes = topology.nodes().size();
+        var footprint = look(lines, () -> {
+                    var outlook = harness.imageOutlook(request.provider(), stack);
+                    outlook.names()
+                            .forEach((state, names) -> lines.add("images  " + state + ": " + String.join(", ", names)));
+                    return outlook.footprint(nodes, harness.engineProbe());
+                })
+                .orElseGet(() -> new Footprint(nodes, Footprint.NodeKind.OURS, List.of()));
+        lines.add("needs   " + footprint.text()
+                + (stack.isPresent() && footprint.images().isEmpty() ? ", and more for the stack" : ""));
         if (!prospect.there()) {
             try {
-                lines.addAll(harness.requireRoom(request, stack, Optional.empty()));
+                harness.requireRoom(request, stack, Optional.empty());
+                lines.addAll(harness.headroom(Optional.empty()).warnings(footprint));
             } catch (Problem refused) {
                 lines.add("up would fail: " + refused.getMessage() + ". " + refused.remedy());
             }

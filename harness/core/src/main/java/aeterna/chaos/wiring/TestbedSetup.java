@@ -3,6 +3,7 @@ package aeterna.chaos.wiring;
 import aeterna.chaos.cluster.Provider;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.TestbedRequest;
+import aeterna.chaos.doctor.Footprint;
 import aeterna.chaos.doctor.HostSpeedCheck.SpeedReport;
 import aeterna.chaos.journal.Watcher;
 import aeterna.chaos.model.Activity;
@@ -26,12 +27,14 @@ import aeterna.chaos.wiring.testbed.PreparationTimes;
 import aeterna.chaos.wiring.testbed.TestbedRepair;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Finds or creates a testbed, deploys the stack, and holds the testbed's lock until it is closed. The testbed keeps running afterwards.
@@ -97,8 +100,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
     public Testbed up(boolean withStack) {
         created = CreatedResources.look(provider, request.name(), wanted.keep());
         if (created.testbedIsOurs()) {
-            harness.requireRoom(request, withStack ? Optional.of(wanted) : Optional.empty(), Optional.of(progress))
-                    .forEach(tell);
+            harness.requireRoom(request, withStack ? Optional.of(wanted) : Optional.empty(), Optional.of(progress));
         }
         // Images come first, because a build starves a starting control plane. On a warm testbed, the images of a
         // partial stack depend on what is deployed already.
@@ -115,6 +117,9 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
             harness.metrics().ensureImage(progress);
             times.begin(Activity.TESTBED);
         }
+        if (created.testbedIsOurs()) {
+            warnOfShortage(harness.footprint(request, withStack ? imagesInPods() : List.of(), false));
+        }
         reservation = provider.reserve(request.name());
         testbed = provider.up(request, progress);
         MovedPorts.line(request.topology(), testbed.topology()).ifPresent(tell);
@@ -128,8 +133,33 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         } else if (!withStack) {
             // Anything may be deployed on a bare cluster.
             harness.metrics().ensureOn(testbed, progress, clock);
+        } else if (!created.testbedIsOurs()) {
+            checkRoomOnReuse();
         }
         return testbed;
+    }
+
+    /** What runs already is missing from the free memory and disk, so only the other images count. */
+    private void checkRoomOnReuse() {
+        times.begin(Activity.IMAGES);
+        var running = testbed.cluster().podImages(Map.of()).stream()
+                .flatMap(pod -> pod.references().stream())
+                .collect(Collectors.toSet());
+        var added = imagesInPods().stream()
+                .filter(image -> !running.contains(ImageReference.normalized(image.reference())))
+                .toList();
+        if (!added.isEmpty()) {
+            warnOfShortage(harness.footprint(request, added, true));
+        }
+        times.begin(Activity.TESTBED);
+    }
+
+    private Collection<Image> imagesInPods() {
+        return plan.imageUse(images()).inPods();
+    }
+
+    private void warnOfShortage(Footprint footprint) {
+        harness.headroom(Optional.of(progress)).warnings(footprint).forEach(tell);
     }
 
     /** Sets what {@link #up} removes from the testbed before it looks at what is deployed there. */

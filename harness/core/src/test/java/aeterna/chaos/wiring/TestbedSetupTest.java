@@ -3,11 +3,13 @@ package aeterna.chaos.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import aeterna.chaos.cluster.state.PodImages;
 import aeterna.chaos.fakes.FakeCluster;
 import aeterna.chaos.fakes.FakeMachines;
 import aeterna.chaos.fakes.FakePrograms;
 import aeterna.chaos.fakes.FakeProvider;
 import aeterna.chaos.fakes.ForeignTestbed;
+import aeterna.chaos.image.Recipes;
 import aeterna.chaos.journal.Watcher;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
@@ -28,10 +30,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TestbedSetupTest {
     private static final Path HOME = Path.of("").toAbsolutePath();
+    private static final String NGINX =
+            Recipes.read(HOME.resolve("images")).get("nginx").tag();
 
     private final FakeMachines machines = new FakeMachines("node-1");
     private final FakeCluster warm = new FakeCluster();
     private final FakeProvider provider = new FakeProvider(warm.on(machines));
+    private final FakePrograms programs = new FakePrograms();
     private final List<String> told = new ArrayList<>();
 
     @TempDir
@@ -43,7 +48,7 @@ class TestbedSetupTest {
     @BeforeEach
     void prepare() throws IOException {
         warm.objects.put("APIService/v1beta1.metrics.k8s.io", "{}");
-        harness = new Harness(HOME, "fake", new FakePrograms(), Map.of("XDG_CACHE_HOME", state.toString()));
+        harness = new Harness(HOME, "fake", programs, Map.of("XDG_CACHE_HOME", state.toString()));
         var file = Files.writeString(state.resolve("shop.yaml"), """
             stack: shop
             deploy: web.yaml
@@ -74,6 +79,39 @@ class TestbedSetupTest {
 
         setup.close();
         assertThat(provider.acts).endsWith("release");
+    }
+
+    /** Docker has the stack's image, of 1 GiB, and 1 GiB of free disk. */
+    private void dockerIsNearlyFull() {
+        var netops = Recipes.read(HOME.resolve("images")).get("netops").tag();
+        programs.installed("docker")
+                .prints("docker version", "amd64")
+                .prints("docker image ls", netops + "\n" + NGINX)
+                .prints("docker image inspect", "sha256:1 linux/amd64")
+                .prints("docker image inspect --format {{.Size}}", String.valueOf(1L << 30))
+                .prints("docker run", "{cpus: 2, memory_available: %d, disk_free: %d}".formatted(8L << 30, 1L << 30));
+    }
+
+    @Test
+    void aWarmTestbedIsCheckedForTheImagesThatItLacks() {
+        dockerIsNearlyFull();
+        setup.up(true);
+        assertThat(told).last().asString().contains("1.0 GiB free, and 6.3 GiB are needed by estimate");
+    }
+
+    @Test
+    void imagesThatRunAlreadyNeedNoRoom() {
+        dockerIsNearlyFull();
+        warm.podImages.put(
+                "web",
+                new PodImages(
+                        warm.pod("web", "node-1", Map.of()),
+                        List.of(new PodImages.ContainerImage(NGINX, "", "")),
+                        List.of(),
+                        List.of()));
+        setup.up(true);
+        assertThat(told).noneMatch(line -> line.contains("GiB"));
+        assertThat(programs.commands("docker run")).isEmpty();
     }
 
     @Test

@@ -1,6 +1,8 @@
 package aeterna.chaos.wiring.testbed;
 
-import aeterna.chaos.doctor.Headroom.UpstreamShare;
+import aeterna.chaos.doctor.EngineProbe;
+import aeterna.chaos.doctor.Footprint;
+import aeterna.chaos.doctor.Footprint.NodeKind;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.image.Images;
 import aeterna.chaos.image.Images.ImageAvailability;
@@ -50,24 +52,22 @@ public record ImageOutlook(
                 .toList());
     }
 
-    public UpstreamShare upstreamShare() {
+    /** Whose image the nodes would run. */
+    public NodeKind nodeKind() {
+        return of(node, upstreamImages()) == ImageAvailability.NOWHERE ? NodeKind.OURS : NodeKind.UPSTREAM;
+    }
+
+    /** What a new testbed with that number of nodes would need. The images that Docker has count with their size. */
+    public Footprint footprint(int nodes, EngineProbe engine) {
         var availability = upstreamImages();
-        var replaceable = stack.stream()
-                .filter(image -> image.name().startsWith(Image.UPSTREAM_PREFIX)
-                        || upstream(image).isPresent())
-                .map(image -> of(image, availability))
-                .toList();
-        double all = Math.max(1, replaceable.size());
-        return new UpstreamShare(
-                of(node, availability) != ImageAvailability.NOWHERE,
-                replaceable.stream()
-                                .filter(from -> from != ImageAvailability.NOWHERE)
-                                .count()
-                        / all,
-                replaceable.stream()
-                                .filter(from -> from == ImageAvailability.REGISTRY)
-                                .count()
-                        / all);
+        var sized = new TreeMap<String, Footprint.StackImage>();
+        for (var image : stack) {
+            var upstream = upstream(image).filter(any -> of(image, availability) != ImageAvailability.NOWHERE);
+            sized.computeIfAbsent(
+                    upstream.orElse(image.reference()),
+                    reference -> new Footprint.StackImage(upstream.isPresent(), engine.imageSize(reference)));
+        }
+        return new Footprint(nodes, nodeKind(), List.copyOf(sized.values()));
     }
 
     private Map<String, List<Image>> byAction() {
