@@ -37,7 +37,7 @@ class FaultReferenceTest {
         assertThat(PAGE.with("capability"))
                 .extracting(row -> List.of(row.get("capability"), row.get("the cluster must have")))
                 .containsExactlyInAnyOrderElementsOf(Stream.of(Capability.values())
-                        .map(one -> List.of("`" + one + "`", one.inWords()))
+                        .map(one -> List.of("`" + one + "`", one.requirement()))
                         .toList());
     }
 }

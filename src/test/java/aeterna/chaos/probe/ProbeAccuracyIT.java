@@ -80,8 +80,12 @@ class ProbeAccuracyIT {
                                 .isEmpty()))
                 .isTrue();
 
-        try (var probes =
-                new Probes(cluster, testbed.topology(), images.get(Probes.IMAGE).reference(), "", ProbeMain.SILENCE)) {
+        try (var probes = new Probes(
+                cluster,
+                testbed.topology(),
+                images.get(Probes.IMAGE).reference(),
+                "",
+                ProbeMain.DEFAULT_CLIENT_TIMEOUT)) {
             assertThat(time.eventually(TIMEOUT, () -> {
                         probes.open(() -> List.of(
                                 new PlannedClient("http", reads("inside", "web." + NAMESPACE + ".svc:80"), READS)));

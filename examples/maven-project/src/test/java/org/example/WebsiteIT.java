@@ -22,7 +22,7 @@ class WebsiteIT {
         assertHeld(runner.run(Experiment.that("visitors are served when a web pod is killed")
                 .steadyWhen(stack.everythingReady())
                 .under(stack.clients())
-                .abortUnless(stack.demandedOfClients())
+                .abortUnless(stack.clientHealthChecks())
                 .inject(KillPod.of(stack.podOf("web")).abruptly())
                 .promise(
                         servedAgainWithin(ofSeconds(20)),

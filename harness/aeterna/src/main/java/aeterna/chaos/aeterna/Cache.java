@@ -173,10 +173,10 @@ public class Cache
 
     @Override
     @API(status = INTERNAL)
-    public void reportWaits(Consumer<Wait> told) {
+    public void reportWaits(Consumer<Wait> listener) {
         // Without an operator, the pods have no roles.
         if (operator != By.NONE && !roles().containsValue("primary")) {
-            told.accept(Wait.cause("the cache has no primary"));
+            listener.accept(Wait.cause("the cache has no primary"));
         }
     }
 

@@ -31,7 +31,7 @@ record LostInstances(Cluster cluster, Selection pods, Supplier<Set<String>> well
     private static final int LINES = 250;
 
     /** Makes the operator recreate a diverged instance. Otherwise writes a WAL record, for a standby that waits for one. */
-    Optional<String> help() {
+    Optional<String> repair() {
         var ahead = ahead();
         if (ahead.isPresent()) {
             cluster.apply(Postgres.annotated(ahead.get(), "{alpha.cnpg.io/unrecoverable: \"true\"}"));

@@ -22,7 +22,7 @@ record NetworkPolicyProbe(Callable<Optional<Probed>> probing, Timekeeper time) i
 
     @Override
     public Watch watch(Recorder recorder) {
-        return time.ask(
+        return time.poll(
                 INTERVAL,
                 LIMIT,
                 probing,

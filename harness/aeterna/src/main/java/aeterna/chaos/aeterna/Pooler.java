@@ -28,7 +28,7 @@ public class Pooler extends ReplicatedComponent implements ReachedFromZones {
     /** The name label of the pooler pods. */
     private static final String NAME = "aeterna-postgres-pooler-rw";
 
-    private final boolean there;
+    private final boolean deployed;
 
     /** Created by the stack. */
     @API(status = INTERNAL)
@@ -36,19 +36,19 @@ public class Pooler extends ReplicatedComponent implements ReachedFromZones {
         this(context, context.profile().number("pooler.replicas") > 0);
     }
 
-    /** @param there false if the profile has no pooler, so that applications connect to the primary */
-    private Pooler(StackContext context, boolean there) {
+    /** @param deployed false if the profile has no pooler, so that applications connect to the primary */
+    private Pooler(StackContext context, boolean deployed) {
         super(
                 ID,
                 "a pooler replica",
                 new Selection(context.cluster(), context.namespace(), Map.of("cnpg.io/poolerName", NAME)),
-                new SqlEndpoint(ID, context.address(there ? PORT : Postgres.PRIMARY_PORT), Postgres.APPLICATION));
-        this.there = there;
+                new SqlEndpoint(ID, context.address(deployed ? PORT : Postgres.PRIMARY_PORT), Postgres.APPLICATION));
+        this.deployed = deployed;
     }
 
     @Override
     public List<String> controllers() {
-        return there ? List.of(NAME) : List.of();
+        return deployed ? List.of(NAME) : List.of();
     }
 
     /** Sends a GSSENCRequest, which needs no login and is answered with N. An SSLRequest would log a failed handshake each time. */

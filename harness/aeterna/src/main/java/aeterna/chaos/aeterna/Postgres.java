@@ -167,8 +167,8 @@ public class Postgres
 
     @Override
     @API(status = INTERNAL)
-    public void reportWaits(Consumer<Wait> told) {
-        diagnosis.tell(ready(), told);
+    public void reportWaits(Consumer<Wait> listener) {
+        diagnosis.reportWaits(ready(), listener);
     }
 
     @Override
@@ -321,12 +321,12 @@ public class Postgres
 
     @Override
     @API(status = INTERNAL)
-    public Optional<String> help() {
+    public Optional<String> repair() {
         return cloudNativePg
                 .holder()
                 .filter(diagnosis::isOutOfConnections)
                 .flatMap(new AbandonedCommits(cluster, namespace)::end)
-                .or(lostInstances::help);
+                .or(lostInstances::repair);
     }
 
     @Override

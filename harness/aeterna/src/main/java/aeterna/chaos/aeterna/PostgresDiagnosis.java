@@ -31,14 +31,14 @@ record PostgresDiagnosis(
      *
      * @param ready the names of the instances that are Ready
      */
-    void tell(Set<String> ready, Consumer<Wait> told) {
+    void reportWaits(Set<String> ready, Consumer<Wait> listener) {
         var failover = cloudNativePg.waits(ready, !operator.ready().isEmpty());
-        failover.forEach(told);
-        operator.lastError().map(Wait::circumstance).ifPresent(told);
+        failover.forEach(listener);
+        operator.lastError().map(Wait::circumstance).ifPresent(listener);
         // Without a primary, an instance's waits are symptoms and not the cause.
         var leaderless = failover.stream().anyMatch(Wait::isCause);
         Consumer<Wait> ofInstance =
-                wait -> told.accept(leaderless && wait.isCause() ? Wait.symptom(wait.what()) : wait);
+                wait -> listener.accept(leaderless && wait.isCause() ? Wait.symptom(wait.what()) : wait);
         pods.pods().stream()
                 .filter(pod -> !pod.terminating())
                 .sorted(Comparator.comparing(pod -> !pod.ready()))

@@ -171,10 +171,10 @@ public class Qdrant
 
     @Override
     @API(status = INTERNAL)
-    public void reportWaits(Consumer<Wait> told) {
+    public void reportWaits(Consumer<Wait> listener) {
         var views = views();
         if (views.leader(peers.size()).isEmpty()) {
-            told.accept(Wait.cause("Qdrant has no leader with a majority: " + views));
+            listener.accept(Wait.cause("Qdrant has no leader with a majority: " + views));
         }
     }
 
@@ -275,7 +275,7 @@ public class Qdrant
 
     @Override
     @API(status = INTERNAL)
-    public Optional<String> help() {
+    public Optional<String> repair() {
         return new QdrantLostVolumes(pods, peers).removeOldId();
     }
 

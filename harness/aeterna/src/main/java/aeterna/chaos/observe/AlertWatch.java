@@ -25,7 +25,7 @@ public record AlertWatch(Callable<List<Raised>> raised, Timekeeper time) impleme
     @Override
     public Watch watch(Recorder recorder) {
         var alertState = new AlertState(recorder);
-        return time.ask(INTERVAL, LIMIT, raised, alertState::tell, alertState::trouble)::close;
+        return time.poll(INTERVAL, LIMIT, raised, alertState::tell, alertState::trouble)::close;
     }
 
     private final class AlertState {

@@ -40,7 +40,7 @@ class LostInstancesTest {
         cluster.logs.put(
                 "aeterna-postgres-3", "{\"message\":\"entering standby mode\"}\n{\"message\":\"" + said + "\"}");
 
-        assertThat(lostInstances.help())
+        assertThat(lostInstances.repair())
                 .hasValue("aeterna-postgres-3 diverged from the primary in an earlier failover and is being recreated");
         assertThat(applied)
                 .singleElement()
@@ -58,14 +58,14 @@ class LostInstancesTest {
         cluster.change("aeterna-postgres-3", true, false, "3", 0);
         cluster.logs.put("aeterna-postgres-3", "started streaming WAL from primary\n" + AHEAD);
 
-        assertThat(lostInstances.help()).isPresent();
+        assertThat(lostInstances.repair()).isPresent();
     }
 
     @Test
     void staleDataInARecycledSegmentIsNoDivergence() {
         cluster.logs.put("aeterna-postgres-3", "record with incorrect prev-link 680D873/280F14FF at 0/708BF38");
 
-        assertThat(lostInstances.help()).isEmpty();
+        assertThat(lostInstances.repair()).isEmpty();
     }
 
     @Test
@@ -73,7 +73,7 @@ class LostInstancesTest {
         cluster.change("aeterna-postgres-3", true, false, "3", 0);
         cluster.logs.put("aeterna-postgres-3", AHEAD + "\nstarted streaming WAL from primary");
 
-        assertThat(lostInstances.help()).isEmpty();
+        assertThat(lostInstances.repair()).isEmpty();
         assertThat(cluster.acts).isEmpty();
     }
 
@@ -83,7 +83,7 @@ class LostInstancesTest {
         cluster.logs.put("aeterna-postgres-3", "Consistent recovery state has not been yet reached.");
         cluster.logs.put("aeterna-postgres-1", "does not contain minimum recovery point: long ago");
 
-        assertThat(lostInstances.help()).isEmpty();
+        assertThat(lostInstances.repair()).isEmpty();
         assertThat(writes).hasValue(1);
         assertThat(cluster.acts).isEmpty();
     }

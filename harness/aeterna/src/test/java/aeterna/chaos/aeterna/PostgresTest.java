@@ -230,11 +230,11 @@ class PostgresTest {
     void commitsThatWaitAreEndedOnlyOnceTheyHaveEveryConnection() {
         var waiting = "primary|ANY 2 (a,b)|1\nwaiting|SyncRep|97\n";
         cluster.exec = command -> command.contains("kill -TERM") ? "97\n" : waiting;
-        assertThat(postgres.help()).isEmpty();
+        assertThat(postgres.repair()).isEmpty();
         assertThat(cluster.acts).noneMatch(act -> act.contains("kill"));
 
         cluster.exec = command -> command.contains("kill -TERM") ? "97\n" : waiting + "full||100\n";
-        assertThat(postgres.help())
+        assertThat(postgres.repair())
                 .hasValue("97 sessions of aeterna-postgres-2 were still waiting for a standby and were terminated");
     }
 

@@ -294,9 +294,9 @@ class QdrantTest {
         fakes.get(0).server.stop(0);
         crashes(refusal(10));
 
-        assertThat(qdrant.help().orElseThrow()).startsWith("aeterna-qdrant-0 lost its volume");
+        assertThat(qdrant.repair().orElseThrow()).startsWith("aeterna-qdrant-0 lost its volume");
         fakes.forEach(fake -> fake.registered.remove(10L));
-        assertThat(qdrant.help()).isEmpty();
+        assertThat(qdrant.repair()).isEmpty();
 
         assertThat(changes).containsExactly("DELETE /cluster/peer/10?force=true ");
         assertThat(cluster.acts).containsExactly("delete aeterna/aeterna-qdrant-0 own grace");
@@ -306,9 +306,9 @@ class QdrantTest {
     void aPeerThatIsOnlyDownOrThatAnswersIsNotRemoved() {
         fakes.get(0).server.stop(0);
         crashes("out of memory");
-        assertThat(qdrant.help()).isEmpty();
+        assertThat(qdrant.repair()).isEmpty();
         crashes(refusal(11));
-        assertThat(qdrant.help()).isEmpty();
+        assertThat(qdrant.repair()).isEmpty();
 
         assertThat(changes).isEmpty();
         assertThat(cluster.acts).isEmpty();

@@ -80,7 +80,7 @@ class RunConditionsTest {
     void anExistingClusterHasItsContextAndUnknownTimers(@TempDir Path folder) throws IOException {
         var file = Files.writeString(
                 folder.resolve("stack.yaml"), Files.readString(WEBSITE).replaceAll("(?m)^deploy:.*$", ""));
-        var request = custom(file).in(new CustomRequest.There("staging", "probe:1"));
+        var request = custom(file).in(new CustomRequest.ClusterRequest("staging", "probe:1"));
         assertThat(request.existingCluster().orElseThrow().conditions(of(request, Set.of(), Set.of())))
                 .isEqualTo(new ExperimentConditions(
                         "", Duration.ZERO, Duration.ZERO, List.of(), file.toString(), "staging", "probe:1", false));

@@ -21,7 +21,7 @@ public final class AllowanceRules {
                 .forEach(allowance -> findings.at(
                         allowance.place(),
                         manifests
-                                .around(allowance.place())
+                                .enclosingObject(allowance.place())
                                 .map(KubeObjects::id)
                                 .orElse(allowance.place().file()),
                         "the allowance for " + allowance.rule() + " gives no reason"));

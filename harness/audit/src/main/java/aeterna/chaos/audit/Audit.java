@@ -20,7 +20,7 @@ public record Audit(List<Rule> rules) {
 
     private static Stream<PlacedIssue> found(Rule rule, Manifests manifests) {
         var findings = new Findings(rule.about(), manifests);
-        rule.check().look(manifests, findings);
+        rule.check().check(manifests, findings);
         return findings.all().stream();
     }
 }

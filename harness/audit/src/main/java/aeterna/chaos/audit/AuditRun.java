@@ -76,7 +76,7 @@ final class AuditRun {
                 .toList();
         var causes = new Causes(all);
         for (var one : all) {
-            var object = manifests.around(one.place());
+            var object = manifests.enclosingObject(one.place());
             origins.put(
                     one,
                     new AuditReport.Origin(

@@ -115,27 +115,28 @@ public final class Findings {
 
     /** Reports a finding with a patch, if there is a safe one. */
     public void at(Yaml place, String object, String what, Optional<String> patch) {
-        var around = manifests.around(place);
-        var isWhole = patch.filter(text -> text.stripLeading().startsWith("apiVersion:"))
+        var enclosing = manifests.enclosingObject(place);
+        var isNewObject = patch.filter(text -> text.stripLeading().startsWith("apiVersion:"))
                 .isPresent();
         // A patch fits neither an object that an operator or a chart creates, nor a custom resource with unknown
         // fields.
-        var isEditable = around.filter(there -> !there.isGenerated() && !place.isGenerated())
+        var isEditable = enclosing
+                        .filter(target -> !target.isGenerated() && !place.isGenerated())
                         .isPresent()
                 && workload.filter(PodController::isCustom).isEmpty();
-        var offered = patch.filter(text -> remark.isEmpty() && (isWhole || isEditable));
+        var offered = patch.filter(text -> remark.isEmpty() && (isNewObject || isEditable));
         var subject = workload.map(PodController::object)
-                .map(there -> manifests.isWritten(there)
-                        ? there
-                        : manifests.around(there).orElse(there))
-                .or(() -> around)
+                .map(target -> manifests.isDeclared(target)
+                        ? target
+                        : manifests.enclosingObject(target).orElse(target))
+                .or(() -> enclosing)
                 .orElse(place);
         found.add(new PlacedIssue(
                 about,
                 new Issue(about.kind(), object, what + remark),
                 place,
                 offered,
-                around.filter(there -> offered.isPresent() && !isWhole),
+                enclosing.filter(target -> offered.isPresent() && !isNewObject),
                 subject,
                 independent));
     }

@@ -29,7 +29,7 @@ public final class Manifests {
     private final AuditInput input;
     private final Topology topology;
     private final boolean topologyAssumed;
-    private final Set<Yaml> written;
+    private final Set<Yaml> declared;
     private final Set<String> groups;
     /** By {@link #type}; includes the objects that operators create. */
     private final Map<String, List<Yaml>> byType = new HashMap<>();
@@ -40,7 +40,7 @@ public final class Manifests {
     private final UnknownControllers controllers;
     private final List<PodController> podControllers;
     private final PodIndex pods;
-    private final Set<String> asked = new HashSet<>();
+    private final Set<String> requestedKinds = new HashSet<>();
     private final Set<Yaml> examined = new HashSet<>();
     private final Map<String, Map<PodController, List<Yaml>>> selecting = new HashMap<>();
     private final Map<Class<?>, Object> derived = new HashMap<>();
@@ -50,16 +50,16 @@ public final class Manifests {
         this.input = input;
         this.topology = topology;
         this.topologyAssumed = topologyAssumed;
-        written = Set.copyOf(input.objects());
-        groups = written.stream().map(KubeObjects::group).collect(Collectors.toUnmodifiableSet());
+        declared = Set.copyOf(input.objects());
+        groups = declared.stream().map(KubeObjects::group).collect(Collectors.toUnmodifiableSet());
         var custom = new ArrayList<Yaml>();
         for (var object : input.objects()) {
             byPlace.computeIfAbsent(object.file(), any -> new TreeMap<>()).putIfAbsent(object.line(), object);
             add(object);
             if (!KubeObjects.isKubernetes(object)) {
-                var made = OperatorResources.of(object);
-                made.forEach(this::add);
-                if (made.isEmpty()) {
+                var created = OperatorResources.of(object);
+                created.forEach(this::add);
+                if (created.isEmpty()) {
                     custom.add(object);
                 } else {
                     examined.add(object);
@@ -115,8 +115,8 @@ public final class Manifests {
     }
 
     /** Whether an object is part of the input, and not created by an operator. */
-    public boolean isWritten(Yaml object) {
-        return written.contains(object);
+    public boolean isDeclared(Yaml object) {
+        return declared.contains(object);
     }
 
     /** The API groups of the input. */
@@ -140,7 +140,7 @@ public final class Manifests {
     }
 
     /** The object that contains a value. */
-    public Optional<Yaml> around(Yaml place) {
+    public Optional<Yaml> enclosingObject(Yaml place) {
         return Optional.ofNullable(byPlace.get(place.file()))
                 .map(objectsOfFile -> objectsOfFile.floorEntry(place.line()))
                 .map(Map.Entry::getValue);
@@ -150,13 +150,13 @@ public final class Manifests {
     List<Yaml> unknown() {
         return objects().stream()
                 .filter(object ->
-                        !fields().knows(object) && !examined.contains(object) && !asked.contains(type(object)))
+                        !fields().knows(object) && !examined.contains(object) && !requestedKinds.contains(type(object)))
                 .toList();
     }
 
-    /** Kubernetes' own objects of a kind, such as {@code Service}. Those that an operator creates have the place of their resource. */
+    /** Kubernetes' own objects of a kind, such as {@code Service}. Those that an operator creates have the position of their resource. */
     public List<Yaml> ofKind(String kind) {
-        asked.add(kind);
+        requestedKinds.add(kind);
         return Collections.unmodifiableList(byType.getOrDefault(kind, List.of()));
     }
 
@@ -177,13 +177,13 @@ public final class Manifests {
 
     /** Whether a namespace has an object of a kind. The kind of a custom resource is its group, a space and its kind. */
     public boolean hasKind(String kind, String namespace) {
-        asked.add(kind);
+        requestedKinds.add(kind);
         return index.size(kind, namespace) > 0;
     }
 
     /** The object of a kind with this name in a namespace; in any namespace if that is empty. */
     public Optional<Yaml> named(String kind, String name, String namespace) {
-        asked.add(kind);
+        requestedKinds.add(kind);
         return index.get(kind + "/" + name, namespace).findFirst();
     }
 
@@ -193,7 +193,7 @@ public final class Manifests {
     }
 
     /** The workloads in the namespace of an object. */
-    public Stream<PodController> podControllersBeside(Yaml object) {
+    public Stream<PodController> podControllersInNamespaceOf(Yaml object) {
         return pods.all(KubeObjects.namespace(object));
     }
 
@@ -232,8 +232,8 @@ public final class Manifests {
     }
 
     /** Why an object's namespace may contain pods, pod labels or Services that the manifests do not show; empty if nothing suggests it. */
-    public Optional<String> unknownController(Yaml near) {
-        return controllers.beside(near);
+    public Optional<String> unknownController(Yaml object) {
+        return controllers.beside(object);
     }
 
     /** A value that is computed once per audit, such as an index that several rules use. */
@@ -263,13 +263,13 @@ public final class Manifests {
 
     /** Whether two objects can be in the same namespace. An object without a namespace can be in any. */
     public static boolean shareNamespace(Yaml one, Yaml other) {
-        var here = KubeObjects.namespace(one);
-        var there = KubeObjects.namespace(other);
-        return here.isEmpty() || there.isEmpty() || here.equals(there);
+        var namespaceOfOne = KubeObjects.namespace(one);
+        var namespaceOfOther = KubeObjects.namespace(other);
+        return namespaceOfOne.isEmpty() || namespaceOfOther.isEmpty() || namespaceOfOne.equals(namespaceOfOther);
     }
 
     /** Whether an object was read from a cluster, which has validated it and filled in defaults. */
-    public static boolean runs(Yaml object) {
+    public static boolean isLive(Yaml object) {
         return object.has("metadata", "uid");
     }
 }

@@ -98,8 +98,8 @@ public record PodController(
 
     /** The same for all workloads that vote together; empty if it votes alone or not at all. */
     public Optional<List<String>> quorumGroup() {
-        return quorum.filter(there -> !there.group().isEmpty() && isLongRunning())
-                .map(there -> List.of(KubeObjects.namespace(object), there.name(), there.group()));
+        return quorum.filter(votes -> !votes.group().isEmpty() && isLongRunning())
+                .map(votes -> List.of(KubeObjects.namespace(object), votes.name(), votes.group()));
     }
 
     /** Kind and name, such as {@code Deployment/api}. */
@@ -119,39 +119,41 @@ public record PodController(
     }
 
     /** How many of its pods can be scheduled, given its required anti-affinity to itself. */
-    public int places(Topology topology) {
-        var places = Integer.MAX_VALUE;
-        if (apart(HOSTNAME)) {
-            places = Math.min(places, topology.workers().size());
+    public int maxSchedulable(Topology topology) {
+        var limit = Integer.MAX_VALUE;
+        if (hasAntiAffinity(HOSTNAME)) {
+            limit = Math.min(limit, topology.workers().size());
         }
-        if (apart(Zone.LABEL)) {
-            places = Math.min(places, topology.zones().size());
+        if (hasAntiAffinity(Zone.LABEL)) {
+            limit = Math.min(limit, topology.zones().size());
         }
-        return places;
+        return limit;
     }
 
     /** How many of its pods one zone can hold in the worst case. */
-    public int mostInOneZone(Topology topology) {
-        var there = Math.min(replicas, places(topology));
+    public int maxPodsPerZone(Topology topology) {
+        var schedulable = Math.min(replicas, maxSchedulable(topology));
         var zones = Math.max(1, topology.zones().size());
-        if (apart(Zone.LABEL)) {
+        if (hasAntiAffinity(Zone.LABEL)) {
             return 1;
         }
-        if (spread(Zone.LABEL)) {
-            return (there + zones - 1) / zones;
+        if (hasStrictSpread(Zone.LABEL)) {
+            return (schedulable + zones - 1) / zones;
         }
-        var largest = topology.zones().stream()
+        var largestZone = topology.zones().stream()
                 .mapToInt(zone -> topology.nodesIn(zone).size())
                 .max()
-                .orElse(there);
-        // One to a node; with an even spread, as many as the fullest node has.
+                .orElse(schedulable);
+        // Anti-affinity allows one pod per node. An even spread allows the rounded-up average.
         var nodes = Math.max(1, topology.workers().size());
-        var fullest = apart(HOSTNAME) ? 1 : spread(HOSTNAME) ? (there + nodes - 1) / nodes : there;
-        return Math.min(there, largest * fullest);
+        var maxPerNode = hasAntiAffinity(HOSTNAME)
+                ? 1
+                : hasStrictSpread(HOSTNAME) ? (schedulable + nodes - 1) / nodes : schedulable;
+        return Math.min(schedulable, largestZone * maxPerNode);
     }
 
     /** Whether two of its pods may never be in the same domain, such as {@code kubernetes.io/hostname}. */
-    public boolean apart(String topologyKey) {
+    public boolean hasAntiAffinity(String topologyKey) {
         return terms("podAntiAffinity", REQUIRED)
                 .anyMatch(term -> term.is(topologyKey, "topologyKey") && isSelectedBy(term));
     }
@@ -162,7 +164,7 @@ public record PodController(
     }
 
     /** Whether its pods must be spread evenly over the domains. */
-    public boolean spread(String topologyKey) {
+    public boolean hasStrictSpread(String topologyKey) {
         return pod.listAt("topologySpreadConstraints").stream()
                 .anyMatch(constraint -> constraint.is(topologyKey, "topologyKey")
                         && constraint.is("DoNotSchedule", "whenUnsatisfiable")
@@ -175,7 +177,7 @@ public record PodController(
     }
 
     /** The selectors of its pod affinities and anti-affinities, except those for other namespaces. */
-    public List<Selector> neighbours() {
+    public List<Selector> affinitySelectors() {
         return Stream.of("podAffinity", "podAntiAffinity")
                 .flatMap(affinity -> Stream.of(REQUIRED, PREFERRED).flatMap(strength -> terms(affinity, strength)))
                 .filter(term -> !term.has("namespaces") && !term.has("namespaceSelector"))

@@ -13,7 +13,7 @@ public record Rule(About about, ManifestCheck check) {
     /** Reports every finding of a rule. It keeps no state. */
     @FunctionalInterface
     public interface ManifestCheck {
-        void look(Manifests manifests, Findings findings);
+        void check(Manifests manifests, Findings findings);
     }
 
     /** A rule that no scenario demonstrates. {@link About} describes the arguments. */

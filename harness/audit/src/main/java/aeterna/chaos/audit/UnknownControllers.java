@@ -49,8 +49,9 @@ final class UnknownControllers {
     }
 
     private static boolean managesPods(Yaml rule) {
-        var resources = rule.at("resources").map(Yaml::words).orElse("").lines().toList();
-        var verbs = rule.at("verbs").map(Yaml::words).orElse("").lines().toList();
+        var resources =
+                rule.at("resources").map(Yaml::scalarText).orElse("").lines().toList();
+        var verbs = rule.at("verbs").map(Yaml::scalarText).orElse("").lines().toList();
         return (resources.stream().anyMatch(POD_OWNERS::contains) && (verbs.contains("create") || verbs.contains("*")))
                 || (resources.contains("pods") && (verbs.contains("patch") || verbs.contains("update")));
     }

@@ -80,7 +80,7 @@ final class Workloads {
                 key -> labels.putIfAbsent(key, kind.equals("Job") ? KubeObjects.displayName(object) : Selector.ANY));
         PodController.labelsSetLater(object).forEach(key -> labels.put(key, Selector.ANY));
         var pod = template.flatMap(there -> there.at("spec"))
-                .orElseGet(() -> object.makes("{}").get(0));
+                .orElseGet(() -> object.parseGenerated("{}").get(0));
         var scaling = autoscalers.get(KubeObjects.id(object), object).toList();
         var count = scaling.isEmpty()
                 ? object.at("spec", "replicas")

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 /**
  * Repeats a query until it is ended.
  *
- * @deprecated use {@link Timekeeper#ask}
+ * @deprecated use {@link Timekeeper#poll}
  */
 @Deprecated
 @SuppressWarnings("UnusedTypeParameter") // Released programs write Rounds<T>.
@@ -22,7 +22,7 @@ public final class Rounds<T> {
     @FunctionalInterface
     public interface Unanswered extends Timekeeper.Unanswered {}
 
-    /** See {@link Timekeeper#ask}. */
+    /** See {@link Timekeeper#poll}. */
     public static <T> Rounds<T> begin(
             Timekeeper time,
             Duration interval,
@@ -30,7 +30,7 @@ public final class Rounds<T> {
             Callable<T> question,
             Consumer<T> answered,
             Unanswered unanswered) {
-        return new Rounds<>(time.ask(interval, limit, question, answered, unanswered));
+        return new Rounds<>(time.poll(interval, limit, question, answered, unanswered));
     }
 
     /** Starts no further query. */

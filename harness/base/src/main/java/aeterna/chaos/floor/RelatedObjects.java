@@ -78,7 +78,7 @@ final class RelatedObjects {
 
     /** Whether a ConfigMap that the pod names contains the pattern. */
     boolean configures(Yaml pod, Pattern pattern) {
-        return pod.words()
+        return pod.scalarText()
                 .lines()
                 .distinct()
                 .flatMap(this::configTexts)

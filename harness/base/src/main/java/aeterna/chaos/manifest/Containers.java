@@ -36,7 +36,7 @@ public final class Containers {
     public static String command(Yaml container) {
         return Stream.of("name", "command", "args")
                 .flatMap(key -> container.at(key).stream())
-                .map(Yaml::words)
+                .map(Yaml::scalarText)
                 .collect(Collectors.joining("\n", "", "\n"));
     }
 }

@@ -95,7 +95,7 @@ final class OperatedWorkload {
     }
 
     List<Yaml> objects() {
-        return resource.makes(
+        return resource.parseGenerated(
                 "apiVersion: apps/v1\nkind: " + kind + "\nmetadata: " + metadata(resource, name, annotations)
                         + "\nspec:\n" + fields(spec).indent(2)
                         + "  template:\n    metadata: {labels: " + YamlText.of(labels) + "}\n    spec:\n"

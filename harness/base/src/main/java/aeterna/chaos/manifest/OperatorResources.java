@@ -137,7 +137,7 @@ public final class OperatorResources {
         return new OperatedWorkload(object, STATEFUL_SET, prefix + "-" + name)
                 .spec(
                         "replicas",
-                        replicas.map(each -> object.makes(String.valueOf((long) each * shards))
+                        replicas.map(each -> object.parseGenerated(String.valueOf((long) each * shards))
                                         .get(0))
                                 .or(() -> spec.at("replicas")))
                 .labels(spec.textsAt("podMetadata", "labels"))
@@ -247,7 +247,7 @@ public final class OperatorResources {
                 .flatMap(trigger -> trigger.textAt("type").stream())
                 .map(type -> ", {resource: {name: " + YamlText.of(type) + ", target: {averageUtilization: 100}}}")
                 .collect(Collectors.joining("", "[{type: External}", "]"));
-        return object.makes("{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: "
+        return object.parseGenerated("{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: "
                 + OperatedWorkload.metadata(object, "keda-hpa-" + KubeObjects.displayName(object), Map.of())
                 + ", spec: {scaleTargetRef: " + YamlText.of(target) + ", metrics: " + metrics + ", "
                 + YamlText.of(fields).substring(1) + "}");

@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param latencyLimit a slower response counts as a bad request; at most the deadline, which is the default
  * @param caveat a limit on what its results show, such as {@code proves connections only}; usually empty
  * @param operation what each request does, such as {@code GET /} or {@code INSERT}, without secrets; the name by default
- * @param expiry how long the store keeps what it writes, if not for ever
+ * @param expiry the time to live of its writes; empty if they do not expire
  */
 public record Client(
         String name,
@@ -138,9 +138,9 @@ public record Client(
                 after);
     }
 
-    /** Whether the store may have deleted, by that moment, what this client wrote at that time. */
-    public boolean expired(long written, long moment) {
-        return expiry.filter(life -> moment - written >= life.toNanos()).isPresent();
+    /** Whether the store may have deleted by {@code now} what this client wrote at {@code written}. */
+    public boolean expired(long written, long now) {
+        return expiry.filter(ttl -> now - written >= ttl.toNanos()).isPresent();
     }
 
     /** The name that the user gave the client with that name, such as {@code api} for {@code api write new}. */

@@ -31,15 +31,15 @@ public sealed interface Entry
         return Long.MAX_VALUE;
     }
 
-    /** Everything but operations, findings and {@link RunEvent}s. */
+    /** The timestamped entries that this file declares. */
     sealed interface Timed extends Entry {}
 
     /** An entry that the timeline displays as text. Verdicts never depend on that text. */
     sealed interface Fact extends Timed {
-        /** Where it comes from, such as {@code alert}. */
+        /** The origin, such as {@code alert}. */
         String source();
 
-        /** What it is about, such as a pod. */
+        /** The affected object, such as a pod. */
         String subject();
 
         String what();
@@ -182,7 +182,7 @@ public sealed interface Entry
             this(at, service, ready, false);
         }
 
-        /** The Service's name for display. Users have never seen the names of those that the harness creates. */
+        /** The Service's name for display. A Service that the harness created is named after its client. */
         public String label() {
             return service.startsWith(CLIENT_SERVICE)
                     ? "the Service of client " + service.substring(CLIENT_SERVICE.length())
@@ -208,7 +208,7 @@ public sealed interface Entry
     /** The testbed's host had no idle CPU from {@code began} until {@code at}. */
     record Saturated(long began, long at) implements Timed {}
 
-    /** Alertmanager answered for the first time: from now on, silence means that no alert fires. */
+    /** Alertmanager answered for the first time: from now on, every firing alert is recorded. */
     record AlertsWatched(long at) implements Fact {
         @Override
         public String source() {
@@ -372,8 +372,8 @@ public sealed interface Entry
     /**
      * Any other timeline entry, such as a Kubernetes event. It is for display only.
      *
-     * @param source where it comes from, such as {@code event}
-     * @param subject what it is about
+     * @param source the origin, such as {@code event}
+     * @param subject the affected object
      * @param what one line
      */
     record Observed(long at, String source, String subject, String what) implements Fact {}

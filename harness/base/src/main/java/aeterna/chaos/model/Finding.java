@@ -124,7 +124,7 @@ public record Finding(
             Duration error,
             String because,
             List<Outage> outages) {
-        this(promise, verdict, limit, measured, error, because, outages, null, Reason.usualFor(verdict));
+        this(promise, verdict, limit, measured, error, because, outages, null, Reason.defaultFor(verdict));
     }
 
     /** The promise's {@linkplain Promise#label() display name}. */
@@ -140,22 +140,8 @@ public record Finding(
 
     /** A copy whose reason needs no label, because it states the limit or the violation. */
     @API(status = INTERNAL)
-    public Finding standingAlone() {
-        return new Finding(
-                promise,
-                verdict,
-                limit,
-                measured,
-                error,
-                because,
-                outages,
-                id,
-                reason,
-                proof,
-                excused,
-                transactionProof,
-                remarks,
-                true);
+    public Finding asStandalone() {
+        return FindingCopy.of(this, copy -> copy.standalone = true);
     }
 
     @API(status = INTERNAL)
@@ -167,21 +153,7 @@ public record Finding(
     @API(status = INTERNAL)
     public Finding with(List<Remark> more) {
         var all = Stream.concat(remarks.stream(), more.stream()).toList();
-        return new Finding(
-                promise,
-                verdict,
-                limit,
-                measured,
-                error,
-                because,
-                outages,
-                id,
-                reason,
-                proof,
-                excused,
-                transactionProof,
-                all,
-                standalone);
+        return FindingCopy.of(this, copy -> copy.remarks = all);
     }
 
     /** A VOID copy for that reason. What was measured becomes its first remark. */
@@ -189,41 +161,23 @@ public record Finding(
     public Finding voidedBy(Reason code, String why) {
         var all = Stream.concat(Stream.of(Remark.essential(statement())), remarks.stream())
                 .toList();
-        return new Finding(
-                promise,
-                Verdict.VOID,
-                limit,
-                measured,
-                error,
-                why,
-                outages,
-                id,
-                code,
-                proof,
-                excused,
-                transactionProof,
-                all,
-                true);
+        return FindingCopy.of(this, copy -> {
+            copy.verdict = Verdict.VOID;
+            copy.because = why;
+            copy.reason = code;
+            copy.remarks = all;
+            copy.standalone = true;
+        });
     }
 
     /** A copy with another verdict, and with {@code more} appended to its reason. */
-    public Finding but(Verdict another, String more) {
-        var why = another == verdict ? reason : Reason.usualFor(another);
-        return new Finding(
-                promise,
-                another,
-                limit,
-                measured,
-                error,
-                because + more,
-                outages,
-                id,
-                why,
-                proof,
-                excused,
-                transactionProof,
-                remarks,
-                standalone);
+    public Finding withVerdict(Verdict newVerdict, String more) {
+        var why = newVerdict == verdict ? reason : Reason.defaultFor(newVerdict);
+        return FindingCopy.of(this, copy -> {
+            copy.verdict = newVerdict;
+            copy.because = because + more;
+            copy.reason = why;
+        });
     }
 
     /** A finding without a measurement. */
@@ -246,7 +200,7 @@ public record Finding(
                 because,
                 List.of(),
                 promise.id(),
-                Reason.usualFor(verdict));
+                Reason.defaultFor(verdict));
         return finding.overLimit() ? finding.whenBroken(Reason.LATE) : finding;
     }
 
@@ -264,40 +218,22 @@ public record Finding(
     /** Turns a miss into a VOID that still counts in the {@code Series}, so a retry cannot replace it. */
     @API(status = INTERNAL)
     public Finding excusedBy(String excuse) {
-        return new Finding(
-                promise,
-                Verdict.VOID,
-                limit,
-                measured,
-                Duration.ZERO,
-                excuse + because,
-                List.of(),
-                id,
-                Reason.NO_EVIDENCE,
-                List.of(),
-                true,
-                Optional.empty(),
-                remarks,
-                false);
+        return FindingCopy.of(this, copy -> {
+            copy.verdict = Verdict.VOID;
+            copy.error = Duration.ZERO;
+            copy.because = excuse + because;
+            copy.outages = List.of();
+            copy.reason = Reason.NO_EVIDENCE;
+            copy.proof = List.of();
+            copy.excused = true;
+            copy.transactionProof = Optional.empty();
+            copy.standalone = false;
+        });
     }
 
     @API(status = INTERNAL)
     public Finding withReason(Reason why) {
-        return new Finding(
-                promise,
-                verdict,
-                limit,
-                measured,
-                error,
-                because,
-                outages,
-                id,
-                why,
-                proof,
-                excused,
-                transactionProof,
-                remarks,
-                standalone);
+        return FindingCopy.of(this, copy -> copy.reason = why);
     }
 
     /** Sets the reason only if the verdict is BROKEN. */
@@ -308,77 +244,27 @@ public record Finding(
 
     /** A copy with that measurement error (±). */
     public Finding withError(Duration other) {
-        return new Finding(
-                promise,
-                verdict,
-                limit,
-                measured,
-                other,
-                because,
-                outages,
-                id,
-                reason,
-                proof,
-                excused,
-                transactionProof,
-                remarks,
-                standalone);
+        return FindingCopy.of(this, copy -> copy.error = other);
     }
 
     @API(status = INTERNAL)
     public Finding withOutages(List<Outage> others) {
-        return new Finding(
-                promise,
-                verdict,
-                limit,
-                measured,
-                error,
-                because,
-                others,
-                id,
-                reason,
-                proof,
-                excused,
-                transactionProof,
-                remarks,
-                standalone);
+        return FindingCopy.of(this, copy -> copy.outages = others);
     }
 
     @API(status = INTERNAL)
     public Finding withProof(List<KeyOp> operations) {
-        return new Finding(
-                promise,
-                verdict,
-                limit,
-                measured,
-                error,
-                because,
-                outages,
-                id,
-                reason,
-                operations,
-                excused,
-                transactionProof,
-                remarks,
-                standalone);
+        return FindingCopy.of(this, copy -> copy.proof = operations);
     }
 
     @API(status = INTERNAL)
     public Finding withTransactionProof(TransactionProof transactions) {
-        return new Finding(
-                promise,
-                verdict,
-                limit,
-                measured,
-                error,
-                because,
-                outages,
-                id,
-                reason,
-                proof,
-                excused,
-                Optional.of(transactions),
-                remarks,
-                standalone);
+        return FindingCopy.of(this, copy -> copy.transactionProof = Optional.of(transactions));
+    }
+
+    /** @deprecated use {@link #withVerdict} */
+    @Deprecated
+    public Finding but(Verdict newVerdict, String more) {
+        return withVerdict(newVerdict, more);
     }
 }

@@ -32,9 +32,9 @@ public record History(List<Entry> entries) {
     }
 
     /** The latest timestamp, also of a truncated history. */
-    public long lastMoment() {
+    public long lastTimestamp() {
         return entries instanceof StoredEntries stored
-                ? stored.lastMoment()
+                ? stored.lastTimestamp()
                 : all(Entry.Timed.class).mapToLong(Entry::at).max().orElseThrow();
     }
 
@@ -47,7 +47,7 @@ public record History(List<Entry> entries) {
     }
 
     /** The clients that promises cover: those outside all zones. */
-    public List<Client> users() {
+    public List<Client> externalClients() {
         return clients().stream().filter(Client::outside).toList();
     }
 
@@ -64,7 +64,7 @@ public record History(List<Entry> entries) {
                 .findFirst();
     }
 
-    /** The end of a client's observation: when it was told to stop, or when the read-back started. */
+    /** The end of a client's observation: when it was stopped, or when the read-back started. */
     public long judgedUntil(Client client) {
         return Math.min(
                 began(Phase.READ_BACK).orElse(Long.MAX_VALUE), ended(client).orElse(Long.MAX_VALUE));
@@ -72,8 +72,8 @@ public record History(List<Entry> entries) {
 
     /** A client's requests in the order of their schedule, with {@linkplain AbsentReads absent keys} judged. */
     public List<Op> ops(Client client) {
-        var own = all(Op.class).filter(op -> op.client().equals(client.name()));
-        return (client.kind() == Op.Kind.READ ? own.map(AbsentReads.of(this)::judged) : own)
+        var ops = all(Op.class).filter(op -> op.client().equals(client.name()));
+        return (client.kind() == Op.Kind.READ ? ops.map(AbsentReads.of(this)::judged) : ops)
                 .sorted(Comparator.comparingLong(Op::scheduled))
                 .toList();
     }
@@ -81,12 +81,12 @@ public record History(List<Entry> entries) {
     /** The start of the injection. For a schedule, it includes the targets of all steps. */
     public Optional<Entry.Injecting> injection() {
         return first(Entry.Injecting.class)
-                .map(act -> new Entry.Injecting(
-                        act.at(),
+                .map(injecting -> new Entry.Injecting(
+                        injecting.at(),
                         all(StepEvent.StepBegan.class)
                                 .map(StepEvent.StepBegan::planned)
                                 .reduce(Injected::and)
-                                .orElse(act.planned())));
+                                .orElse(injecting.planned())));
     }
 
     /** Whether the fault was a schedule of which a step began. */
@@ -104,7 +104,7 @@ public record History(List<Entry> entries) {
 
     /** When the injection started. */
     public OptionalLong injectedAt() {
-        return moment(Entry.Injecting.class);
+        return timestampOf(Entry.Injecting.class);
     }
 
     /** When a phase started; empty if the run ended before it. */
@@ -117,7 +117,7 @@ public record History(List<Entry> entries) {
 
     /** When the rollback of the fault was complete; empty for a one-shot fault. */
     public OptionalLong healedAt() {
-        return moment(Entry.Healed.class);
+        return timestampOf(Entry.Healed.class);
     }
 
     /** When the removal of a held fault began; empty for a one-shot fault. */
@@ -143,7 +143,7 @@ public record History(List<Entry> entries) {
                                         .orElse("none")));
     }
 
-    /** Whether any promise was missed, whatever excuses it and even if the run died before it was judged. */
+    /** Whether any promise was missed, even if the miss is excused or the run ended before it was judged. */
     public boolean missedLimit() {
         return all(Finding.class).anyMatch(Finding::missed)
                 || first(RunEvent.RecoveryOverdue.class).isPresent();
@@ -167,12 +167,18 @@ public record History(List<Entry> entries) {
     /** Whether a custom check failed between the fault and the end of the experiment's validity. */
     private boolean failedCheck() {
         var from = injectedAt().orElse(Long.MAX_VALUE);
-        var until = moment(Entry.Voided.class).orElse(Long.MAX_VALUE);
+        var until = timestampOf(Entry.Voided.class).orElse(Long.MAX_VALUE);
         return all(RunEvent.CheckEvaluated.class)
                 .anyMatch(result -> result.verdict() == Verdict.BROKEN && result.at() > from && result.began() < until);
     }
 
-    private OptionalLong moment(Class<? extends Entry> kind) {
+    private OptionalLong timestampOf(Class<? extends Entry> kind) {
         return first(kind).map(Entry::at).map(OptionalLong::of).orElseGet(OptionalLong::empty);
+    }
+
+    /** @deprecated use {@link #externalClients} */
+    @Deprecated
+    public List<Client> users() {
+        return externalClients();
     }
 }

@@ -18,7 +18,7 @@ public record Observation(Extent seen, String what, Extent ofTargets) {
     }
 
     /** Downgrades the extent on the targets, and appends the evidence. */
-    public Observation only(Extent less, String why) {
+    public Observation downgradedTo(Extent less, String why) {
         return new Observation(seen == Extent.ELSEWHERE ? seen : less, what + "; " + why, less);
     }
 

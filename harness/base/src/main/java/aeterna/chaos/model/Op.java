@@ -12,7 +12,7 @@ import org.apiguardian.api.API;
  * @param connection whether it had to connect first
  * @param scheduled when it was due; measurements attribute the request to this time
  * @param sent when sending began: {@code scheduled} plus the load generator's lag
- * @param ended when it was answered or given up
+ * @param ended when the response arrived or the request timed out
  * @param outcome how it ended
  * @param key what it wrote or read, unique per write of the run
  * @param error what went wrong; empty when it is OK
@@ -44,7 +44,7 @@ public record Op(
         readResult = readResult == null ? ReadResult.UNCHECKED : readResult;
     }
 
-    /** A request that is no checked read. */
+    /** A request that is not a checked read. */
     public Op(
             String client,
             Kind kind,

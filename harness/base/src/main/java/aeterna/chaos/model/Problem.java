@@ -16,21 +16,21 @@ public final class Problem extends RuntimeException {
     private final String remedy;
 
     /**
-     * @param what what was wrong and where, without a full stop
-     * @param remedy what to do, in whole sentences
+     * @param message the error and its location, without a full stop
+     * @param remedy the fix, in complete sentences
      */
-    public Problem(String what, String remedy) {
-        super(what);
+    public Problem(String message, String remedy) {
+        super(message);
         this.remedy = remedy;
     }
 
     /** As {@link #Problem(String, String)}, with a cause. */
-    public Problem(String what, String remedy, Throwable cause) {
-        super(what, cause);
+    public Problem(String message, String remedy, Throwable cause) {
+        super(message, cause);
         this.remedy = remedy;
     }
 
-    /** What to do about it, in whole sentences. */
+    /** The fix, in complete sentences. */
     public String remedy() {
         return remedy;
     }

@@ -8,7 +8,7 @@ public interface Progress {
     /**
      * Begins a step; closing the returned step ends it.
      *
-     * @param what what is done, such as {@code image node: compiling k3s}
+     * @param what the step's description, such as {@code image node: compiling k3s}
      * @param expected how long it usually takes; {@link Duration#ZERO} when that is not known
      */
     Step begin(String what, Duration expected);
@@ -16,14 +16,14 @@ public interface Progress {
     /**
      * Begins a step that matters only while it runs. Its caller reports the outcome.
      *
-     * @param detail what it belongs to; may be empty
+     * @param detail the step's context; may be empty
      */
     default Step beginQuietly(String what, String detail) {
         return begin(what, Duration.ZERO);
     }
 
     /** Prints a standalone message. */
-    default void tell(String line) {
+    default void report(String line) {
         begin(line, Duration.ZERO).close();
     }
 
@@ -47,14 +47,14 @@ public interface Progress {
         };
     }
 
-    /** A step under way. */
+    /** A running step. */
     interface Step extends AutoCloseable {
         /**
          * Reports the step's progress.
          *
          * @param done units done, 0 to {@code total}
-         * @param total units in all; 0 when unknown
-         * @param detail what is being done this moment
+         * @param total all units; 0 when unknown
+         * @param detail the current activity
          */
         void at(long done, long total, String detail);
 

@@ -39,7 +39,7 @@ public interface Promise {
 
     /**
      * How long a fault that is held until clients are served must stay for the promise to be judged, given the history so far. It is zero
-     * once the promise has seen what it waits for.
+     * once the history has the event that the promise waits for.
      */
     @API(status = INTERNAL)
     default Duration hold(History soFar) {

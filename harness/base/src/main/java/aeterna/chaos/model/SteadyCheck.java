@@ -12,11 +12,11 @@ public interface SteadyCheck {
     Look look();
 
     /** Creates a check with that name. */
-    static SteadyCheck named(String name, Supplier<Look> looking) {
+    static SteadyCheck named(String name, Supplier<Look> check) {
         return new SteadyCheck() {
             @Override
             public Look look() {
-                return looking.get();
+                return check.get();
             }
 
             @Override

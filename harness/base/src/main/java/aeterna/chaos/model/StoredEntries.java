@@ -30,7 +30,7 @@ public final class StoredEntries extends AbstractList<Entry> {
 
     private final List<Entry> outline;
     private final int size;
-    private final long lastMoment;
+    private final long lastTimestamp;
     private final Supplier<List<Entry>> source;
     private final HistoryCache cache;
 
@@ -56,7 +56,7 @@ public final class StoredEntries extends AbstractList<Entry> {
                 .filter(entry -> OUTLINED.contains(entry.getClass()))
                 .toList();
         size = whole.entries().size();
-        lastMoment = whole.lastMoment();
+        lastTimestamp = whole.lastTimestamp();
         this.source = source;
         this.cache = cache;
         cache.of(source, whole::entries);
@@ -72,8 +72,8 @@ public final class StoredEntries extends AbstractList<Entry> {
         return OUTLINED.contains(kind) ? outline : all();
     }
 
-    long lastMoment() {
-        return lastMoment;
+    long lastTimestamp() {
+        return lastTimestamp;
     }
 
     private List<Entry> all() {

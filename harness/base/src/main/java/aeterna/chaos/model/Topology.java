@@ -62,10 +62,10 @@ public record Topology(
     /** A copy in which each port that is in use on 127.0.0.1 is replaced by the next free one. */
     @API(status = INTERNAL)
     public Topology onFreePorts(IntPredicate free) {
-        var given = ports.stream().map(PortMapping::hostPort).collect(Collectors.toCollection(HashSet::new));
-        given.add(apiPort);
-        IntUnaryOperator place =
-                port -> free.test(port) ? port : PortMapping.free(port, other -> free.test(other) && given.add(other));
+        var assigned = ports.stream().map(PortMapping::hostPort).collect(Collectors.toCollection(HashSet::new));
+        assigned.add(apiPort);
+        IntUnaryOperator place = port ->
+                free.test(port) ? port : PortMapping.free(port, other -> free.test(other) && assigned.add(other));
         return new Topology(
                 name,
                 place.applyAsInt(apiPort),
@@ -92,18 +92,18 @@ public record Topology(
 
     /** The zone with that name. If the topology uses other names, {@code zone-a} means its first zone, {@code zone-b} its second. */
     public Zone zone(String zoneName) {
-        var own = List.copyOf(zones());
-        int place = ORDINAL.matcher(zoneName).matches() ? zoneName.charAt(zoneName.length() - 1) - 'a' : own.size();
-        return place < own.size()
-                        && own.stream()
+        var zones = List.copyOf(zones());
+        int place = ORDINAL.matcher(zoneName).matches() ? zoneName.charAt(zoneName.length() - 1) - 'a' : zones.size();
+        return place < zones.size()
+                        && zones.stream()
                                 .noneMatch(zone -> ORDINAL.matcher(zone.name()).matches())
-                ? own.get(place)
+                ? zones.get(place)
                 : new Zone(zoneName);
     }
 
     /** True if scenarios for the other topology can run on this one: both have the same number of zones, or at least three. */
     @API(status = INTERNAL)
-    public boolean standsFor(Topology other) {
+    public boolean canReplace(Topology other) {
         return Math.min(MAJORITY, zones().size())
                 == Math.min(MAJORITY, other.zones().size());
     }
@@ -116,13 +116,13 @@ public record Topology(
     }
 
     /** Groups items by the zone of their node. Empty zones are included, and items outside every zone are left out. */
-    public <T> SortedMap<Zone, List<T>> perZone(Collection<T> things, Function<T, String> node) {
+    public <T> SortedMap<Zone, List<T>> perZone(Collection<T> items, Function<T, String> node) {
         var perZone = new TreeMap<Zone, List<T>>();
         for (var zone : zones()) {
             var nodes = nodesIn(zone).stream().map(Node::name).toList();
             perZone.put(
                     zone,
-                    things.stream()
+                    items.stream()
                             .filter(thing -> nodes.contains(node.apply(thing)))
                             .toList());
         }
@@ -136,5 +136,12 @@ public record Topology(
                 .orElseThrow(() -> new Problem(
                         "there is no node '" + nodeName + "' in the topology " + name,
                         "Use one of: " + nodes.stream().map(Node::name).collect(Collectors.joining(", ")) + "."));
+    }
+
+    /** @deprecated use {@link #canReplace} */
+    @Deprecated
+    @API(status = INTERNAL)
+    public boolean standsFor(Topology other) {
+        return canReplace(other);
     }
 }

@@ -27,21 +27,21 @@ public sealed interface Undo {
         }
     }
 
-    /** Connect machines to the network again. */
+    /** Reconnect nodes to the network. */
     record Reconnect(SortedSet<String> nodes) implements Undo {
         public Reconnect {
             nodes = new TreeSet<>(nodes);
         }
     }
 
-    /** Continue the processes of frozen pods. */
+    /** Resume the processes of frozen pods. */
     record ThawPods(SortedSet<Place> pods) implements Undo {
         public ThawPods {
             pods = new TreeSet<>(pods);
         }
     }
 
-    /** Let nodes take new pods again. */
+    /** Uncordon nodes. */
     record Uncordon(SortedSet<String> nodes) implements Undo {
         public Uncordon {
             nodes = new TreeSet<>(nodes);
@@ -68,7 +68,7 @@ public sealed interface Undo {
         }
     }
 
-    /** Continue the kubelets of nodes. */
+    /** Resume the kubelets of nodes. */
     record ResumeKubelet(SortedSet<String> nodes) implements Undo {
         public ResumeKubelet {
             nodes = new TreeSet<>(nodes);
@@ -89,13 +89,13 @@ public sealed interface Undo {
     /** Remove the stack in that namespace with its data, if it still has the patches of {@code --try-fix}. */
     record RemovePatchedStack(String namespace) implements Undo {}
 
-    /** Give the pods that were failed with that tag their images back. */
+    /** Restore the images of the pods that were failed with that tag. */
     record RestorePods(String tag) implements Undo {}
 
-    /** Give the processes of a pod the real time again. */
+    /** Remove the clock offset of a pod's processes. */
     record RestoreClock(Place pod) implements Undo {}
 
-    /** Let a stalled or slowed volume take writes again. */
+    /** Resume I/O on a stalled or throttled volume. */
     record ResumeDisk(Disk disk) implements Undo {}
 
     /**

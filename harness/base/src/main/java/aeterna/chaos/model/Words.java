@@ -42,18 +42,18 @@ public final class Words {
 
     /** An exception's message followed by its root cause's, which is often the informative one. */
     public static String withCause(Throwable thrown) {
-        var said = of(thrown).replaceFirst("\\.$", "");
-        var behind = thrown;
-        while (behind.getCause() != null) {
-            behind = behind.getCause();
+        var message = of(thrown).replaceFirst("\\.$", "");
+        var rootCause = thrown;
+        while (rootCause.getCause() != null) {
+            rootCause = rootCause.getCause();
         }
-        return said.contains(of(behind).replaceFirst("\\.$", "")) ? said : said + ": " + of(behind);
+        return message.contains(of(rootCause).replaceFirst("\\.$", "")) ? message : message + ": " + of(rootCause);
     }
 
     /** Such as {@code a, b and 3 more}; empty if there are no names. */
-    public static String first(int most, Collection<String> names) {
-        var listed = String.join(", ", names.stream().limit(most).toList());
-        return names.size() > most ? listed + " and " + (names.size() - most) + " more" : listed;
+    public static String first(int max, Collection<String> names) {
+        var listed = String.join(", ", names.stream().limit(max).toList());
+        return names.size() > max ? listed + " and " + (names.size() - max) + " more" : listed;
     }
 
     /** A share from 0 to 1, such as {@code 0.5 %} or {@code 65.2 %}: three significant digits. */

@@ -11,13 +11,13 @@ import java.util.function.Consumer;
  * {@link aeterna.chaos.model.Problem} if it is missing or times out, and {@link java.util.concurrent.CancellationException} on interrupt.
  */
 public interface Programs {
-    /** Exit code that shells give for a program that is not there. */
+    /** The exit code of shells for a missing program. */
     int NOT_FOUND = 127;
 
     /**
-     * Runs a program to its end.
+     * Runs a program to completion.
      *
-     * @param lines gets each line of its standard output and standard error, in the order they came
+     * @param lines receives each line of its standard output and standard error, in order of arrival
      * @return its exit code
      */
     int run(Invocation invocation, Consumer<String> lines);
@@ -25,6 +25,6 @@ public interface Programs {
     /** Runs a program to completion and buffers its output, which should be small. */
     Output capture(Invocation invocation);
 
-    /** Where a program is, looked up as a shell would; empty when it is not there. */
+    /** Looks up a program as a shell would; empty if it is not found. */
     Optional<Path> find(String program);
 }

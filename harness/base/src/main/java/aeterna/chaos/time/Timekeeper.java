@@ -15,7 +15,7 @@ import org.apiguardian.api.API;
 @API(status = STABLE)
 public interface Timekeeper extends Clock {
     /** Runs a task on its own thread at that value of {@link #nanos()}, or immediately if that time has passed. */
-    void at(long nanos, Runnable act);
+    void at(long nanos, Runnable task);
 
     /** Sleeps for the given time. */
     void pause(Duration time) throws InterruptedException;
@@ -34,58 +34,57 @@ public interface Timekeeper extends Clock {
     }
 
     /**
-     * Polls until the result satisfies {@code enough}: immediately, after every interval, and a last time at the timeout.
+     * Polls until the result satisfies {@code done}: immediately, after every interval, and a last time at the timeout.
      *
-     * @return the last result, even if it does not satisfy {@code enough}
+     * @return the last result, even if it does not satisfy {@code done}
      * @throws E if a poll throws it
      */
-    default <T, E extends Exception> T until(
-            Duration limit, Duration interval, WaitedFor<T, E> look, Predicate<T> enough)
+    default <T, E extends Exception> T until(Duration limit, Duration interval, WaitedFor<T, E> poll, Predicate<T> done)
             throws E, InterruptedException {
         var end = nanos() + limit.toNanos();
         while (true) {
-            var seen = look.look();
-            if (enough.test(seen) || nanos() >= end) {
-                return seen;
+            var result = poll.look();
+            if (done.test(result) || nanos() >= end) {
+                return result;
             }
             pause(Duration.ofNanos(Math.min(interval.toNanos(), end - nanos())));
         }
     }
 
     /** Polls until the result is true. Returns false after the timeout. */
-    default <E extends Exception> boolean until(Duration limit, Duration interval, WaitedFor<Boolean, E> look)
+    default <E extends Exception> boolean until(Duration limit, Duration interval, WaitedFor<Boolean, E> poll)
             throws E, InterruptedException {
-        return until(limit, interval, look, Boolean::booleanValue);
+        return until(limit, interval, poll, Boolean::booleanValue);
     }
 
     /**
-     * Polls until the result satisfies {@code enough}. A poll that throws an exception is repeated.
+     * Polls until the result satisfies {@code done}. A poll that throws an exception is repeated.
      *
      * @return the result; empty after the timeout
      * @throws Problem if the thread is interrupted
      */
-    default <T> Optional<T> eventually(Duration limit, Duration interval, Callable<T> look, Predicate<T> enough) {
+    default <T> Optional<T> eventually(Duration limit, Duration interval, Callable<T> poll, Predicate<T> done) {
         try {
-            return until(limit, interval, () -> successful(look, enough), Optional::isPresent);
-        } catch (InterruptedException stopped) {
+            return until(limit, interval, () -> successful(poll, done), Optional::isPresent);
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new Problem("interrupted while waiting", "Run it again.", stopped);
+            throw new Problem("interrupted while waiting", "Run it again.", interrupted);
         }
     }
 
-    private static <T> Optional<T> successful(Callable<T> look, Predicate<T> enough) throws InterruptedException {
+    private static <T> Optional<T> successful(Callable<T> poll, Predicate<T> done) throws InterruptedException {
         try {
-            return Optional.of(look.call()).filter(enough);
-        } catch (InterruptedException stopped) {
-            throw stopped;
-        } catch (Exception notYet) {
+            return Optional.of(poll.call()).filter(done);
+        } catch (InterruptedException interrupted) {
+            throw interrupted;
+        } catch (Exception failure) {
             return Optional.empty();
         }
     }
 
     /** Polls every 100 ms until the result is true. A poll that throws an exception is repeated. Returns false after the timeout. */
-    default boolean eventually(Duration limit, Callable<Boolean> look) {
-        return eventually(limit, Duration.ofMillis(100), look, Boolean::booleanValue)
+    default boolean eventually(Duration limit, Callable<Boolean> poll) {
+        return eventually(limit, Duration.ofMillis(100), poll, Boolean::booleanValue)
                 .isPresent();
     }
 
@@ -124,11 +123,11 @@ public interface Timekeeper extends Clock {
      *
      * @param interval the pause between two queries
      * @param limit the timeout of one query
-     * @param answered receives each result that arrives in time, in order
+     * @param onResult receives each result that arrives in time, in order
      */
-    default <T> Repeating ask(
-            Duration interval, Duration limit, Callable<T> question, Consumer<T> answered, Unanswered unanswered) {
-        var repeated = new Repeated(this, interval, new PollingTask<>(this, limit, question, answered, unanswered));
+    default <T> Repeating poll(
+            Duration interval, Duration limit, Callable<T> query, Consumer<T> onResult, Unanswered onFailure) {
+        var repeated = new Repeated(this, interval, new PollingTask<>(this, limit, query, onResult, onFailure));
         repeated.run();
         return repeated;
     }
@@ -136,5 +135,12 @@ public interface Timekeeper extends Clock {
     /** The system clock. {@link #nanos()} starts at zero. */
     static Timekeeper system() {
         return new SystemTime();
+    }
+
+    /** @deprecated use {@link #poll} */
+    @Deprecated
+    default <T> Repeating ask(
+            Duration interval, Duration limit, Callable<T> query, Consumer<T> onResult, Unanswered onFailure) {
+        return poll(interval, limit, query, onResult, onFailure);
     }
 }

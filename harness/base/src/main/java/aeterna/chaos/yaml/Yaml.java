@@ -26,15 +26,15 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 import org.snakeyaml.engine.v2.nodes.Tag;
 
 /**
- * One value in a YAML file, with its place. Every getter throws a {@link Problem} that names file and line when the
- * value is not of the kind asked for.
+ * One value in a YAML file, with its position. Every getter throws a {@link Problem} with the file and line if the
+ * value has another type.
  */
 public final class Yaml {
     /** YAML's merge key. */
     private static final String MERGE = "<<";
 
-    /** Programs write 3 as 3.0 at times, and Kubernetes reads both alike. */
-    private static final Pattern WHOLE = Pattern.compile("(-?\\d{1,9})(?:\\.0{1,9})?");
+    /** Some generators write 3 as 3.0, and Kubernetes accepts both. */
+    private static final Pattern INTEGER = Pattern.compile("(-?\\d{1,9})(?:\\.0{1,9})?");
 
     /** The booleans of YAML 1.1, which kubectl and Helm read. */
     private static final Set<String> TRUE =
@@ -45,17 +45,17 @@ public final class Yaml {
 
     private final String file;
     private final Node node;
-    private final Optional<Yaml> madeOf;
+    private final Optional<Yaml> generatedFrom;
 
-    private Yaml(String file, Node node, Optional<Yaml> madeOf) {
+    private Yaml(String file, Node node, Optional<Yaml> generatedFrom) {
         this.file = file;
         this.node = node;
-        this.madeOf = madeOf;
+        this.generatedFrom = generatedFrom;
     }
 
     /** Wraps another node of the same document. */
     private Yaml with(Node other) {
-        return new Yaml(file, other, madeOf);
+        return new Yaml(file, other, generatedFrom);
     }
 
     /** The root of a file. */
@@ -71,7 +71,7 @@ public final class Yaml {
     /**
      * The root of a text.
      *
-     * @param file the name that errors give the text
+     * @param file the name of the text in error messages
      */
     public static Yaml parse(String file, String text) {
         var roots = roots(file, 0, text);
@@ -84,25 +84,27 @@ public final class Yaml {
     /**
      * The roots of all documents of a text; empty ones are left out.
      *
-     * @param file the name that errors give the text
+     * @param file the name of the text in error messages
      */
     public static List<Yaml> parseAll(String file, String text) {
         return parseAll(file, 0, text);
     }
 
     /** As {@link #parseAll(String, String)}, for a part of a file, with that line offset. */
-    public static List<Yaml> parseAll(String file, int above, String text) {
-        return roots(file, above, text).stream().filter(root -> !root.isEmpty()).toList();
+    public static List<Yaml> parseAll(String file, int lineOffset, String text) {
+        return roots(file, lineOffset, text).stream()
+                .filter(root -> !root.isEmpty())
+                .toList();
     }
 
-    private static List<Yaml> roots(String file, int above, String text) {
-        return Parser.roots(file, NodePlace.label(file, above), text).stream()
+    private static List<Yaml> roots(String file, int lineOffset, String text) {
+        return Parser.roots(file, NodePlace.label(file, lineOffset), text).stream()
                 .map(root -> new Yaml(file, root, Optional.empty()))
                 .toList();
     }
 
     /** Parses documents that were generated from this value. Their errors point to this value's position. */
-    public List<Yaml> makes(String text) {
+    public List<Yaml> parseGenerated(String text) {
         return Parser.roots("the rendered form of " + place(), NodePlace.MADE, text).stream()
                 .map(root -> new Yaml(file, root, Optional.of(this)))
                 .toList();
@@ -145,16 +147,16 @@ public final class Yaml {
     }
 
     /** All scalar values, one per line, for searches that ignore the structure. */
-    public String words() {
+    public String scalarText() {
         return switch (node.getNodeType()) {
-            case MAPPING -> words(map().values());
-            case SEQUENCE -> words(list());
+            case MAPPING -> scalarText(map().values());
+            case SEQUENCE -> scalarText(list());
             default -> isEmpty() ? "" : text();
         };
     }
 
-    private static String words(Collection<Yaml> values) {
-        return values.stream().map(Yaml::words).collect(Collectors.joining("\n"));
+    private static String scalarText(Collection<Yaml> values) {
+        return values.stream().map(Yaml::scalarText).collect(Collectors.joining("\n"));
     }
 
     /** Whether the value is empty or null. */
@@ -173,8 +175,8 @@ public final class Yaml {
             throw problem("a string is expected here", "Use a block scalar: write |, and indent the lines below it.");
         }
         // A block scalar starts on the line after its indicator.
-        var below = Set.of(ScalarStyle.LITERAL, ScalarStyle.FOLDED).contains(scalar.getScalarStyle()) ? 1 : 0;
-        return parseAll(file(), line() + below, scalar.getValue());
+        var headerLines = Set.of(ScalarStyle.LITERAL, ScalarStyle.FOLDED).contains(scalar.getScalarStyle()) ? 1 : 0;
+        return parseAll(file(), line() + headerLines, scalar.getValue());
     }
 
     /** Nests this value under those keys, outermost first, to form a patch. */
@@ -194,18 +196,20 @@ public final class Yaml {
         return with(nested);
     }
 
-    /** The line of the file on which the value begins, from 0; of a mapping that is its first key's. */
+    /** The zero-based line on which the value begins. A mapping begins at its first key. */
     public int line() {
-        return where().line();
+        return position().line();
     }
 
-    /** How far the value is indented in its line; of a mapping that is its keys' indentation. */
+    /** The zero-based column at which the value begins. For a mapping, it is the indentation of its keys. */
     public int column() {
-        return where().column();
+        return position().column();
     }
 
-    private NodePlace where() {
-        return NodePlace.of(node).or(() -> madeOf.map(Yaml::where)).orElseGet(() -> new NodePlace(file, 0, 0));
+    private NodePlace position() {
+        return NodePlace.of(node)
+                .or(() -> generatedFrom.map(Yaml::position))
+                .orElseGet(() -> new NodePlace(file, 0, 0));
     }
 
     /** Whether the value was generated instead of read from a file. */
@@ -224,7 +228,7 @@ public final class Yaml {
 
     /** The name of the value's file. */
     public String file() {
-        return where().file();
+        return position().file();
     }
 
     /** The position as {@code file:line}. */
@@ -232,17 +236,17 @@ public final class Yaml {
         return file() + ":" + (line() + 1);
     }
 
-    /** A problem at this value's place. */
+    /** An error at this value's position. */
     public Problem problem(String what, String remedy) {
         return new Problem(place() + ": " + what, remedy);
     }
 
-    /** The value of a key that must be there. */
+    /** The value of a required key. */
     public Yaml get(String key) {
         return find(key).orElseThrow(() -> problem("'" + key + "' is missing", "Add it."));
     }
 
-    /** The value of a key, if it is there. */
+    /** The value of an optional key. */
     public Optional<Yaml> find(String key) {
         return Optional.ofNullable(map().get(key));
     }
@@ -264,7 +268,7 @@ public final class Yaml {
         return at(path).isPresent();
     }
 
-    /** The value {@link #at} a path, or else this value: the place to report for a wrong or missing field. */
+    /** The value {@link #at} a path, or else this value: the position to report for a wrong or missing field. */
     public Yaml atOrSelf(String... path) {
         return at(path).orElse(this);
     }
@@ -296,10 +300,10 @@ public final class Yaml {
         return at(path).filter(value -> value.node instanceof ScalarNode).map(Yaml::text);
     }
 
-    /** The whole number {@link #at} a path; empty when there is none. */
+    /** The integer {@link #at} a path; empty when there is none. */
     public Optional<Integer> numberAt(String... path) {
         return textAt(path)
-                .map(WHOLE::matcher)
+                .map(INTEGER::matcher)
                 .filter(Matcher::matches)
                 .map(number -> Integer.valueOf(number.group(1)));
     }
@@ -335,7 +339,7 @@ public final class Yaml {
         return entries;
     }
 
-    /** The keys of a mapping, each with its place. */
+    /** The keys of a mapping, each with its position. */
     public List<Yaml> keys() {
         return tuples().values().stream().map(tuple -> with(tuple.getKeyNode())).toList();
     }
@@ -389,20 +393,20 @@ public final class Yaml {
         return scalar.getValue();
     }
 
-    /** A whole number within bounds, both included. */
-    public int number(int least, int most) {
+    /** An integer within inclusive bounds. */
+    public int number(int min, int max) {
         var text = text();
         try {
             int value = Integer.parseInt(text);
-            if (value >= least && value <= most) {
+            if (value >= min && value <= max) {
                 return value;
             }
         } catch (NumberFormatException notANumber) {
             // Reported below, like a number that is out of range.
         }
         throw problem(
-                "'" + text + "' is not an integer from " + least + " to " + most,
-                "Write a number from " + least + " to " + most + ".");
+                "'" + text + "' is not an integer from " + min + " to " + max,
+                "Write a number from " + min + " to " + max + ".");
     }
 
     /** Recursively rejects duplicate and non-scalar keys, which would otherwise fail only on access. */
@@ -434,15 +438,15 @@ public final class Yaml {
 
     /** Whether kubectl reads the scalar {@link #at} a path as true. In quotes, as in an annotation, only {@code "true"} counts. */
     public boolean isTrue(String... path) {
-        return at(path).filter(value -> value.spells("true", TRUE)).isPresent();
+        return at(path).filter(value -> value.isSpelledAs("true", TRUE)).isPresent();
     }
 
     /** As {@link #isTrue}, for false. A missing value is neither. */
     public boolean isFalse(String... path) {
-        return at(path).filter(value -> value.spells("false", FALSE)).isPresent();
+        return at(path).filter(value -> value.isSpelledAs("false", FALSE)).isPresent();
     }
 
-    private boolean spells(String quoted, Set<String> plain) {
+    private boolean isSpelledAs(String quoted, Set<String> plain) {
         return node instanceof ScalarNode scalar
                 && (scalar.isPlain() ? plain.contains(scalar.getValue()) : quoted.equals(scalar.getValue()));
     }

@@ -24,12 +24,12 @@ class WordsTest {
         "PT5M1S, 301 s",
         "PT0.0000004S, 0 s"
     })
-    void durationsReadWell(Duration duration, String words) {
+    void formatsDurations(Duration duration, String words) {
         assertThat(Words.of(duration)).isEqualTo(words);
     }
 
     @Test
-    void whatWasBehindAFailureIsSaid() {
+    void appendsTheRootCause() {
         var timeout = new IOException("timeout");
         assertThat(Words.withCause(new IllegalStateException("Operation: [list] failed.", timeout)))
                 .isEqualTo("Operation: [list] failed: timeout");
@@ -39,7 +39,7 @@ class WordsTest {
     }
 
     @Test
-    void aHeldFaultIsNeverHeldForNoTime() {
+    void aFaultDurationMustBePositive() {
         assertThatThrownBy(() -> Hold.holdFor(Duration.ZERO)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> Hold.untilServed(Duration.ZERO)).isInstanceOf(IllegalArgumentException.class);
         assertThat(Hold.oneShot()).hasToString("one-shot");

@@ -14,7 +14,7 @@ class QuestionTest {
 
     private Timekeeper.Repeating asking(int answersUntil, int answersAgainFrom) {
         var asked = new AtomicInteger();
-        return time.ask(
+        return time.poll(
                 Duration.ofSeconds(1),
                 Duration.ofSeconds(5),
                 () -> {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class YamlTest {
     @Test
-    void readsWhatIsThere() {
+    void readsMappingsListsAndScalars() {
         var root = Yaml.parse("f.yaml", "a: {b: [1, two]}\nempty:\n");
         assertThat(root.get("a").get("b").list().get(0).number(0, 9)).isEqualTo(1);
         assertThat(root.get("a").get("b").list().get(1).text()).isEqualTo("two");
@@ -26,14 +26,14 @@ class YamlTest {
     }
 
     @Test
-    void aMappingTakesOverWhatOthersLend() {
+    void resolvesMergeKeys() {
         var root = Yaml.parse("f.yaml", "a: &a {x: 1, y: 2}\nb: {<<: *a, y: 3}\nc: {<<: [{x: 4}, *a]}\n");
         assertThat(root.get("b").textMap()).isEqualTo(Map.of("x", "1", "y", "3"));
         assertThat(root.get("c").textMap()).isEqualTo(Map.of("x", "4", "y", "2"));
     }
 
     @Test
-    void aTextHasDocumentsWithTheirOwnLines() {
+    void embeddedDocumentsKeepTheirLineNumbers() {
         var texts =
                 Yaml.parse("f.yaml", "- |\n  a: 1\n  ---\n  b: 2\n- 'c: 3'\n").list();
         assertThat(texts.get(0).documents()).extracting(Yaml::place).containsExactly("f.yaml:2", "f.yaml:4");
@@ -43,18 +43,18 @@ class YamlTest {
     }
 
     @Test
-    void whatIsWrongIsSaidAtOnce() {
+    void reportsAllErrorsTogether() {
         var root = Yaml.parse("f.yaml", "a: x\nb: y\nc: z\n");
-        var objections = new ValidationErrors();
-        objections.raise("f.yaml", "is nothing", "See g.yaml.");
-        objections.add(root.get("b"), "it is old", "Write w.");
-        objections.add(root.get("c"), "it is old", "Write w.");
-        assertThatThrownBy(() -> objections.raise("f.yaml", "is nothing", "See g.yaml."))
+        var errors = new ValidationErrors();
+        errors.raise("f.yaml", "is nothing", "See g.yaml.");
+        errors.add(root.get("b"), "it is old", "Write w.");
+        errors.add(root.get("c"), "it is old", "Write w.");
+        assertThatThrownBy(() -> errors.raise("f.yaml", "is nothing", "See g.yaml."))
                 .isInstanceOfSatisfying(
                         Problem.class, problem -> assertThat(problem.remedy()).isEqualTo("Write w."))
                 .hasMessage("f.yaml:2: it is old (line 3 too)");
-        assertThat(objections.reading(() -> root.get("a").number(1, 2))).isEmpty();
-        assertThatThrownBy(() -> objections.raise("f.yaml", "is nothing", "See g.yaml."))
+        assertThat(errors.reading(() -> root.get("a").number(1, 2))).isEmpty();
+        assertThatThrownBy(() -> errors.raise("f.yaml", "is nothing", "See g.yaml."))
                 .isInstanceOfSatisfying(
                         Problem.class, problem -> assertThat(problem.remedy()).isEqualTo("See g.yaml."))
                 .hasMessage("f.yaml is nothing, for 2 reasons:\n  line 2: it is old (line 3 too). Write w."
@@ -62,7 +62,7 @@ class YamlTest {
     }
 
     @Test
-    void saysWhereAndWhy() {
+    void errorsNameTheLineAndTheCause() {
         var root = Yaml.parse("f.yaml", "a:\n  b: x\n");
         assertThatThrownBy(() -> root.get("a").get("b").number(1, 5))
                 .isInstanceOf(Problem.class)
@@ -85,20 +85,20 @@ class YamlTest {
                 "{~// why~\"a\": 1}|2: JSON and YAML do not support this comment syntax",
                 "a: b: c|1: mapping values are not allowed here"
             })
-    void saysWhatWasTypedOrCopied(String text, String message) {
+    void explainsCommonSyntaxErrors(String text, String message) {
         assertThatThrownBy(() -> Yaml.parse("f.yaml", text.replace('~', '\n') + "\n"))
                 .isInstanceOf(Problem.class)
                 .hasMessageStartingWith("f.yaml:" + message);
     }
 
     @Test
-    void aLetterOfAnotherEncodingIsFound(@TempDir Path folder) throws IOException {
+    void reportsTheLineWithInvalidUtf8(@TempDir Path folder) throws IOException {
         var file = Files.writeString(folder.resolve("f.yaml"), "a: 1\n# Büro\n", StandardCharsets.ISO_8859_1);
         assertThatThrownBy(() -> Yaml.read(file)).hasMessage(file + ":2: this line is not valid UTF-8");
     }
 
     @Test
-    void refusesWhatIsNotWellFormed() {
+    void rejectsMalformedInput() {
         assertThatThrownBy(() -> Yaml.parse("f.yaml", "a: 1\nb: [1\n"))
                 .isInstanceOf(Problem.class)
                 .hasMessageStartingWith("f.yaml:3: ");

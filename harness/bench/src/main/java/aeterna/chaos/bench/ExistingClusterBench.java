@@ -111,7 +111,7 @@ public record ExistingClusterBench(
     private Map<String, Double> changes(Testbed testbed, ManyNodes cluster, int nodes) {
         var unready = new LinkedBlockingQueue<String>();
         var there = new LinkedBlockingQueue<String>();
-        try (var listening = testbed.cluster().listen(ManyNodes.NAMESPACE, new PodListener() {
+        try (var listening = testbed.cluster().watchPods(ManyNodes.NAMESPACE, new PodListener() {
             @Override
             public void seen(PodStatus pod) {
                 (pod.ready() ? there : unready).add(pod.name());

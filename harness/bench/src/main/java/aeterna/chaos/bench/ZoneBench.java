@@ -193,7 +193,7 @@ public record ZoneBench(Testbed testbed, Journal journal, Timekeeper time, Strin
             throw new Problem(
                     "the marker pods are not Ready: "
                             + keeperByNode().values().stream()
-                                    .map(pod -> pod.name() + " " + pod.trouble())
+                                    .map(pod -> pod.name() + " " + pod.notReadyReason())
                                     .toList(),
                     "Check them with `./chaos kubectl -n " + NAMESPACE + " get pods`.");
         }

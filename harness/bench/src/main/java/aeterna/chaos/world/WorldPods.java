@@ -76,7 +76,7 @@ final class WorldPods {
                 ? InvocationHandler.invokeDefault(proxy, method, arguments)
                 : switch (method.getName()) {
                     case "pods" -> List.copyOf(pods.values());
-                    case "listen" -> listen(((PodListener) arguments[1])::seen);
+                    case "watchPods" -> listen(((PodListener) arguments[1])::seen);
                     default -> throw new UnsupportedOperationException(method.getName() + " is not simulated");
                 };
         return (Cluster)

@@ -36,8 +36,8 @@ class ExistingClusterBenchTest {
             var kubeconfig = Files.writeString(folder.resolve("config"), server.kubeconfig());
             var cluster =
                     new ExistingCluster("bench", Map.of("KUBECONFIG", kubeconfig.toString()), Timekeeper.system());
-            var request =
-                    new CustomRequest(StackFile.read(stack), List.of()).in(new CustomRequest.There("bench", "none"));
+            var request = new CustomRequest(StackFile.read(stack), List.of())
+                    .in(new CustomRequest.ClusterRequest("bench", "none"));
             var measured = new ExistingClusterBench(
                             any -> cluster.find(request),
                             testbed -> pods.add(testbed.cluster()

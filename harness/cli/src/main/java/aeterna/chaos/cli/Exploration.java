@@ -81,7 +81,7 @@ final class Exploration implements ScheduleRunner {
         var missing = FaultBuilder.unaimed().build(move.fault()).requires().stream()
                 .filter(capability -> !session.testbed().capabilities().contains(capability))
                 .sorted()
-                .map(Capability::inWords)
+                .map(Capability::requirement)
                 .collect(Collectors.joining(" and "));
         return missing.isEmpty() ? Optional.empty() : Optional.of("needs " + missing);
     }

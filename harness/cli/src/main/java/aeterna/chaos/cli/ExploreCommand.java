@@ -274,7 +274,7 @@ final class ExploreCommand implements Callable<Integer> {
                         ReportRequest.of(reports.or(cliContext.reports()), "", ""),
                         List.of(),
                         List.of())
-                .selectedBy(cliContext.typed());
+                .selectedBy(cliContext.selectionOptions());
     }
 
     /** The {@code run} command with the same stack, testbed and seed. */

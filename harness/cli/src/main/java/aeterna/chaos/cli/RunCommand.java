@@ -170,7 +170,7 @@ public final class RunCommand implements Callable<Integer> {
                 report.request(cliContext),
                 selection.faults(),
                 scenarios.stream().map(one -> DurationText.parse(one.usually())).toList());
-        return selection.shard(whole.selectedBy(cliContext.typed()), scenarios, testbed.harness(cliContext));
+        return selection.shard(whole.selectedBy(cliContext.selectionOptions()), scenarios, testbed.harness(cliContext));
     }
 
     /** Prints the targets of each fault. Returns 2 if a fault has no target or exceeds its blast radius, and otherwise 0. */

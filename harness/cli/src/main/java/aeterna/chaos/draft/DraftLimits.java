@@ -91,7 +91,7 @@ final class DraftLimits {
                         .filter(text -> text.matches("\\d{1,7}")));
         var byDefault = target.owner()
                 .filter(owner -> Pattern.compile("(?i)sentinel|patroni|spilo|acid\\.zalan")
-                        .matcher(owner.words())
+                        .matcher(owner.scalarText())
                         .find());
         return stated.map(millis -> Long.parseLong(millis) / 1000).orElse(byDefault.isPresent() ? FAILOVER_TIMER : 0);
     }

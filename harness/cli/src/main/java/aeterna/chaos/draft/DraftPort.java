@@ -89,7 +89,7 @@ record DraftPort(DraftService service, Yaml port) implements ServicePort {
         var target = target();
         return service.containers().stream()
                 .flatMap(container -> container.at("readinessProbe", "exec").stream())
-                .flatMap(command -> pattern.matcher(command.words()).results())
+                .flatMap(command -> pattern.matcher(command.scalarText()).results())
                 .filter(found -> target.contains(found.group(1)))
                 .findFirst();
     }
@@ -181,7 +181,7 @@ record DraftPort(DraftService service, Yaml port) implements ServicePort {
     @Override
     public boolean containersMention(String text) {
         return service.containers().stream()
-                .anyMatch(container -> container.words().contains(text));
+                .anyMatch(container -> container.scalarText().contains(text));
     }
 
     /** Why the port is not for clients of any protocol. */

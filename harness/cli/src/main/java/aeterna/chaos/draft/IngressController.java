@@ -64,7 +64,7 @@ record IngressController(DraftService service, List<Yaml> classes, Optional<Stri
                 product.filter(name -> !name.matches(GENERAL)
                         || service.containers().stream()
                                 .anyMatch(container ->
-                                        WATCHES.matcher(container.words()).find())
+                                        WATCHES.matcher(container.scalarText()).find())
                         || service.environment().configured(WATCHES).findAny().isPresent()));
     }
 

@@ -211,8 +211,8 @@ public record StackDraft(
             var client = drafted.draft();
             var name = unique(drafted.name(), names);
             var obstacle = client.obstacle()
-                    .or(() -> Optional.of("a stack has at most " + StackFile.MOST_CLIENTS + " clients")
-                            .filter(reason -> names.size() > StackFile.MOST_CLIENTS));
+                    .or(() -> Optional.of("a stack has at most " + StackFile.MAX_CLIENTS + " clients")
+                            .filter(reason -> names.size() > StackFile.MAX_CLIENTS));
             var disabled = obstacle.isPresent() && !enabled.isEmpty();
             obstacle.ifPresent(
                     reason -> lines.add("  # " + (disabled ? "Disabled: " : "Check before running: ") + reason + "."));

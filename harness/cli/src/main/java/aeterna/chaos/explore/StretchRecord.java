@@ -46,7 +46,7 @@ public record StretchRecord(
 
     static StretchRecord of(History history) {
         var witnessed = StepEvent.witnessed(history);
-        var until = history.began(Phase.HEAL).orElseGet(history::lastMoment);
+        var until = history.began(Phase.HEAL).orElseGet(history::lastTimestamp);
         var from = history.injectedAt().orElse(until);
         var judged = history.voided().isEmpty()
                 && !witnessed.isEmpty()
@@ -80,11 +80,11 @@ public record StretchRecord(
     }
 
     private static long servedSeconds(History history, long from, long length) {
-        var writers = history.users().stream()
+        var writers = history.externalClients().stream()
                 .filter(client -> client.kind() == Op.Kind.WRITE)
                 .toList();
         var byStore = new HashMap<String, Set<Long>>();
-        for (var client : writers.isEmpty() ? history.users() : writers) {
+        for (var client : writers.isEmpty() ? history.externalClients() : writers) {
             var seconds = byStore.computeIfAbsent(ReplicaGap.store(client.name()), store -> new HashSet<>());
             var covered = Math.max(1, client.spacing().toSeconds());
             history.ops(client).stream()

@@ -121,6 +121,6 @@ public final class StatusChanges {
     }
 
     private static String why(PodStatus pod) {
-        return pod.ready() ? "" : pod.trouble();
+        return pod.ready() ? "" : pod.notReadyReason();
     }
 }

@@ -120,7 +120,7 @@ class RunAgainTest {
                 onTestbed("stock", "examples/website/stack.yaml"));
         var own = request.stack().own().orElseThrow();
         assertThat(own.file().name()).isEqualTo("website");
-        assertThat(own.losses()).containsExactly("kill-pod[web]");
+        assertThat(own.faults()).containsExactly("kill-pod[web]");
         assertThat(request.trials().seed()).hasValue(42);
         assertThat(request.testbed().timers().name()).isEqualTo("stock");
         assertThat(request.testbed().topology().name()).isEqualTo("two-zones");
@@ -143,7 +143,7 @@ class RunAgainTest {
     @Test
     void anExistingClusterIsNamedByItsContext() throws IOException {
         var request = inExistingCluster(false);
-        var there = request.stack().own().orElseThrow().there().orElseThrow();
+        var there = request.stack().own().orElseThrow().existingCluster().orElseThrow();
         assertThat(there.context()).isEqualTo("admin@staging");
         assertThat(there.probeImage()).isEqualTo("registry/probe:1");
         assertThat(request.trials().dryRun()).isFalse();

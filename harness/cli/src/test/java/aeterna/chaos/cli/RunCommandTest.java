@@ -254,8 +254,8 @@ class RunCommandTest {
         assertThat(asked.testbed().provider()).isEqualTo("existing");
         assertThat(asked.testbed().topology().name()).isEqualTo("arn:aws:eks:staging");
         assertThat(asked.testbed().name()).matches("on-arn-aws-eks-staging-[0-9a-f]{8}");
-        assertThat(asked.stack().own().orElseThrow().there())
-                .contains(new CustomRequest.There("arn:aws:eks:staging", ""));
+        assertThat(asked.stack().own().orElseThrow().existingCluster())
+                .contains(new CustomRequest.ClusterRequest("arn:aws:eks:staging", ""));
         assertThatThrownBy(() -> request("--context=staging", "--yes", "--stack=" + file))
                 .hasMessageStartingWith("the image of the client pods is not specified");
         assertThat(request("--context=staging", "--yes", "--probe-image=p:1", "--stack=" + file)

@@ -56,9 +56,9 @@ class ExperimentsDraftTest {
 
         assertThat(file.experiments().subList(0, 2))
                 .extracting(spec ->
-                        spec.fault().type() + " " + spec.times().served().toSeconds())
+                        spec.fault().type() + " " + spec.times().recoveryTime().toSeconds())
                 .containsExactly("kill-pod-abruptly " + pod, "power-off-node " + node);
-        assertThat(file.promises().served()).hasSeconds(node);
+        assertThat(file.promises().recoveryTime()).hasSeconds(node);
         assertThat(text(manifests)).contains("set recoveryTime " + stock).doesNotContain("Expect BROKEN");
     }
 
@@ -69,7 +69,7 @@ class ExperimentsDraftTest {
 
         assertThat(text(manifests)).contains("Expect BROKEN: only one pod serves web");
         assertThat(failure.hold().orElseThrow().minimum())
-                .isGreaterThan(failure.times().served());
+                .isGreaterThan(failure.times().recoveryTime());
     }
 
     @Test

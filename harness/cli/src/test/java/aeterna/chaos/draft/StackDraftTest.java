@@ -117,7 +117,7 @@ class StackDraftTest {
                 workload("cache", 3, "env: [{name: " + variable + ", value: main}]"));
 
         assertThat(file.clients().get(0).arguments().written()).containsEntry(key, value);
-        assertThat(file.promises().nothingLost()).containsExactly("cache");
+        assertThat(file.promises().noDataLoss()).containsExactly("cache");
     }
 
     @Test
@@ -176,7 +176,7 @@ class StackDraftTest {
                 .containsEntry("passwordKey", "pg-password")
                 .doesNotContainKey("usernameKey");
         assertThat(file.leaders()).extracting(LeaderSpec::value).containsExactly("tome-active=true");
-        assertThat(file.promises().nothingLost()).containsExactly("tome");
+        assertThat(file.promises().noDataLoss()).containsExactly("tome");
     }
 
     @Test
@@ -203,7 +203,7 @@ class StackDraftTest {
                 workload("db", replicas, secret ? "env: [" + fromSecret("POSTGRES_PASSWORD", "password") + "]" : ""));
 
         assertThat(clients(file)).containsExactly("tcp db:" + port + "/");
-        assertThat(file.promises().nothingLost()).isEmpty();
+        assertThat(file.promises().noDataLoss()).isEmpty();
     }
 
     @Test
@@ -346,7 +346,7 @@ class StackDraftTest {
         var manifests = input("configmap-login");
         var file = draft(manifests);
 
-        assertThat(file.promises().nothingLost()).containsExactly("orders");
+        assertThat(file.promises().noDataLoss()).containsExactly("orders");
         assertThat(file.clients().get(0).arguments().written())
                 .containsEntry("configMap", "orders")
                 .containsEntry("usernameKey", "POSTGRES_USER");
@@ -392,7 +392,7 @@ class StackDraftTest {
         assertThat(clients(file)).containsExactly("postgres team-db:5432/orders");
         assertThat(file.clients().get(0).secret()).contains("shop.team-db.credentials.postgresql.acid.zalan.do");
         assertThat(file.clients().get(0).tls()).isPresent();
-        assertThat(file.promises().nothingLost()).containsExactly("team-db");
+        assertThat(file.promises().noDataLoss()).containsExactly("team-db");
         assertThat(top(input("zalando"))).isEmpty();
     }
 
@@ -405,7 +405,7 @@ class StackDraftTest {
                 service("db-rw", "app: db, " + selector, "port: 7001"));
 
         assertThat(clients(file)).containsExactly("redis db-rw:7001/");
-        assertThat(file.promises().nothingLost()).containsExactly("db-rw");
+        assertThat(file.promises().noDataLoss()).containsExactly("db-rw");
     }
 
     @Test

@@ -48,7 +48,7 @@ class StoreDraftTest {
 
         assertThat(clients(draft(objects))).containsExactly("redis db-peers:26379/");
         assertThat(text(objects)).contains("sentinel: main", "db-peers: {client: db-peers}");
-        assertThat(draft(objects).experiments().get(0).times().served()).hasSeconds(80);
+        assertThat(draft(objects).experiments().get(0).times().recoveryTime()).hasSeconds(80);
     }
 
     @ParameterizedTest

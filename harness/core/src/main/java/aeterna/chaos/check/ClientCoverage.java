@@ -24,9 +24,10 @@ final class ClientCoverage {
         if (act.isEmpty() || history.began(Phase.READ_BACK).isEmpty()) {
             return Optional.of("no fault was injected, or the run is incomplete");
         }
-        var clients = history.users().stream().filter(concerned).toList();
+        var clients = history.externalClients().stream().filter(concerned).toList();
         if (clients.isEmpty()) {
-            return Optional.of(history.users().isEmpty() ? "no client ever ran" : "no client of that kind ever ran");
+            return Optional.of(
+                    history.externalClients().isEmpty() ? "no client ever ran" : "no client of that kind ever ran");
         }
         for (var client : clients) {
             var last = history.all(Op.class)

@@ -34,7 +34,7 @@ record DisconnectsAtMost(String client, int most) implements Promise {
         var certain = worst(history, false);
         var because = "disconnects of " + client + ": " + certain.size() + " (limit " + most + ")";
         var finding = Finding.of(this, certain.size() > most ? Verdict.BROKEN : Verdict.HELD, because)
-                .standingAlone()
+                .asStandalone()
                 .whenBroken(Reason.ERRORS)
                 .with(certain.stream()
                         .limit(1)

@@ -97,7 +97,7 @@ record ErrorRateAtMost(double share) implements Promise {
                 + Client.label(worst.client().name()) + ": "
                 + Words.percent(worst.rate()) + " (limit " + Words.percent(share) + ")";
         var finding = Finding.of(this, worst.rate() > share ? Verdict.BROKEN : Verdict.HELD, because)
-                .standingAlone()
+                .asStandalone()
                 .whenBroken(Reason.ERRORS);
         return finding.verdict() == Verdict.HELD
                         && worst(history, requests -> op -> !op.ok() || requests.failed(op))

@@ -19,7 +19,7 @@ record FaultCompletes() implements Promise {
     public Finding judge(History history) {
         return history.first(RunEvent.FaultStuck.class)
                 .map(stuck -> Finding.of(this, Verdict.BROKEN, stuck.what())
-                        .standingAlone()
+                        .asStandalone()
                         .withReason(Reason.STUCK))
                 .orElseGet(() -> Finding.of(this, Verdict.HELD, "the operation completed"));
     }

@@ -144,7 +144,8 @@ public final class Outages {
                 .map(absent::judged)
                 .collect(Collectors.groupingBy(Op::client, Collectors.toCollection(ArrayList::new)));
         byName.values().forEach(each -> each.sort(Comparator.comparingLong(Op::scheduled)));
-        history.users().forEach(client -> ops.put(client, byName.getOrDefault(client.name(), new ArrayList<>())));
+        history.externalClients()
+                .forEach(client -> ops.put(client, byName.getOrDefault(client.name(), new ArrayList<>())));
         Map<String, Stalls> stalls = new HashMap<>();
         return ops.keySet().stream()
                 .map(client -> new Outages(

@@ -78,8 +78,8 @@ public final class Promises {
     }
 
     /** A {@code websocket} or {@code sse} client of the stack file loses its held connection at most that often. */
-    public static Promise disconnectsAtMost(String client, int most) {
-        return new DisconnectsAtMost(client, most);
+    public static Promise disconnectsAtMost(String client, int max) {
+        return new DisconnectsAtMost(client, max);
     }
 
     /** That percentile of every client's latency, such as 99, is within the limit from the fault to the end of the observation. */
@@ -233,8 +233,8 @@ public final class Promises {
     }
 
     /** At most that many standbys are promoted, counted by the PostgreSQL timelines in the responses. */
-    public static Promise promotionsAtMost(int most) {
-        return new PromotionsAtMost(most);
+    public static Promise promotionsAtMost(int max) {
+        return new PromotionsAtMost(max);
     }
 
     /** The component elects a new leader within the limit, measured from the injection. */
@@ -253,8 +253,8 @@ public final class Promises {
     }
 
     /** A Deployment or StatefulSet always has at least that many Ready pods. */
-    public static Promise neverFewerReady(String workload, int least) {
-        return new NeverFewerReady(workload, least);
+    public static Promise neverFewerReady(String workload, int min) {
+        return new NeverFewerReady(workload, min);
     }
 
     /** Each workload regains its number of Ready pods on unaffected nodes within the limit, while the fault is still in place. */

@@ -55,7 +55,7 @@ record RedundantAgainWithin(Duration within) implements DeadlinePromise {
                         "fully redundant after " + Words.of(measured) + " (±" + Words.of(error) + "), promised "
                                 + Words.of(within)
                                 + (history.healedAt().isPresent() ? " from the removal of the fault" : ""))
-                .standingAlone()
+                .asStandalone()
                 .withError(error);
         return relapsed(history, from, looks.subList(0, lastBad))
                 ? finding.with(Remark.essential(
@@ -95,7 +95,7 @@ record RedundantAgainWithin(Duration within) implements DeadlinePromise {
                         this,
                         broken ? Verdict.BROKEN : Verdict.VOID,
                         "still not fully redundant after " + Words.of(observed) + " (limit " + Words.of(within) + ")")
-                .standingAlone()
+                .asStandalone()
                 .with(Remark.essential(ClientSymptom.of(last)))
                 .whenBroken(Reason.UNHEALTHY);
     }

@@ -79,7 +79,7 @@ record ServedAfterHealingWithin(Duration within) implements OutagePromise {
                 : client + " recovered " + when + ", promised " + Words.of(within);
         var verdict = late && !stalled ? Verdict.BROKEN : stalled || open ? Verdict.VOID : Verdict.HELD;
         var finding = Finding.of(this, verdict, took, because)
-                .standingAlone()
+                .asStandalone()
                 .with(remarks)
                 .whenBroken(recovery.pattern(within))
                 .withError(outage.error())

@@ -95,7 +95,7 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Out
                             BinaryOperator.maxBy(BY_WEIGHT)));
         }
         if (worstOfEach.isEmpty()) {
-            var spacing = history.users().stream()
+            var spacing = history.externalClients().stream()
                     .filter(this::concerns)
                     .map(Client::spacing)
                     .max(Comparator.naturalOrder());
@@ -117,7 +117,7 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Out
                                         + Words.of(within) + ")")
                         .with(missed(history, worst))
                 : Finding.of(this, worst.verdict(), measured, because(worst));
-        var stated = finding.standingAlone();
+        var stated = finding.asStandalone();
         return doubt(worst)
                 .map(why -> stated.voidedBy(reason, why))
                 .orElse(stated)
@@ -177,7 +177,7 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Out
         if (judged.recovery().ending() == ServiceRecovery.Ending.NOT_RECOVERED) {
             return Remark.essential(client + " had not recovered when the clients stopped");
         }
-        var ambiguous = history.users().stream()
+        var ambiguous = history.externalClients().stream()
                 .anyMatch(other -> !Client.endpoint(other.name()).equals(Client.endpoint(name)));
         return new Remark(
                 relapsed || ambiguous ? Remark.Kind.ESSENTIAL : Remark.Kind.BACKGROUND,
@@ -187,7 +187,7 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Out
 
     /** The recovery time of the reads if a writer was the worst client, and the reverse. */
     private Optional<String> otherKind(History history, Outage worst, List<Outage> outages) {
-        var kinds = history.users().stream()
+        var kinds = history.externalClients().stream()
                 .filter(this::concerns)
                 .collect(Collectors.toMap(Client::name, Client::kind, (first, again) -> first));
         var other = kinds.get(worst.client()) == Op.Kind.READ ? Op.Kind.WRITE : Op.Kind.READ;

@@ -18,7 +18,7 @@ public final class ServiceMeter {
     public static Optional<ServiceLevels> of(History history) {
         var fault = history.injectedAt();
         var end = history.began(Phase.READ_BACK);
-        if (fault.isEmpty() || end.isEmpty() || history.users().isEmpty()) {
+        if (fault.isEmpty() || end.isEmpty() || history.externalClients().isEmpty()) {
             return Optional.empty();
         }
         var clients = Outages.each(history);

@@ -28,7 +28,7 @@ record TotalDowntimeAtMost(Duration within) implements OutagePromise {
         var because = Client.label(worst.client().name()) + " was down for " + Words.of(worst.measured())
                 + " in total, promised " + Words.of(within);
         if (worst.measured().compareTo(within) > 0) {
-            return Finding.of(this, Verdict.BROKEN, worst.measured(), because).standingAlone();
+            return Finding.of(this, Verdict.BROKEN, worst.measured(), because).asStandalone();
         }
         return all.stream()
                         .anyMatch(downtime ->

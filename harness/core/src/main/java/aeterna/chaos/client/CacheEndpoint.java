@@ -251,18 +251,18 @@ public class CacheEndpoint implements CustomEndpoint {
     }
 
     /** @throws JedisException if connecting fails */
-    private Connection connect(Duration silence) {
-        return connect(silence, Timeouts.CONNECT);
+    private Connection connect(Duration socketTimeout) {
+        return connect(socketTimeout, Timeouts.CONNECT);
     }
 
-    Connection connect(Duration silence, Duration connect) {
+    Connection connect(Duration socketTimeout, Duration connect) {
         var settings = DefaultJedisClientConfig.builder()
                 // Without HELLO and CLIENT SETINFO, connecting sends only AUTH.
                 .serverDefaultProtocol()
                 .autoNegotiateProtocol(false)
                 .clientSetInfoConfig(ClientSetInfoConfig.DISABLED)
                 .connectionTimeoutMillis(Math.toIntExact(connect.toMillis()))
-                .socketTimeoutMillis(Math.toIntExact(Math.max(1, silence.toMillis())));
+                .socketTimeoutMillis(Math.toIntExact(Math.max(1, socketTimeout.toMillis())));
         login.ifPresent(known -> settings.user(known.username().isEmpty() ? null : known.username())
                 .password(known.password()));
         var config = settings.build();

@@ -85,8 +85,8 @@ final class RedisMember extends RedisEndpoint {
     }
 
     @Override
-    Connection connect(Duration silence, Duration connect) {
-        var connection = super.connect(silence, connect);
+    Connection connect(Duration socketTimeout, Duration connect) {
+        var connection = super.connect(socketTimeout, connect);
         try {
             greeting.accept(connection);
             return connection;
@@ -101,8 +101,8 @@ final class RedisMember extends RedisEndpoint {
         return ask(timeout(), command, arguments);
     }
 
-    Object ask(Duration silence, Protocol.Command command, Object... arguments) {
-        try (var connection = connect(silence, Timeouts.CONNECT)) {
+    Object ask(Duration socketTimeout, Protocol.Command command, Object... arguments) {
+        try (var connection = connect(socketTimeout, Timeouts.CONNECT)) {
             return connection.executeCommand(new CommandArguments(command).addObjects(arguments));
         }
     }

@@ -18,7 +18,7 @@ import org.apiguardian.api.API;
  */
 @API(status = STABLE)
 public record Reply(Outcome outcome, String error, String instance, int timeline, ReadResult readResult) {
-    /** The result of a request that is no checked read. */
+    /** The result of a request that is not a checked read. */
     public Reply(Outcome outcome, String error, String instance, int timeline) {
         this(outcome, error, instance, timeline, ReadResult.UNCHECKED);
     }
@@ -28,7 +28,7 @@ public record Reply(Outcome outcome, String error, String instance, int timeline
         return ok("", 0).withFound(found);
     }
 
-    /** A read that returned another key's record. An answer that is no record at all is a {@link #fail failure}. */
+    /** A read that returned another key's record. A response that is not a record is a {@link #fail failure}. */
     public static Reply wrong(String error) {
         return new Reply(Outcome.FAIL, oneLine(error), "", 0, ReadResult.WRONG);
     }

@@ -39,8 +39,8 @@ final class SentinelDiscovery implements RedisDiscovery {
         return accordingTo(seed, seed.timeout());
     }
 
-    private SlotOwners accordingTo(RedisMember sentinel, Duration silence) {
-        var address = BuilderFactory.STRING_LIST.build(ask(sentinel, silence, "get-master-addr-by-name"));
+    private SlotOwners accordingTo(RedisMember sentinel, Duration socketTimeout) {
+        var address = BuilderFactory.STRING_LIST.build(ask(sentinel, socketTimeout, "get-master-addr-by-name"));
         if (address == null || address.size() != 2) {
             throw new JedisDataException("Sentinel monitors no master named '" + master + "'");
         }
@@ -81,9 +81,9 @@ final class SentinelDiscovery implements RedisDiscovery {
     }
 
     /** The primary that a Sentinel names; empty if it does not answer. */
-    private Optional<HostAndPort> opinion(RedisMember sentinel, Duration silence) {
+    private Optional<HostAndPort> opinion(RedisMember sentinel, Duration socketTimeout) {
         try {
-            return Optional.of(accordingTo(sentinel, silence).of(""));
+            return Optional.of(accordingTo(sentinel, socketTimeout).of(""));
         } catch (JedisException gone) {
             return Optional.empty();
         }
@@ -103,16 +103,16 @@ final class SentinelDiscovery implements RedisDiscovery {
      * Sentinels often have no password although their servers have one, and then they refuse AUTH. One Sentinel's demand for a login says
      * nothing about the next: a former peer's address may now belong to another deployment.
      */
-    private Object ask(RedisMember sentinel, Duration silence, String question) {
+    private Object ask(RedisMember sentinel, Duration socketTimeout, String question) {
         try {
-            return sentinel.withLogin(login).ask(silence, Protocol.Command.SENTINEL, question, master);
+            return sentinel.withLogin(login).ask(socketTimeout, Protocol.Command.SENTINEL, question, master);
         } catch (JedisDataException refused) {
             if (login.isPresent() || seed.login().isEmpty() || !(refused instanceof JedisAccessControlException)) {
                 throw explained(refused);
             }
         }
         try {
-            return sentinel.ask(silence, Protocol.Command.SENTINEL, question, master);
+            return sentinel.ask(socketTimeout, Protocol.Command.SENTINEL, question, master);
         } catch (JedisDataException refused) {
             throw explained(refused);
         }

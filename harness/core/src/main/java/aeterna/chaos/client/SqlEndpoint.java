@@ -189,8 +189,8 @@ public class SqlEndpoint implements CustomEndpoint {
         }
     }
 
-    private Connection connect(Duration silence) throws SQLException {
-        return connect(silence, Timeouts.CONNECT);
+    private Connection connect(Duration socketTimeout) throws SQLException {
+        return connect(socketTimeout, Timeouts.CONNECT);
     }
 
     /** The driver counts in whole seconds; rounding down would give up before the deadline. */
@@ -198,14 +198,14 @@ public class SqlEndpoint implements CustomEndpoint {
         return String.valueOf(Math.max(1, time.plusMillis(999).toSeconds()));
     }
 
-    Connection connect(Duration silence, Duration connect) throws SQLException {
+    Connection connect(Duration socketTimeout, Duration connect) throws SQLException {
         var settings = new Properties();
         settings.setProperty("user", login.user());
         settings.setProperty("password", login.password());
         settings.setProperty("ApplicationName", "aeterna-chaos " + name);
         settings.setProperty("connectTimeout", seconds(connect));
         // Also limits the login. The driver's loginTimeout would leak a thread.
-        settings.setProperty("socketTimeout", seconds(silence));
+        settings.setProperty("socketTimeout", seconds(socketTimeout));
         settings.setProperty("tcpKeepAlive", "true");
         // Behind a transaction pooler the next transaction may run where a named statement was never prepared.
         settings.setProperty("prepareThreshold", "0");

@@ -43,12 +43,12 @@ public interface Cluster extends AutoCloseable {
         return List.of();
     }
 
-    /** How far the pods of a namespace have come in starting; none in an existing cluster. */
+    /** The startup progress of a namespace's pods; none in an existing cluster. */
     default List<PodStartup> startups(String namespace) {
         return List.of();
     }
 
-    /** Whether a request that failed in this way may succeed later, as after a lost connection. A parse error never passes. */
+    /** Whether a request that failed in this way may succeed later, as after a lost connection. A parse error is permanent. */
     default boolean isTransient(RuntimeException failure) {
         return failure instanceof UncheckedIOException;
     }
@@ -69,8 +69,8 @@ public interface Cluster extends AutoCloseable {
     }
 
     /**
-     * As {@link #pods(String, Map)}, but from the cache of an open {@linkplain #listen watch} if there is one. The result may be stale: use
-     * it in observers that poll, never to choose targets or check health.
+     * As {@link #pods(String, Map)}, but from the cache of an open {@linkplain #watchPods watch} if there is one. The result may be stale:
+     * use it in observers that poll, never to choose targets or check health.
      */
     default List<PodStatus> recentPods(String namespace, Map<String, String> labels) {
         return pods(namespace, labels);
@@ -83,7 +83,7 @@ public interface Cluster extends AutoCloseable {
     void apply(String manifest);
 
     /** Dry-runs a manifest and returns the permanent errors; empty if the cluster does not support that. */
-    default List<Refusal> refusals(String manifest) {
+    default List<Refusal> dryRunErrors(String manifest) {
         return List.of();
     }
 
@@ -115,8 +115,8 @@ public interface Cluster extends AutoCloseable {
      * Sends a GET to a pod through the API server's proxy. Use it for checks and evidence, never for measurements.
      *
      * @param path with its leading slash, and its query if any
-     * @return the body of a 2xx answer
-     * @throws aeterna.chaos.model.Problem when the pod is not reached or answers anything else
+     * @return the body of a 2xx response
+     * @throws aeterna.chaos.model.Problem if the pod is unreachable or returns another status
      */
     String httpGet(String namespace, String pod, int port, String path);
 
@@ -149,7 +149,7 @@ public interface Cluster extends AutoCloseable {
     }
 
     /** The PodDisruptionBudgets of a namespace, by name. */
-    List<DisruptionBudget> budgets(String namespace);
+    List<DisruptionBudget> disruptionBudgets(String namespace);
 
     /** The NetworkPolicies of a namespace; none if the harness may not list them. */
     default List<Yaml> networkPolicies(String namespace) {
@@ -168,7 +168,7 @@ public interface Cluster extends AutoCloseable {
     Optional<Map<String, String>> namespaceAnnotations(String name);
 
     /** Watches the pods of a namespace. Existing pods are reported first. */
-    Subscription listen(String namespace, PodListener listener);
+    Subscription watchPods(String namespace, PodListener listener);
 
     /** A cached view of a namespace's pods, for frequent reads of large namespaces. */
     default PodView view(String namespace) {
@@ -179,8 +179,8 @@ public interface Cluster extends AutoCloseable {
             }
 
             @Override
-            public Subscription listen(PodListener listener) {
-                return Cluster.this.listen(namespace, listener);
+            public Subscription watchPods(PodListener listener) {
+                return Cluster.this.watchPods(namespace, listener);
             }
 
             @Override
@@ -189,15 +189,15 @@ public interface Cluster extends AutoCloseable {
     }
 
     /** Watches the Endpoints of a namespace. Existing objects are reported first. */
-    Subscription listenEndpoints(String namespace, ChangeListener<EndpointsStatus> listener);
+    Subscription watchEndpoints(String namespace, ChangeListener<EndpointsStatus> listener);
 
     /** Watches the EndpointSlices of a namespace; none in an existing cluster. A deleted one is reported without endpoints. */
-    default Subscription listenEndpointSlices(String namespace, ChangeListener<EndpointSliceStatus> listener) {
+    default Subscription watchEndpointSlices(String namespace, ChangeListener<EndpointSliceStatus> listener) {
         return () -> {};
     }
 
     /** Watches the Leases of a namespace. Existing objects are reported first. */
-    Subscription listenLeases(String namespace, ChangeListener<LeaseStatus> listener);
+    Subscription watchLeases(String namespace, ChangeListener<LeaseStatus> listener);
 
     /** The events of a namespace that the API server still has, oldest first. */
     List<ClusterEvent> events(String namespace);
@@ -225,7 +225,7 @@ public interface Cluster extends AutoCloseable {
      *
      * @param sink called on another thread and must not block; chunks of different containers may interleave
      */
-    Subscription follow(String namespace, String pod, int lines, Consumer<byte[]> sink);
+    Subscription followLogs(String namespace, String pod, int lines, Consumer<byte[]> sink);
 
     /**
      * Deletes a pod without waiting for it to terminate.
@@ -239,7 +239,7 @@ public interface Cluster extends AutoCloseable {
     String uid();
 
     /** Residue in the API: cordons, taints that are not in the topology, and marked objects. */
-    List<Residue> traces(Topology topology);
+    List<Residue> residue(Topology topology);
 
     /** Cordons or uncordons a node. Idempotent. */
     void cordon(String node, boolean cordoned);
@@ -263,13 +263,13 @@ public interface Cluster extends AutoCloseable {
     Eviction evict(String namespace, String pod, String uid);
 
     /** A dry run of {@link #evict}. */
-    Eviction wouldEvict(String namespace, String pod, String uid);
+    Eviction dryRunEvict(String namespace, String pod, String uid);
 
     /** A pod's containers and claims; empty if the pod does not exist. */
     Optional<PodParts> parts(String namespace, String pod);
 
     /** The UID of a PersistentVolumeClaim; empty if it does not exist. */
-    Optional<String> claim(String namespace, String claim);
+    Optional<String> claimUid(String namespace, String claim);
 
     /** Deletes the PersistentVolumeClaim with that UID. Its data is deleted once no pod uses it. */
     void deleteClaim(String namespace, String claim, String uid);

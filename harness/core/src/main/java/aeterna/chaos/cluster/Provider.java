@@ -35,10 +35,10 @@ public interface Provider {
      * The result of a dry run.
      *
      * @param topology with the ports that would be published
-     * @param there whether a testbed of that name exists, in any state
+     * @param exists whether a testbed of that name exists, in any state
      * @param fate the planned action, as a phrase that follows the testbed's name
      */
-    record TestbedPreview(Topology topology, boolean there, String fate) {}
+    record TestbedPreview(Topology topology, boolean exists, String fate) {}
 
     /**
      * Removes everything the harness made under that name, and nothing else.

@@ -77,7 +77,7 @@ public final class StoreInstances {
     /** Reports all pods of the namespace. */
     @API(status = INTERNAL)
     public Subscription watch(PodListener listener) {
-        return testbed.cluster().listen(namespace, listener);
+        return testbed.cluster().watchPods(namespace, listener);
     }
 
     /** The program that connects to pod addresses. */

@@ -64,7 +64,7 @@ public interface Testbed extends AutoCloseable {
     }
 
     /**
-     * Where clients on this machine reach a port of its nodes: host and port, such as {@code 127.0.0.1:30080}.
+     * The host and port at which local clients reach a node port, such as {@code 127.0.0.1:30080}.
      *
      * @throws Problem when that port cannot be reached from here
      */
@@ -87,22 +87,22 @@ public interface Testbed extends AutoCloseable {
 
     /** Node power and network control; refused unless it {@link #hasMachines}. */
     default Machines machines() {
-        throw lacks("node power control");
+        throw unsupported("node power control");
     }
 
-    /** What faults left in its nodes; refused unless it {@link #hasMachines}. */
+    /** The changes that faults left on its nodes; refused unless it {@link #hasMachines}. */
     default NodeResidue nodeResidue() {
-        throw lacks("node inspection");
+        throw unsupported("node inspection");
     }
 
     /** Node-level access to pod processes; refused without {@link Capability#POD_PROCESSES}. */
     default PodProcesses podProcesses() {
-        throw lacks("access to pod processes");
+        throw unsupported("access to pod processes");
     }
 
     /** The wall clocks of pods; refused without {@link Capability#POD_PROCESSES}. */
     default Clocks clocks() {
-        throw lacks("access to the clocks of pods");
+        throw unsupported("access to the clocks of pods");
     }
 
     /** Sends SIGKILL to all processes of a pod and deletes it; refused without {@link Capability#POD_KILL}. */
@@ -113,7 +113,7 @@ public interface Testbed extends AutoCloseable {
 
     /** Network fault injection; refused without {@link Capability#TRAFFIC}, or {@link Capability#POD_NETWORK} for single pods. */
     default Traffic traffic() {
-        throw lacks("network fault injection");
+        throw unsupported("network fault injection");
     }
 
     /**
@@ -121,47 +121,47 @@ public interface Testbed extends AutoCloseable {
      * pods.
      */
     default Prober prober() {
-        throw lacks("connection checks from nodes");
+        throw unsupported("connection checks from nodes");
     }
 
     /** Supplies a prober that runs in the harness's client pods, for testbeds without node access. */
-    default void useProber(Prober inside) {
+    default void useProber(Prober prober) {
         // With node access, connections are tested from the nodes.
     }
 
     /**
      * Tests the injection mechanism on the harness's client pods before it targets the user's pods. Only existing clusters need this.
      *
-     * @param losses the fault names, such as {@code isolate-pod[web]}
+     * @param faults the fault names, such as {@code isolate-pod[web]}
      * @throws Problem if the test fails
      */
-    default void selfTestFaults(List<String> losses, Progress progress, Timekeeper time) throws InterruptedException {
+    default void selfTestFaults(List<String> faults, Progress progress, Timekeeper time) throws InterruptedException {
         // A disposable testbed needs no self-test: each fault has a witness.
     }
 
     /** CPU and memory stress; refused without {@link Capability#STRAIN}. */
     default Strain strain() {
-        throw lacks("node resource stress");
+        throw unsupported("node resource stress");
     }
 
-    /** Measures how long its pods and node daemons wait for a CPU, until closed. Reports nothing if its machines are out of reach. */
+    /** Measures how long its pods and node daemons wait for a CPU, until closed. Reports nothing without node access. */
     default Subscription watchCpuWaits(Clock clock, CpuWaitListener listener) {
         return () -> {};
     }
 
-    /** The IPv4 connections that its nodes track; none if its machines are out of reach. */
+    /** The IPv4 connections that its nodes track; none without node access. */
     default List<TrackedConnection> connections() {
         return List.of();
     }
 
     /** The volumes of its pods; refused without {@link Capability#VOLUMES}. */
     default Volumes volumes() {
-        throw lacks("access to pod volumes");
+        throw unsupported("access to pod volumes");
     }
 
     /** Power cuts and stalls of its volumes; refused without {@link Capability#VOLUMES}. */
     default Disks disks() {
-        throw lacks("power cuts and stalls of volumes");
+        throw unsupported("power cuts and stalls of volumes");
     }
 
     /** Runs the user's images where no fault hits them; empty if it cannot. */
@@ -169,9 +169,9 @@ public interface Testbed extends AutoCloseable {
         return Optional.empty();
     }
 
-    private Problem lacks(String power) {
+    private Problem unsupported(String feature) {
         return new Problem(
-                "the testbed " + name() + " (" + provider() + ") does not support " + power,
+                "the testbed " + name() + " (" + provider() + ") does not support " + feature,
                 "Use a provider that supports it, such as k3s.");
     }
 

@@ -65,7 +65,7 @@ public final class ConsoleProgress implements Progress {
     }
 
     @Override
-    public synchronized void tell(String line) {
+    public synchronized void report(String line) {
         if (console.terminal()) {
             draw(List.of(line));
         } else {
@@ -92,7 +92,7 @@ public final class ConsoleProgress implements Progress {
             drawing.close();
         }
         if (worthTelling && !step.quiet) {
-            tell(finished);
+            report(finished);
         } else if (console.terminal()) {
             redraw();
         }

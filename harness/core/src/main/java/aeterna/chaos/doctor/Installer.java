@@ -77,7 +77,7 @@ public final class Installer {
             if (diagnoses.stream().anyMatch(diagnosis -> diagnosis.state() == Diagnosis.State.MISSING)) {
                 throw failed;
             }
-            progress.tell("continuing without these optional fixes: " + failed.getMessage());
+            progress.report("continuing without these optional fixes: " + failed.getMessage());
         }
     }
 

@@ -95,9 +95,9 @@ public final class Expectations {
     public static Expectations ofStack(String stack, List<ExpectedVerdict> entries, UnaryOperator<String> storedName) {
         var all = new Expectations();
         for (var entry : entries) {
-            var name = entry.loss().text();
+            var name = entry.fault().text();
             all.expected.put(List.of(stack + "." + storedName.apply(name), ANY, ANY), entry.expectation());
-            all.sources.put(entry.expectation(), new EntrySource(entry.loss().place(), name, ANY));
+            all.sources.put(entry.expectation(), new EntrySource(entry.fault().place(), name, ANY));
         }
         return all;
     }

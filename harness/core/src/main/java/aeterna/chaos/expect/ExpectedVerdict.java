@@ -6,6 +6,6 @@ import aeterna.chaos.yaml.Yaml;
 /**
  * An entry of {@code expected} in a stack file.
  *
- * @param loss the name of the experiment or fault kind, with its position in the file
+ * @param fault the name of the experiment or fault kind, with its position in the file
  */
-public record ExpectedVerdict(Yaml loss, Expectation expectation) {}
+public record ExpectedVerdict(Yaml fault, Expectation expectation) {}

@@ -96,7 +96,7 @@ public final class ControlPlaneOutage implements HeldFault {
         }
         var observation = BlastRadiusCheck.compare(List.of(VICTIM), dark, evidence);
         return observation.ofTargets() == Observation.Extent.LANDED && closed < others.size()
-                ? observation.only(Observation.Extent.PARTLY, "some nodes still reach it")
+                ? observation.downgradedTo(Observation.Extent.PARTLY, "some nodes still reach it")
                 : observation;
     }
 

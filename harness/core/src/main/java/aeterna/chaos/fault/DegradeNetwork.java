@@ -119,7 +119,7 @@ public final class DegradeNetwork implements HeldFault {
                 .collect(Collectors.toCollection(TreeSet::new));
         return fast.isEmpty() || least.compareTo(Duration.ofMillis(1)) < 0
                 ? observation
-                : observation.only(
+                : observation.downgradedTo(
                         Extent.PARTLY, fast.size() + " of " + between.size() + " connections were not delayed");
     }
 

@@ -94,7 +94,7 @@ public final class DependencyFault implements HeldFault {
         links.covered().forEach(unaffected::remove);
         return unaffected.isEmpty()
                 ? seen
-                : seen.only(
+                : seen.downgradedTo(
                         seen.seen() == Extent.REMEDIED ? Extent.NOTHING : Extent.PARTLY,
                         "not affected, because they joined a side after the injection: "
                                 + BlastRadiusCheck.some(unaffected));

@@ -132,7 +132,7 @@ public final class DrainNode implements HeldFault {
                 "cordoned: " + BlastRadiusCheck.some(cordoned) + "; evictable pods still running: "
                         + BlastRadiusCheck.some(running));
         return observation.ofTargets() == Extent.LANDED && !running.isEmpty()
-                ? observation.only(Extent.PARTLY, "the drain is not complete")
+                ? observation.downgradedTo(Extent.PARTLY, "the drain is not complete")
                 : observation;
     }
 

@@ -62,7 +62,7 @@ public final class EvictNode implements OneShotFault {
         var all = testbed.cluster().pods();
         var victims = PodsGoneWitness.victims(
                 all.stream()
-                        .filter(pod -> nodes.contains(pod.node()) && pod.replaced() && !pod.terminating())
+                        .filter(pod -> nodes.contains(pod.node()) && pod.isReschedulable() && !pod.terminating())
                         .filter(pod -> !pod.labels().containsKey(Mark.RUN))
                         .map(PodStatus::id)
                         .collect(Collectors.toSet()),

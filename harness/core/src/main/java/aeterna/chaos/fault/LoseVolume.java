@@ -81,7 +81,7 @@ public final class LoseVolume implements OneShotFault {
     private static List<Claim> claims(Testbed testbed, PodStatus pod) {
         return testbed.cluster().parts(pod.namespace(), pod.name()).stream()
                 .flatMap(parts -> parts.claims().values().stream())
-                .flatMap(name -> testbed.cluster().claim(pod.namespace(), name).stream()
+                .flatMap(name -> testbed.cluster().claimUid(pod.namespace(), name).stream()
                         .map(uid -> new Claim(pod.namespace(), name, uid)))
                 .toList();
     }
@@ -102,7 +102,7 @@ public final class LoseVolume implements OneShotFault {
         var lost = new ArrayList<String>();
         for (var claims : List.of(targeted, spared)) {
             for (var claim : claims) {
-                if (!testbed.cluster().claim(claim.namespace(), claim.name()).equals(Optional.of(claim.uid()))) {
+                if (!testbed.cluster().claimUid(claim.namespace(), claim.name()).equals(Optional.of(claim.uid()))) {
                     lost.add(claim.name());
                 }
             }

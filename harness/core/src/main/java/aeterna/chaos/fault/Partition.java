@@ -110,7 +110,7 @@ public final class Partition implements HeldFault {
         var places = new HashSet<>(flows.stream().map(Flow::at).toList());
         return blocking.equals(places)
                 ? observation
-                : observation.only(Extent.PARTLY, "packets are dropped on " + TargetResolver.inWords(blocking));
+                : observation.downgradedTo(Extent.PARTLY, "packets are dropped on " + TargetResolver.inWords(blocking));
     }
 
     private static SortedSet<String> inWords(Set<Reachability.Route> routes) {

@@ -116,7 +116,7 @@ public final class Together implements HeldFault {
                 },
                 () -> {
                     for (var part : parts) {
-                        part.aimed().keepUp();
+                        part.aimed().reapply();
                     }
                 });
     }

@@ -116,7 +116,7 @@ record GoCompiler(
             missing = condaForge.fetch(packages, draft);
         }
         missing.ifPresentOrElse(
-                why -> progress.tell("image " + recipe.name() + ": compiling " + binary.output()
+                why -> progress.report("image " + recipe.name() + ": compiling " + binary.output()
                         + " locally, because the conda-forge build is unavailable: " + why),
                 () -> cache.keep(draft, part));
         return missing.isEmpty();

@@ -87,7 +87,7 @@ public final class ImageResolver {
         if (!pullSecret || OTHER_PLATFORM.matcher(failure.get()).find()) {
             throw refusal(reference, failure.get());
         }
-        progress.tell(
+        progress.report(
                 "images: Docker cannot pull " + reference + ", so the nodes pull it with the stack's pull Secret");
         return false;
     }

@@ -24,7 +24,7 @@ public record ResidueAudit(Testbed testbed) {
                         Residue.Kind.PROCESS,
                         Residue.CLUSTER,
                         "the container " + name + " of a client, load or check")));
-        residues.addAll(testbed.cluster().traces(testbed.topology()));
+        residues.addAll(testbed.cluster().residue(testbed.topology()));
         Collections.sort(residues);
         return List.copyOf(residues);
     }

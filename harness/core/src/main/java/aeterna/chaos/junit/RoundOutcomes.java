@@ -62,7 +62,7 @@ final class RoundOutcomes {
             if (earlier.isEmpty()) {
                 throw new Verdicts.NothingProven("not run: the budget left no time for it", null);
             }
-            earlier.forEach(series -> Verdicts.assertHeld(Runner.told(series.decisive())));
+            earlier.forEach(series -> Verdicts.assertHeld(Runner.resultOf(series.decisive())));
         } else if (outcomes.get(name).isPresent()) {
             throw outcomes.get(name).get();
         }

@@ -92,7 +92,7 @@ public final class ScenarioExtension implements ParameterResolver {
         var given = request.testbed().topology();
         if (!needed.isEmpty()
                 && !given.name().equals(needed)
-                && !given.standsFor(new TopologyFile(request.home().resolve("kind-config")).read(needed))) {
+                && !given.canReplace(new TopologyFile(request.home().resolve("kind-config")).read(needed))) {
             throw new Problem(
                     scenario.getSimpleName() + " needs the topology " + needed
                             + " or one with as many zones, but the run uses " + given.name(),

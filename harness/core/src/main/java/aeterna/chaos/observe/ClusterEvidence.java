@@ -50,7 +50,7 @@ public final class ClusterEvidence {
                         .map(pod -> pod.name() + " on " + pod.node() + ": " + pod.phase()
                                 + (pod.ready() ? ", ready" : ", not ready") + (pod.terminating() ? ", terminating" : "")
                                 + ", " + pod.restarts() + " restarts, uid " + pod.uid()
-                                + (pod.trouble().isEmpty() ? "" : ", " + pod.trouble()))
+                                + (pod.notReadyReason().isEmpty() ? "" : ", " + pod.notReadyReason()))
                         .toList());
         // In parallel, because each pod needs several requests. The clients have stopped, so the load affects no
         // measurement.

@@ -15,7 +15,7 @@ public record LeaderWatch(Cluster cluster, String namespace, Clock clock) implem
     @Override
     public Watch watch(Recorder recorder) {
         Map<String, LeaseStatus> known = new HashMap<>();
-        var subscription = cluster.listenLeases(namespace, new ChangeListener<LeaseStatus>() {
+        var subscription = cluster.watchLeases(namespace, new ChangeListener<LeaseStatus>() {
             @Override
             public void seen(LeaseStatus now) {
                 if (!now.equals(known.put(now.name(), now))) {

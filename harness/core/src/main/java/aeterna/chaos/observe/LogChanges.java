@@ -45,7 +45,7 @@ public record LogChanges(Cluster cluster, String namespace, Redaction secrets) {
         }
         var began = history.began();
         var fault = history.injectedAt().getAsLong();
-        var end = history.began(Phase.READ_BACK).orElse(history.lastMoment());
+        var end = history.began(Phase.READ_BACK).orElse(history.lastTimestamp());
         ToLongFunction<TimedLine> moment = line ->
                 began.at() + Duration.between(began.wallTime(), line.at()).toNanos();
         record PodLog(PodStatus pod, List<TimedLine> lines) {}

@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public record PodWatch(Cluster cluster, String namespace, Clock clock) implements Observer {
     @Override
     public Watch watch(Recorder recorder) {
-        var subscription = cluster.listen(namespace, new PodListener() {
+        var subscription = cluster.watchPods(namespace, new PodListener() {
             private final AtomicBoolean lost = new AtomicBoolean();
             private final Map<String, PodState> states = new ConcurrentHashMap<>();
 

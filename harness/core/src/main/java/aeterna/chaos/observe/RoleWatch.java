@@ -30,7 +30,7 @@ public record RoleWatch(String component, Callable<Map<String, String>> roles, T
     @Override
     public Watch watch(Recorder recorder) {
         var roleState = new RoleState(recorder);
-        return time.ask(INTERVAL, LIMIT, roles, roleState::tell, roleState::trouble)::close;
+        return time.poll(INTERVAL, LIMIT, roles, roleState::tell, roleState::trouble)::close;
     }
 
     private final class RoleState {

@@ -21,7 +21,7 @@ public record RouteWatch(Cluster cluster, String namespace, Clock clock, Set<Str
     @Override
     public Watch watch(Recorder recorder) {
         Map<String, List<String>> known = new HashMap<>();
-        var subscription = cluster.listenEndpoints(namespace, new ChangeListener<EndpointsStatus>() {
+        var subscription = cluster.watchEndpoints(namespace, new ChangeListener<EndpointsStatus>() {
             @Override
             public void seen(EndpointsStatus now) {
                 var before = known.put(now.name(), now.ready());

@@ -53,7 +53,7 @@ public final class TerminationLogs implements Observer, Evidence {
 
     @Override
     public Watch watch(Recorder recorder) {
-        var subscription = cluster.listen(namespace, new PodListener() {
+        var subscription = cluster.watchPods(namespace, new PodListener() {
             @Override
             public void seen(PodStatus pod) {
                 // Not on the listener's thread: fetching a log from a frozen node may take long.
@@ -118,7 +118,7 @@ public final class TerminationLogs implements Observer, Evidence {
     private void follow(Followed followed, Recorder recorder) {
         var pod = followed.pod;
         try {
-            var subscription = cluster.follow(namespace, pod.name(), LINES_BEFORE, followed.end::add);
+            var subscription = cluster.followLogs(namespace, pod.name(), LINES_BEFORE, followed.end::add);
             if (!keep(followed, subscription)) {
                 subscription.close();
             }

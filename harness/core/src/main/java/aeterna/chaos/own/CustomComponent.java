@@ -138,7 +138,7 @@ public final class CustomComponent
 
     /** Writes a value, because a member that rejoins an idle store may never notice that it has caught up. */
     @Override
-    public Optional<String> help() {
+    public Optional<String> repair() {
         proofs.forEach(SteadyCheck::look);
         return Optional.empty();
     }

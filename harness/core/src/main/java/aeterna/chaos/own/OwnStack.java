@@ -170,14 +170,14 @@ public final class OwnStack extends ComponentStack {
                 imageIds,
                 settings().clock());
         var clients = containers.with(
-                component().clientSide().clients(), file.promises().nothingLost());
+                component().clientSide().clients(), file.promises().noDataLoss());
         return objectives.consistency().clients().isEmpty()
                 ? clients
                 : new ConsistencyWorkloads(clients, objectives.consistency(), file, this::endpoint, containers);
     }
 
-    /** The checks that must pass while the clients run; otherwise the verdict is VOID. */
-    public SteadyCheck[] demandedOfClients() {
+    /** Checks that the clients themselves work, such as that their pods respond. Pass them to {@code Experiment.abortUnless}. */
+    public SteadyCheck[] clientHealthChecks() {
         return component().clientSide().required().toArray(SteadyCheck[]::new);
     }
 
@@ -241,7 +241,7 @@ public final class OwnStack extends ComponentStack {
     /** For a stack without Deployments and StatefulSets, such as a database whose pods an operator creates. */
     private List<PodStatus> replaceablePods() {
         var pods = settings().testbed().cluster().pods(file.namespace(), Map.of()).stream()
-                .filter(pod -> pod.ready() && !pod.terminating() && pod.replaced())
+                .filter(pod -> pod.ready() && !pod.terminating() && pod.isReschedulable())
                 .sorted(Comparator.comparing(PodStatus::name))
                 .toList();
         if (pods.isEmpty()) {
@@ -273,5 +273,11 @@ public final class OwnStack extends ComponentStack {
 
     private static Problem noReadyPod(String owner) {
         return new Problem("no pod of " + owner + " is Ready", "Check the pods with `./chaos status --stack FILE`.");
+    }
+
+    /** @deprecated use {@link #clientHealthChecks} */
+    @Deprecated
+    public SteadyCheck[] demandedOfClients() {
+        return clientHealthChecks();
     }
 }

@@ -44,7 +44,7 @@ public record FaultObstacles(Set<Capability> capabilities) {
             return Optional.empty();
         }
         return Optional.of(FORBIDDEN.getOrDefault(
-                kind, "needs " + missing.stream().map(Capability::inWords).collect(Collectors.joining(" and "))));
+                kind, "needs " + missing.stream().map(Capability::requirement).collect(Collectors.joining(" and "))));
     }
 
     /** The reason for each fault of the catalogue that a stack does not offer, by name. */

@@ -58,7 +58,7 @@ public final class RoleTargets {
         leaderGroups.forEach(group -> groups.add(group(TargetRole.MEMBERS, group.name())));
         var led = groups.stream().flatMap(group -> group.workloads().stream()).toList();
         ready(stack.namespace(), Map.of()).stream()
-                .filter(pod -> pod.replaced() && !pod.labels().containsKey(Mark.RUN))
+                .filter(pod -> pod.isReschedulable() && !pod.labels().containsKey(Mark.RUN))
                 .map(PodStatus::controller)
                 .distinct()
                 .filter(name -> !led.contains(name))
@@ -245,7 +245,7 @@ public final class RoleTargets {
         }
         if (!testbed().disposable()
                 && spec.level() == TargetLevel.POD
-                && !pods.stream().allMatch(PodStatus::replaced)) {
+                && !pods.stream().allMatch(PodStatus::isReschedulable)) {
             throw new Problem(
                     spec.candidates() + " include one that would not be replaced on another node",
                     "In an existing cluster, faults never target bare pods, or pods of DaemonSets and Jobs.");

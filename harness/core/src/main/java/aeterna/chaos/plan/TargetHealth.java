@@ -74,7 +74,7 @@ public final class TargetHealth implements SteadyCheck {
                 now,
                 now.controllers(),
                 now.settings().testbed().cluster().pods(now.namespace(), Map.of()).stream()
-                        .filter(pod -> pod.ready() && !pod.terminating() && pod.replaced())
+                        .filter(pod -> pod.ready() && !pod.terminating() && pod.isReschedulable())
                         .filter(pod -> now.controllers().isEmpty()
                                 || !WITH_ROLLOUT.contains(PodOwner.of(pod).kind()))
                         .toList());

@@ -11,9 +11,9 @@ import java.util.List;
  *
  * @param run the value of the label {@value Probes#RUN}
  * @param avoided the host names of the nodes to avoid
- * @param silence how long the pods run without contact from the harness
+ * @param clientTimeout how long the pods run without contact from the harness
  */
-record ProbeJob(String run, String name, List<String> avoided, Duration silence) {
+record ProbeJob(String run, String name, List<String> avoided, Duration clientTimeout) {
     static final int PORT = 8080;
     static final int PODS = 2;
 
@@ -22,7 +22,7 @@ record ProbeJob(String run, String name, List<String> avoided, Duration silence)
 
     /** The Job with a short deadline, so that pods that never start are removed even if the harness has died. */
     String starting(String image) {
-        return manifest(image, silence);
+        return manifest(image, clientTimeout);
     }
 
     /** The Job with the long deadline. Running pods detect the harness's absence themselves. */
@@ -88,7 +88,7 @@ record ProbeJob(String run, String name, List<String> avoided, Duration silence)
                         PORT,
                         affinity(),
                         deadline.toSeconds(),
-                        silence.toSeconds());
+                        clientTimeout.toSeconds());
     }
 
     private String affinity() {

@@ -13,7 +13,7 @@ import java.time.Duration;
 /** The entry point of a probe pod. It exits when the harness stops sending requests, which ends the Job. */
 public final class ProbeMain {
     /** Longer than any tolerable control plane outage, and than the harness's pauses between requests. */
-    public static final Duration SILENCE = Duration.ofMinutes(5);
+    public static final Duration DEFAULT_CLIENT_TIMEOUT = Duration.ofMinutes(5);
 
     private static final Duration LOOK = Duration.ofSeconds(1);
 
@@ -26,7 +26,8 @@ public final class ProbeMain {
         Security.setProperty("networkaddress.cache.negative.ttl", "0");
         var time = Timekeeper.system();
         // Earlier releases do not pass the timeout.
-        var silence = arguments.length > 2 ? Duration.ofSeconds(Long.parseLong(arguments[2])) : SILENCE;
+        var clientTimeout =
+                arguments.length > 2 ? Duration.ofSeconds(Long.parseLong(arguments[2])) : DEFAULT_CLIENT_TIMEOUT;
         var plan = JsonText.read(Files.readString(Path.of(arguments[0])), ProbePlan.class);
         var address = new InetSocketAddress(Integer.parseInt(arguments[1]));
         try (var probe = new ProbeWorker(plan, time);
@@ -34,10 +35,10 @@ public final class ProbeMain {
             // A run ends by deleting the pod, and a client may have a queue to remove.
             Runtime.getRuntime().addShutdownHook(new Thread(probe::close));
             System.out.println("listening on port " + server.port());
-            while (server.unasked().compareTo(silence) < 0) {
+            while (server.unasked().compareTo(clientTimeout) < 0) {
                 time.pause(LOOK);
             }
-            System.out.println("no request received for " + Words.of(silence));
+            System.out.println("no request received for " + Words.of(clientTimeout));
         }
     }
 }

@@ -171,8 +171,8 @@ final class ProbeStream implements Workload.Running {
         } catch (Exception silent) {
             if (gone()) {
                 lose("is gone");
-            } else if (time.since(heard).compareTo(probes.silence()) > 0) {
-                lose("did not answer for " + Words.of(probes.silence()) + ": " + Words.of(silent));
+            } else if (time.since(heard).compareTo(probes.clientTimeout()) > 0) {
+                lose("did not answer for " + Words.of(probes.clientTimeout()) + ": " + Words.of(silent));
             }
         }
         return Optional.empty();

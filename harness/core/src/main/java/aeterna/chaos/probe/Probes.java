@@ -35,7 +35,7 @@ public final class Probes implements AutoCloseable {
     private final Topology topology;
     private final String image;
     private final TargetNodes targetNodes;
-    private final Duration silence;
+    private final Duration clientTimeout;
     private final String run = UUID.randomUUID().toString().substring(0, 8);
     private Optional<Supplier<List<PlannedClient>>> clients = Optional.empty();
     private Optional<ProbeJob> job = Optional.empty();
@@ -49,14 +49,14 @@ public final class Probes implements AutoCloseable {
 
     /**
      * @param stack the stack's namespace; the probes avoid the nodes of its pods if possible
-     * @param silence how long the probes keep running without contact to the harness
+     * @param clientTimeout how long the probes keep running without contact to the harness
      */
-    public Probes(Cluster cluster, Topology topology, String image, String stack, Duration silence) {
+    public Probes(Cluster cluster, Topology topology, String image, String stack, Duration clientTimeout) {
         targetNodes = new TargetNodes(cluster, stack);
         this.cluster = cluster;
         this.topology = topology;
         this.image = image;
-        this.silence = silence;
+        this.clientTimeout = clientTimeout;
     }
 
     /** The label value of the objects that this process creates. */
@@ -69,8 +69,8 @@ public final class Probes implements AutoCloseable {
         return plan;
     }
 
-    Duration silence() {
-        return silence;
+    Duration clientTimeout() {
+        return clientTimeout;
     }
 
     /**
@@ -88,7 +88,7 @@ public final class Probes implements AutoCloseable {
                 .filter(pod -> pod.controller().equals(job.orElseThrow().name()))
                 .toList();
         if (!job.orElseThrow().avoided().isEmpty()
-                && there.stream().anyMatch(pod -> pod.trouble().startsWith("Unschedulable"))) {
+                && there.stream().anyMatch(pod -> pod.notReadyReason().startsWith("Unschedulable"))) {
             // The other nodes are full or tainted.
             create(planned.get(), List.of());
         }
@@ -120,7 +120,7 @@ public final class Probes implements AutoCloseable {
         remove();
         plan = List.copyOf(planned);
         number++;
-        var next = new ProbeJob(run, "chaos-probe-" + run + "-" + number, avoided, silence);
+        var next = new ProbeJob(run, "chaos-probe-" + run + "-" + number, avoided, clientTimeout);
         job = Optional.of(next);
         key = UUID.randomUUID().toString();
         try {
@@ -147,9 +147,9 @@ public final class Probes implements AutoCloseable {
     /** Why the pods are not Ready, from their status or the events. */
     private String trouble(List<PodStatus> there) {
         return there.stream()
-                .filter(pod -> !pod.trouble().isEmpty())
+                .filter(pod -> !pod.notReadyReason().isEmpty())
                 .findFirst()
-                .map(pod -> pod.name() + ": " + pod.trouble())
+                .map(pod -> pod.name() + ": " + pod.notReadyReason())
                 .or(() -> cluster.events(NAMESPACE).stream()
                         .filter(event -> event.type().equals("Warning"))
                         .reduce((earlier, last) -> last)

@@ -26,7 +26,7 @@ record TargetNodes(Cluster cluster, String namespace) {
         return namespace.isEmpty()
                 ? Set.of()
                 : cluster.pods(namespace, Map.of()).stream()
-                        .filter(PodStatus::replaced)
+                        .filter(PodStatus::isReschedulable)
                         .map(PodStatus::node)
                         .collect(Collectors.toCollection(TreeSet::new));
     }

@@ -26,7 +26,7 @@ public record TimeSpent(Map<Activity, Duration> activities) {
                     .forEach(prepared -> spent.merge(prepared.activity(), prepared.took(), Duration::plus));
             var phases = history.all(Entry.PhaseBegan.class).toList();
             for (var i = 0; i < phases.size(); i++) {
-                var end = i + 1 < phases.size() ? phases.get(i + 1).at() : history.lastMoment();
+                var end = i + 1 < phases.size() ? phases.get(i + 1).at() : history.lastTimestamp();
                 var phase = phases.get(i);
                 spent.merge(Activity.of(phase.phase()), Duration.ofNanos(end - phase.at()), Duration::plus);
             }

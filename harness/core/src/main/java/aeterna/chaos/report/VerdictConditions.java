@@ -119,7 +119,7 @@ public final class VerdictConditions {
     }
 
     static List<String> caveats(History history) {
-        return history.users().stream()
+        return history.externalClients().stream()
                 .filter(client -> !client.caveat().isEmpty())
                 .collect(Collectors.groupingBy(
                         Client::caveat,

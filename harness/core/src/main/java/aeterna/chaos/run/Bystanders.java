@@ -24,7 +24,7 @@ final class Bystanders {
         var blastRadius = injecting.get().planned().hit();
         var began = injecting.get().at();
         var before = new HashMap<String, Entry.PodSeen>();
-        var told = new TreeSet<String>();
+        var reported = new TreeSet<String>();
         var found = new ArrayList<Entry.Observed>();
         history.all(Entry.PodSeen.class).forEach(seen -> {
             var earlier = seen.at() < began ? before.put(seen.pod(), seen) : before.get(seen.pod());
@@ -32,7 +32,7 @@ final class Bystanders {
                 var what = seen.gone() && seen.uid().equals(earlier.uid())
                         ? "terminated"
                         : seen.restarts() > earlier.restarts() && seen.uid().equals(earlier.uid()) ? "restarted" : "";
-                if (!what.isEmpty() && !earlier.gone() && told.add(seen.pod())) {
+                if (!what.isEmpty() && !earlier.gone() && reported.add(seen.pod())) {
                     found.add(new Entry.Observed(
                             now,
                             "blast radius",

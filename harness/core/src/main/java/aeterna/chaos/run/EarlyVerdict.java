@@ -88,7 +88,7 @@ final class EarlyVerdict {
             }
             if (!CpuStarvation.of(history).mayExcuse(finding, promise::judge)) {
                 missed.put(promise, now - measured.toNanos());
-                progress.tell("already BROKEN: " + finding.statement());
+                progress.report("already BROKEN: " + finding.statement());
                 return;
             }
         }

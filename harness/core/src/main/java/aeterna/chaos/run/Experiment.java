@@ -130,10 +130,10 @@ public final class Experiment {
         return inject(held.fault(), held.hold());
     }
 
-    private Experiment inject(Fault what, Hold howLong) {
+    private Experiment inject(Fault what, Hold duration) {
         return with(next -> {
             next.fault = what;
-            next.hold = howLong;
+            next.hold = duration;
         });
     }
 
@@ -153,25 +153,25 @@ public final class Experiment {
     }
 
     /** Observers to run in addition to the default ones. */
-    public Experiment watchedBy(Observer... watching) {
-        return with(next -> next.observers = List.of(watching));
+    public Experiment watchedBy(Observer... additional) {
+        return with(next -> next.observers = List.of(additional));
     }
 
     /**
      * The timeout of each wait in the run, such as the wait for recovery. Must be positive. Not a promise. The default is 5 minutes,
      * but clients that have not recovered are awaited only for three times their promise, or until the expectation's ceiling.
      */
-    public Experiment timeout(Duration longest) {
+    public Experiment timeout(Duration limit) {
         return with(next -> {
-            next.timeout = longest;
+            next.timeout = limit;
             next.timeoutSet = true;
         });
     }
 
     /** @deprecated use {@link #timeout(Duration)} */
     @Deprecated
-    public Experiment patience(Duration longest) {
-        return timeout(longest);
+    public Experiment patience(Duration limit) {
+        return timeout(limit);
     }
 
     /**
@@ -205,8 +205,8 @@ public final class Experiment {
      * The time limit of the entire run. When it is exceeded, the runner removes the fault and ends the run as VOID. The default is five
      * times the timeout, plus the minimum fault duration, the linger time and the observation that the promises need.
      */
-    public Experiment budget(Duration most) {
-        return with(next -> next.budget = most);
+    public Experiment budget(Duration limit) {
+        return with(next -> next.budget = limit);
     }
 
     /** The number of successful requests that each client needs before the fault. At least 1; the default is 4. */
@@ -215,18 +215,18 @@ public final class Experiment {
     }
 
     /** Limits the blast radius; the default is {@link BlastRadiusLimit#USUAL}. A larger fault is refused before the injection. */
-    public Experiment bound(BlastRadiusLimit most) {
-        return with(next -> next.blastRadiusLimit = most);
+    public Experiment bound(BlastRadiusLimit limit) {
+        return with(next -> next.blastRadiusLimit = limit);
     }
 
     /** @deprecated use {@link #bound(BlastRadiusLimit)} */
     @Deprecated
-    public Experiment bound(Bound most) {
-        return bound(most.limit());
+    public Experiment bound(Bound limit) {
+        return bound(limit.limit());
     }
 
-    /** This experiment, or an exception that says which part of it is missing. */
-    Experiment complete() {
+    /** Returns this experiment, or throws an exception that names its missing or invalid part. */
+    Experiment requireComplete() {
         require(!steadyWhen.isEmpty(), "has no steady state: add .steadyWhen(…)");
         require(!workloads.isEmpty(), "has no clients: add .under(…)");
         require(fault != null, "has no fault: add .inject(…)");
@@ -244,9 +244,9 @@ public final class Experiment {
         return this;
     }
 
-    private void require(boolean condition, String otherwise) {
+    private void require(boolean condition, String problem) {
         if (!condition) {
-            throw new IllegalArgumentException("the experiment '" + hypothesis + "' " + otherwise);
+            throw new IllegalArgumentException("the experiment '" + hypothesis + "' " + problem);
         }
     }
 
@@ -254,11 +254,11 @@ public final class Experiment {
         return steadyWhen;
     }
 
-    List<SteadyCheck> requiredOnce() {
+    List<SteadyCheck> beginChecks() {
         return beginWhen;
     }
 
-    List<SteadyCheck> requiredAtInjection() {
+    List<SteadyCheck> injectChecks() {
         return injectWhen;
     }
 
@@ -316,10 +316,10 @@ public final class Experiment {
 
     /** The duration of the fault if the clients never recover: see {@link #healAfter}. */
     Duration longestHold() {
-        var patient = hold.minimum().plus(timeout);
+        var untilTimeout = hold.minimum().plus(timeout);
         return healAfter.isZero() || !surge.isEmpty()
-                ? patient
-                : Collections.min(List.of(patient, Collections.max(List.of(hold.minimum(), healAfter))));
+                ? untilTimeout
+                : Collections.min(List.of(untilTimeout, Collections.max(List.of(hold.minimum(), healAfter))));
     }
 
     /**
@@ -339,7 +339,7 @@ public final class Experiment {
     }
 
     /** Whether the budget is a limit that the scenario states. */
-    boolean budgeted() {
+    boolean hasExplicitBudget() {
         return !budget.isZero();
     }
 

@@ -155,7 +155,7 @@ final class Run {
                     Reason.REFUSED, "refused: safetyOnly needs a safety promise, such as noDataLoss");
         }
         fault.requireCapable();
-        var beginning = new CheckWatch(experiment.requiredOnce(), time, WATCH, notes::record);
+        var beginning = new CheckWatch(experiment.beginChecks(), time, WATCH, notes::record);
         if (!guard.until(experiment.timeout(), () -> steadiness.look().steady())
                 || !guard.until(experiment.timeout(), () -> beginning.look().steady())) {
             throw new InconclusiveException(Reason.UNSTEADY, "not steady before the fault: " + unsteady());
@@ -199,7 +199,7 @@ final class Run {
                 .map(Promise::toString)
                 .toList();
         notes.record(new Entry.FloorComputed(time.nanos(), floor, outOfReach, avoidable));
-        outOfReach.forEach(promise -> progress.tell("'" + PromiseLabels.of(promise) + "' cannot be kept"
+        outOfReach.forEach(promise -> progress.report("'" + PromiseLabels.of(promise) + "' cannot be kept"
                 + (avoidable ? " unless clients avoid the failed node by themselves" : "")
                 + ": the minimum recovery time is " + floor.explained()));
     }
@@ -212,7 +212,7 @@ final class Run {
             }
         }
         clients.start(runContext.previous());
-        if (!experiment.budgeted()) {
+        if (!experiment.hasExplicitBudget()) {
             steps.extendBudget(experiment.fault().injectionTime(testbed));
             steps.extendBudget(clients.observation().plus(clients.quiet()).multipliedBy(2));
             if (experiment.fault() instanceof SteppedFault schedule) {
@@ -395,7 +395,7 @@ final class Run {
 
     /** Repairs the stack only after the clients and health checks have stopped, so that no measurement benefits. */
     private boolean helped() throws InterruptedException {
-        var done = notes.attempt("repair", RunRecorder.CLEANUP_TIMEOUT, runContext.help())
+        var done = notes.attempt("repair", RunRecorder.CLEANUP_TIMEOUT, runContext.repair())
                 .orElse(List.of());
         done.forEach(what -> notes.trouble("repair before the read-back", what));
         return !done.isEmpty();

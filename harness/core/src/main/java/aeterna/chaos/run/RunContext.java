@@ -17,7 +17,7 @@ import java.util.function.Function;
  * @param setting recorded in the history
  * @param observers watch the cluster while the clients run
  * @param unserved called during an outage; each records what one component is waiting for
- * @param help repairs a stack that never recovered, so that its writes can be read back; returns what it did
+ * @param repair repairs a stack that never recovered, so that its writes can be read back; returns what it did
  * @param evidence collected after the clients have stopped
  * @param folder the directory for the evidence; created when needed
  * @param previous shared by all experiments of a run
@@ -28,7 +28,7 @@ public record RunContext(
         Setting setting,
         List<Observer> observers,
         List<Observer> unserved,
-        Callable<List<String>> help,
+        Callable<List<String>> repair,
         List<Evidence> evidence,
         Path folder,
         PreviousExperiment previous,
@@ -46,12 +46,12 @@ public record RunContext(
             Setting setting,
             List<Observer> observers,
             List<Observer> unserved,
-            Callable<List<String>> help,
+            Callable<List<String>> repair,
             List<Evidence> evidence,
             Path folder,
             PreviousExperiment previous,
             RunLedger ledger) {
-        this(setting, observers, unserved, help, evidence, folder, previous, ledger, List.of());
+        this(setting, observers, unserved, repair, evidence, folder, previous, ledger, List.of());
     }
 
     public RunContext(Setting setting, List<Observer> observers, List<Evidence> evidence, Path folder) {

@@ -44,7 +44,7 @@ public final class Runner {
     private final ResultListener listener;
 
     /** Held while an experiment runs, and permanently after {@link #end}. */
-    private final Semaphore turn = new Semaphore(1);
+    private final Semaphore runLock = new Semaphore(1);
 
     private final List<History> recorded = new ArrayList<>();
 
@@ -168,34 +168,34 @@ public final class Runner {
      * @throws IllegalArgumentException if the experiment is incomplete
      */
     public Result run(Experiment given) {
-        var experiment = change.apply(given.complete());
-        turn.acquireUninterruptibly();
+        var experiment = change.apply(given.requireComplete());
+        runLock.acquireUninterruptibly();
         worker = Thread.currentThread();
         try {
-            return everyTrial(experiment);
+            return runTrials(experiment);
         } finally {
             worker = null;
-            turn.release();
+            runLock.release();
         }
     }
 
-    /** The attempts that this runner has carried out. */
+    /** The attempts that this runner has executed. */
     @API(status = INTERNAL)
     public List<History> attempts() {
         return List.copyOf(recorded);
     }
 
-    private Result everyTrial(Experiment experiment) {
+    private Result runTrials(Experiment experiment) {
         var results = new ArrayList<Result>();
-        repetition.earlier().forEach(history -> results.add(told(history)));
+        repetition.earlier().forEach(history -> results.add(resultOf(history)));
         var began = time.nanos();
         var done = new ArrayList<History>();
         var next = repetition.next(0, done, Duration.ZERO);
         for (var begun = 1; next.isPresent(); begun++) {
-            var attempts = everyAttempt(experiment, next.get());
+            var attempts = runAttempts(experiment, next.get());
             results.addAll(attempts);
             attempts.forEach(attempt -> done.add(attempt.history()));
-            next = ended() ? Optional.empty() : repetition.next(begun, done, time.since(began));
+            next = isStopped() ? Optional.empty() : repetition.next(begun, done, time.since(began));
         }
         var series = new Series(results.stream().map(Result::history).toList());
         listener.finished(series);
@@ -206,33 +206,33 @@ public final class Runner {
                 .orElseThrow();
     }
 
-    private List<Result> everyAttempt(Experiment experiment, Trial first) {
+    private List<Result> runAttempts(Experiment experiment, Trial first) {
         var attempts = new ArrayList<Result>();
         for (var trial = first; ; trial = trial.again()) {
-            var result = once(experiment, trial);
+            var result = runAttempt(experiment, trial);
             attempts.add(result);
             recorded.add(result.history());
             listener.attempted(result.history());
-            if (ended() || !repetition.repeats(result.history(), trial.attempt() - first.attempt())) {
+            if (isStopped() || !repetition.repeats(result.history(), trial.attempt() - first.attempt())) {
                 return attempts;
             }
         }
     }
 
-    private boolean ended() {
+    private boolean isStopped() {
         return Thread.currentThread().isInterrupted() || stops.because().isPresent();
     }
 
     /** The result of an attempt by an earlier process. Its exception is not stored. */
     @API(status = INTERNAL)
-    public static Result told(History history) {
+    public static Result resultOf(History history) {
         var judged = history.judged();
         return new Result(
                 judged.verdict(), judged.because(), history.all(Finding.class).toList(), history, Optional.empty());
     }
 
-    private Result once(Experiment experiment, Trial trial) {
-        return carryOut(
+    private Result runAttempt(Experiment experiment, Trial trial) {
+        return execute(
                 new Run(experiment, testbed, time, journal, histories, runContext.apply(trial), progress, stops));
     }
 
@@ -254,10 +254,10 @@ public final class Runner {
         if (working != null) {
             working.interrupt();
         }
-        return turn.tryAcquire(limit.toMillis(), TimeUnit.MILLISECONDS);
+        return runLock.tryAcquire(limit.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private Result carryOut(Run run) {
+    private Result execute(Run run) {
         if (dry) {
             run.unlessVoid(Phase.INJECT, run::preview);
             return run.judge();
@@ -286,7 +286,7 @@ public final class Runner {
         run.unlessVoid(Phase.WARM_UP, run::startWorkloads);
         run.unlessVoid(Phase.INJECT, run::playSchedule);
         run.always(Phase.HEAL, run::heal);
-        // Also after a client has failed: what it wrote until then can be read only from a stack that is back.
+        // Also after a client has failed, because its earlier writes can only be read from a recovered stack.
         run.always(Phase.REDUNDANT, run::awaitReturn);
     }
 

@@ -135,7 +135,7 @@ final class RunningClients {
             return;
         }
         workload.stop();
-        var longest = notes.history().users().stream()
+        var longest = notes.history().externalClients().stream()
                 .map(Client::deadline)
                 .reduce(RunRecorder.LOOK, (one, other) -> one.compareTo(other) > 0 ? one : other);
         if (!notes.insist("workload", longest, workload::idle)) {

@@ -59,7 +59,7 @@ final class RunningFault implements FaultInProgress {
             throw new InconclusiveException(
                     Reason.NOT_APPLICABLE,
                     "not applicable: this testbed (" + testbed.provider() + ") lacks " + missing + ": the fault needs "
-                            + missing.stream().map(Capability::inWords).collect(Collectors.joining(" and ")));
+                            + missing.stream().map(Capability::requirement).collect(Collectors.joining(" and ")));
         }
     }
 
@@ -188,7 +188,7 @@ final class RunningFault implements FaultInProgress {
      * @throws InconclusiveException when it is not in place any more
      */
     boolean keepUp() throws InterruptedException, InconclusiveException {
-        injectionHangs |= !notes.tryTo("fault", RunRecorder.LOOK, preparedFault::keepUp);
+        injectionHangs |= !notes.tryTo("fault", RunRecorder.LOOK, preparedFault::reapply);
         var observation = sight();
         if (observation.isPresent() && !observation.get().seen().stayed()) {
             throw new InconclusiveException(

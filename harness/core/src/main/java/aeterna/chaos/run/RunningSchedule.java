@@ -373,7 +373,7 @@ final class RunningSchedule implements FaultInProgress {
             notes.attempt("step " + step.number(), RunRecorder.LOOK, () -> {
                 hanging.add(step);
                 try {
-                    step.fault().keepUp();
+                    step.fault().reapply();
                 } finally {
                     hanging.remove(step);
                 }

@@ -154,14 +154,14 @@ final class ScheduleWaits {
 
     /** A store that has acknowledged no write that was sent since then. Reads count only without writers, because lost data fails them. */
     static Optional<String> unserved(History history, long since) {
-        var writers = history.users().stream()
+        var writers = history.externalClients().stream()
                 .filter(client -> client.kind() == Op.Kind.WRITE)
                 .toList();
         var served = history.all(Op.class)
                 .filter(op -> op.ok() && op.sent() >= since)
                 .map(op -> ReplicaGap.store(op.client()))
                 .collect(Collectors.toSet());
-        return (writers.isEmpty() ? history.users() : writers)
+        return (writers.isEmpty() ? history.externalClients() : writers)
                 .stream()
                         .map(client -> ReplicaGap.store(client.name()))
                         .filter(store -> !served.contains(store))

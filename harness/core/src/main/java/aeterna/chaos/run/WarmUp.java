@@ -69,7 +69,7 @@ record WarmUp(Experiment experiment, Timekeeper time, RunRecorder notes, RunGuar
     /** Measures half of the baseline, if the previous experiment has just shown the other half. */
     private boolean sharesBaseline(long started, PreviousExperiment previous) throws Exception {
         var baseline = experiment.judging().baseline();
-        var clients = notes.history().users();
+        var clients = notes.history().externalClients();
         // A baseline that the user has set is measured in full. An experiment's own observers need their first samples.
         if (!baseline.equals(JudgeSettings.DEFAULT.baseline())
                 || !experiment.observers().isEmpty()
@@ -86,7 +86,7 @@ record WarmUp(Experiment experiment, Timekeeper time, RunRecorder notes, RunGuar
     }
 
     private void requirePreconditions() throws Exception {
-        var checks = experiment.requiredAtInjection();
+        var checks = experiment.injectChecks();
         if (checks.isEmpty()) {
             return;
         }
@@ -118,19 +118,19 @@ record WarmUp(Experiment experiment, Timekeeper time, RunRecorder notes, RunGuar
 
     private Optional<String> cold() {
         var history = notes.history();
-        for (var client : history.users()) {
+        for (var client : history.externalClients()) {
             var successes = history.ops(client).stream().filter(Op::ok).count();
             if (successes < experiment.warmUp()) {
                 return Optional.of(client + " had " + successes + " of " + experiment.warmUp() + " successful requests"
                         + lastError(client));
             }
         }
-        return history.users().isEmpty() ? Optional.of("no client started") : Optional.empty();
+        return history.externalClients().isEmpty() ? Optional.of("no client started") : Optional.empty();
     }
 
     private void requireJudgeable() throws InconclusiveException {
         for (var promise : experiment.promises()) {
-            for (var client : notes.history().users()) {
+            for (var client : notes.history().externalClients()) {
                 var why = promise.unjudgeable(client, experiment.judging(), experiment.timeout());
                 if (why.isPresent()) {
                     throw new InconclusiveException(

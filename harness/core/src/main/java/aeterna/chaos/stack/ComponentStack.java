@@ -262,7 +262,7 @@ public class ComponentStack {
 
     /** Applies the manual repairs of a stack that does not recover by itself, and returns one line for each. */
     @API(status = INTERNAL)
-    public final List<String> help() {
+    public final List<String> repair() {
         return NeedsRepair.repairAll(components);
     }
 
@@ -359,5 +359,12 @@ public class ComponentStack {
     @API(status = INTERNAL)
     public Set<String> clientServices() {
         return Set.of();
+    }
+
+    /** @deprecated use {@link #repair} */
+    @Deprecated
+    @API(status = INTERNAL)
+    public final List<String> help() {
+        return repair();
     }
 }

@@ -11,7 +11,7 @@ public interface NeedsRepair {
      *
      * @return a description of the repair, if it is worth reporting
      */
-    Optional<String> help();
+    Optional<String> repair();
 
     /** Repairs every component that supports it, and returns the descriptions. */
     static List<String> repairAll(List<Component> components) {
@@ -19,12 +19,18 @@ public interface NeedsRepair {
         for (var component : components) {
             if (component instanceof NeedsRepair repairable) {
                 try {
-                    repairable.help().ifPresent(what -> done.add(component.id() + ": " + what));
+                    repairable.repair().ifPresent(what -> done.add(component.id() + ": " + what));
                 } catch (RuntimeException notYet) {
                     // The health checks report the cause.
                 }
             }
         }
         return done;
+    }
+
+    /** @deprecated use {@link #repair} */
+    @Deprecated
+    default Optional<String> help() {
+        return repair();
     }
 }

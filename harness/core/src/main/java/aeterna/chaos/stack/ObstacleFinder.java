@@ -200,7 +200,7 @@ final class ObstacleFinder {
     }
 
     private Optional<Obstacle> unschedulable(PodStartup pod) {
-        return Optional.of(pod.status().trouble())
+        return Optional.of(pod.status().notReadyReason())
                 .filter(trouble -> trouble.startsWith("Unschedulable")
                         && !NODE_DOWN.matcher(trouble).find())
                 .map(

@@ -94,7 +94,7 @@ public record Readiness(Map<String, Rollout> rollouts, List<PodStatus> pods, Exp
     }
 
     private static boolean unschedulable(PodStatus pod) {
-        return pod.node().isEmpty() && pod.trouble().startsWith("Unschedulable") && !pod.terminating();
+        return pod.node().isEmpty() && pod.notReadyReason().startsWith("Unschedulable") && !pod.terminating();
     }
 
     /** One finding for each unschedulable pod, with the scheduler's message. */
@@ -104,7 +104,7 @@ public record Readiness(Map<String, Rollout> rollouts, List<PodStatus> pods, Exp
                 .map(pod -> new Issue(
                         Issue.Kind.PENDING,
                         pod.controller().isEmpty() ? pod.name() : pod.controller(),
-                        pod.name() + ": " + pod.trouble().replaceFirst("^Unschedulable: ", "")))
+                        pod.name() + ": " + pod.notReadyReason().replaceFirst("^Unschedulable: ", "")))
                 .toList();
     }
 
@@ -132,6 +132,6 @@ public record Readiness(Map<String, Rollout> rollouts, List<PodStatus> pods, Exp
     /** Describes why a pod is not Ready. */
     static String describe(PodStatus pod) {
         var state = pod.terminating() ? "is terminating" : pod.node().isEmpty() ? "is not scheduled" : "is not ready";
-        return pod.name() + " " + state + (pod.trouble().isEmpty() ? "" : " (" + pod.trouble() + ")");
+        return pod.name() + " " + state + (pod.notReadyReason().isEmpty() ? "" : " (" + pod.notReadyReason() + ")");
     }
 }

@@ -100,7 +100,7 @@ final class StackDeployer {
                 settle(step, stuck, components);
                 await(step, stuck, components::size, components.size(), () -> {
                     var unsteady = firstUnsteady(steady);
-                    unsteady.ifPresent(still -> help(components, stuck));
+                    unsteady.ifPresent(still -> repair(components, stuck));
                     return unsteady;
                 });
                 components.forEach(component -> {
@@ -115,9 +115,9 @@ final class StackDeployer {
         }
     }
 
-    private void help(List<Component> components, StuckPods stuck) {
+    private void repair(List<Component> components, StuckPods stuck) {
         NeedsRepair.repairAll(components).forEach(done -> {
-            progress.tell("stack: " + done);
+            progress.report("stack: " + done);
             stuck.progressed();
         });
     }
@@ -231,7 +231,7 @@ final class StackDeployer {
                         });
             }
             // A pod may be unable to start until an administrator acts, and the setup waits for it.
-            help(unsettled.stream().filter(NeedsSetup.class::isInstance).toList(), stuck);
+            repair(unsettled.stream().filter(NeedsSetup.class::isInstance).toList(), stuck);
             return unsteady.stream().findFirst();
         });
     }

@@ -80,8 +80,8 @@ public record ExperimentsFile(Yaml section) {
         var defaults = Section.of(
                 Yaml.parse(
                         section.file(),
-                        "promises: {recoveryTime: " + inherited.served().toMillis() + "ms, redundancyTime: "
-                                + inherited.redundant().toMillis() + "ms}"),
+                        "promises: {recoveryTime: " + inherited.recoveryTime().toMillis() + "ms, redundancyTime: "
+                                + inherited.redundancyTime().toMillis() + "ms}"),
                 Set.of("promises"));
         var clients = new PromiseClients(defaults, List.of(), UserWork.NONE, client -> false);
         var entries = new ExperimentsSection(groups, Optional.of(PromisesSection.of(defaults, clients)), objections);
@@ -93,7 +93,7 @@ public record ExperimentsFile(Yaml section) {
                         "Specify a stack file with --stack.")));
         raise(objections);
         var expected = entries.expected().stream()
-                .collect(Collectors.toMap(one -> one.loss().text(), ExpectedVerdict::expectation));
+                .collect(Collectors.toMap(one -> one.fault().text(), ExpectedVerdict::expectation));
         experiments.forEach(spec -> entries.expectedAt(spec.name())
                 .ifPresent(place -> objections.attempt(() -> Expectations.requireNamed(
                         place, expected.get(spec.name()), promises.apply(spec), ImplicitChecks.IDS))));

@@ -42,7 +42,8 @@ public record ManifestSource(
     public List<Yaml> objects(Programs programs, String name, String namespace, List<Yaml> earlier) {
         var objects = kind == SourceFormat.MANIFESTS
                 ? ManifestFiles.in(path).objects()
-                : KubeObjects.flatten(place.makes(rendered(programs, name, namespace, earlier, List.of()))).stream()
+                : KubeObjects.flatten(place.parseGenerated(rendered(programs, name, namespace, earlier, List.of())))
+                        .stream()
                         .filter(object ->
                                 !object.isEmpty() && (kind != SourceFormat.HELM || HelmHooks.isInstalled(object)))
                         .toList();
@@ -63,7 +64,7 @@ public record ManifestSource(
             // Some charts refuse an upgrade unless `lookup` finds their passwords.
             text = rendered(programs, name, namespace, earlier, List.of());
         }
-        return KubeObjects.flatten(place.makes(text)).stream()
+        return KubeObjects.flatten(place.parseGenerated(text)).stream()
                 .filter(object -> !object.isEmpty() && HelmHooks.isUpgraded(object))
                 .toList();
     }

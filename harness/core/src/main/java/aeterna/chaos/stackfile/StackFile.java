@@ -34,7 +34,7 @@ import java.util.Optional;
  * @param leaders the groups of pods that have a leader
  * @param promises the promised recovery time, time to full redundancy and data durability
  * @param expected the experiments that are not expected to be HELD
- * @param silence {@code clientTimeout}: how long client pods in an existing cluster run without contact to the harness
+ * @param clientTimeout {@code clientTimeout}: how long client pods in an existing cluster run without contact to the harness
  * @param objectives the other promises, and the observation settings
  * @param nodeTimers {@code stock} or {@code tuned}; empty for the testbed's default
  * @param experiments the experiments that replace the default faults, in file order; none if the file has no such section
@@ -49,14 +49,14 @@ public record StackFile(
         List<LeaderSpec> leaders,
         PromisedTimes promises,
         List<ExpectedVerdict> expected,
-        Duration silence,
+        Duration clientTimeout,
         ServiceObjectives objectives,
         Optional<String> nodeTimers,
         List<ExperimentSpec> experiments,
         UserWork userWork,
         String location) {
     /** Each client needs one of the testbed's reserved node ports. */
-    public static final int MOST_CLIENTS = CustomPorts.COUNT;
+    public static final int MAX_CLIENTS = CustomPorts.COUNT;
 
     static final int MAX_BYTES = 256 * 1024;
 
@@ -72,13 +72,13 @@ public record StackFile(
     /**
      * The basic promises, which apply to every fault.
      *
-     * @param served {@code recoveryTime}: the recovery time (RTO)
-     * @param redundant {@code redundancyTime}: the time to full redundancy
-     * @param nothingLost {@code noDataLoss}: the clients whose acknowledged writes must survive
+     * @param recoveryTime {@code recoveryTime}: the recovery time (RTO)
+     * @param redundancyTime {@code redundancyTime}: the time to full redundancy
+     * @param noDataLoss {@code noDataLoss}: the clients whose acknowledged writes must survive
      */
-    public record PromisedTimes(Duration served, Duration redundant, List<String> nothingLost) {
+    public record PromisedTimes(Duration recoveryTime, Duration redundancyTime, List<String> noDataLoss) {
         public PromisedTimes {
-            nothingLost = List.copyOf(nothingLost);
+            noDataLoss = List.copyOf(noDataLoss);
         }
     }
 
@@ -91,7 +91,7 @@ public record StackFile(
                 leaders,
                 promises,
                 expected,
-                silence,
+                clientTimeout,
                 objectives,
                 nodeTimers,
                 experiments,
@@ -113,14 +113,15 @@ public record StackFile(
     }
 
     private List<Promise> allPromises(PromisedTimes times, ServiceObjectives others) {
-        var all = new ArrayList<>(List.of(servedAgainWithin(times.served()), redundantAgainWithin(times.redundant())));
-        if (!promises.nothingLost().isEmpty()) {
+        var all = new ArrayList<>(
+                List.of(servedAgainWithin(times.recoveryTime()), redundantAgainWithin(times.redundancyTime())));
+        if (!promises.noDataLoss().isEmpty()) {
             all.add(noAcknowledgedWriteLost());
         }
         // Only acknowledged writes can reveal a second primary.
         var databases = clients.stream()
                 .filter(client -> client.supports(Feature.TIMELINES)
-                        && promises.nothingLost().contains(client.name()))
+                        && promises.noDataLoss().contains(client.name()))
                 .map(ClientSpec::name)
                 .toList();
         if (databases.size() == 1) {
@@ -141,18 +142,18 @@ public record StackFile(
     /**
      * Rejects entries of {@code expected} for faults that the stack does not have, because they would never be checked.
      *
-     * @param losses the names of its experiments and of their fault kinds
+     * @param faults the names of its experiments and of their fault kinds
      */
-    public void requireExpectedAmong(Collection<String> losses) {
-        var objections = new ValidationErrors();
+    public void requireExpectedAmong(Collection<String> faults) {
+        var errors = new ValidationErrors();
         expected.stream()
-                .map(ExpectedVerdict::loss)
-                .filter(loss -> !losses.contains(loss.text()))
-                .forEach(loss -> objections.add(
-                        loss,
-                        "unknown fault '" + loss.text() + "' for this stack",
-                        Nearest.remedy(loss.text(), losses)));
-        objections.raise(
+                .map(ExpectedVerdict::fault)
+                .filter(fault -> !faults.contains(fault.text()))
+                .forEach(fault -> errors.add(
+                        fault,
+                        "unknown fault '" + fault.text() + "' for this stack",
+                        Nearest.remedy(fault.text(), faults)));
+        errors.raise(
                 location,
                 "has invalid entries under 'expected'",
                 "`./chaos list --stack FILE` lists the stack's faults.");
@@ -161,7 +162,7 @@ public record StackFile(
     /** Every client reads during a fault. One that is listed under {@code noDataLoss} also writes. */
     public ClientWork work(ClientSpec client) {
         return new ClientWork(
-                promises.nothingLost().contains(client.name()),
+                promises.noDataLoss().contains(client.name()),
                 client.every(),
                 client.deadline(),
                 client.latencyLimit(),
@@ -204,8 +205,8 @@ public record StackFile(
     }
 
     /** Parses the value of a {@code deploy} key, with paths relative to the given directory. */
-    public static DeploySpec source(String deploy, Path folder) {
-        return new DeploySection(folder).read(Yaml.parse("deploy", deploy));
+    public static DeploySpec source(String deploy, Path directory) {
+        return new DeploySection(directory).read(Yaml.parse("deploy", deploy));
     }
 
     /**

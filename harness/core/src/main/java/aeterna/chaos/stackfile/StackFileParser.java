@@ -103,7 +103,7 @@ public final class StackFileParser {
         var timeout = objections.reading(() -> file.find("clientTimeout").map(StackFile::duration));
         raise();
         var times = withWritersOf(experiments.orElseThrow(), promises.orElseThrow());
-        evidence.orElseThrow().rejectUnusedKeys(times.nothingLost(), objections);
+        evidence.orElseThrow().rejectUnusedKeys(times.noDataLoss(), objections);
         var stack = new StackFile(
                 name.orElseThrow(),
                 namespace.orElseThrow(),
@@ -112,16 +112,16 @@ public final class StackFileParser {
                 leaders,
                 times,
                 expected,
-                timeout.orElseThrow().orElse(ProbeMain.SILENCE),
+                timeout.orElseThrow().orElse(ProbeMain.DEFAULT_CLIENT_TIMEOUT),
                 objectives.orElseThrow(),
                 timers.orElseThrow(),
                 experiments.orElseThrow(),
                 userWork,
                 root.file());
         expected.forEach(one -> objections.attempt(() -> Expectations.requireNamed(
-                experimentsSection.expectedAt(one.loss().text()).orElse(one.loss()),
+                experimentsSection.expectedAt(one.fault().text()).orElse(one.fault()),
                 one.expectation(),
-                stack.experiment(FaultCatalog.currentName(one.loss().text()))
+                stack.experiment(FaultCatalog.currentName(one.fault().text()))
                         .map(stack::promisesOf)
                         .orElseGet(stack::allPromises),
                 ImplicitChecks.IDS)));
@@ -132,19 +132,19 @@ public final class StackFileParser {
     /** All experiments share their clients, and lost writes are always judged. So a client that writes in one writes in all. */
     private static StackFile.PromisedTimes withWritersOf(
             List<ExperimentSpec> experiments, StackFile.PromisedTimes times) {
-        var writers = new LinkedHashSet<>(times.nothingLost());
-        experiments.forEach(experiment -> writers.addAll(experiment.times().nothingLost()));
-        return new StackFile.PromisedTimes(times.served(), times.redundant(), List.copyOf(writers));
+        var writers = new LinkedHashSet<>(times.noDataLoss());
+        experiments.forEach(experiment -> writers.addAll(experiment.times().noDataLoss()));
+        return new StackFile.PromisedTimes(times.recoveryTime(), times.redundancyTime(), List.copyOf(writers));
     }
 
     /** A fault can have an old and a new name. */
     private void rejectDuplicates(List<ExpectedVerdict> expected) {
         var seen = new HashSet<String>();
         for (var entry : expected) {
-            if (!seen.add(FaultCatalog.storedName(entry.loss().text()))) {
+            if (!seen.add(FaultCatalog.storedName(entry.fault().text()))) {
                 objections.add(
-                        entry.loss(),
-                        "'" + entry.loss().text() + "' names the same fault as an earlier entry",
+                        entry.fault(),
+                        "'" + entry.fault().text() + "' names the same fault as an earlier entry",
                         "Keep one of them.");
             }
         }
@@ -164,10 +164,10 @@ public final class StackFileParser {
         var builtIn = all.values().stream()
                 .filter(value -> !UserWork.isContainerClient(value))
                 .count();
-        if (builtIn > StackFile.MOST_CLIENTS) {
+        if (builtIn > StackFile.MAX_CLIENTS) {
             objections.add(
                     file.get("clients"),
-                    "the stack has " + builtIn + " clients, and the maximum is " + StackFile.MOST_CLIENTS,
+                    "the stack has " + builtIn + " clients, and the maximum is " + StackFile.MAX_CLIENTS,
                     "Remove some, or split the file.");
         }
         return all.keySet();

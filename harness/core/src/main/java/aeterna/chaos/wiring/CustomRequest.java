@@ -16,17 +16,17 @@ import java.util.stream.Stream;
 /**
  * A custom stack.
  *
- * @param losses the faults to inject, by their {@linkplain FaultCatalog#storedName stored names}; empty for the default faults
- * @param there the existing cluster in which it runs; empty for a testbed
+ * @param faults the faults to inject, by their {@linkplain FaultCatalog#storedName stored names}; empty for the default faults
+ * @param existingCluster the existing cluster in which it runs; empty for a testbed
  */
-public record CustomRequest(StackFile file, List<String> losses, Optional<There> there) {
+public record CustomRequest(StackFile file, List<String> faults, Optional<ClusterRequest> existingCluster) {
     public CustomRequest {
-        losses = losses.stream().map(FaultCatalog::storedName).toList();
+        faults = faults.stream().map(FaultCatalog::storedName).toList();
     }
 
     /** A custom stack on a testbed. */
-    public CustomRequest(StackFile file, List<String> losses) {
-        this(file, losses, Optional.empty());
+    public CustomRequest(StackFile file, List<String> faults) {
+        this(file, faults, Optional.empty());
     }
 
     /**
@@ -36,13 +36,13 @@ public record CustomRequest(StackFile file, List<String> losses, Optional<There>
      * @param probeImage the image of the client pods; empty for a dry run
      * @param stopUnless checks of the cluster's monitoring; the run stops when one fails
      */
-    public record There(String context, String probeImage, List<SteadyCheck> stopUnless) {
-        public There {
+    public record ClusterRequest(String context, String probeImage, List<SteadyCheck> stopUnless) {
+        public ClusterRequest {
             stopUnless = List.copyOf(stopUnless);
         }
 
         /** A cluster without stop conditions. */
-        public There(String context, String probeImage) {
+        public ClusterRequest(String context, String probeImage) {
             this(context, probeImage, List.of());
         }
 
@@ -83,7 +83,7 @@ public record CustomRequest(StackFile file, List<String> losses, Optional<There>
      *
      * @throws Problem if the stack file has a {@code deploy} key, or containers or promises that only a testbed can run
      */
-    public CustomRequest in(There cluster) {
+    public CustomRequest in(ClusterRequest cluster) {
         file.source().ifPresent(source -> {
             throw source.place()
                     .problem(
@@ -92,6 +92,6 @@ public record CustomRequest(StackFile file, List<String> losses, Optional<There>
         });
         file.userWork().requireExistingClusterSupport();
         file.objectives().consistency().requireExistingClusterSupport();
-        return new CustomRequest(file, losses, Optional.of(cluster));
+        return new CustomRequest(file, faults, Optional.of(cluster));
     }
 }

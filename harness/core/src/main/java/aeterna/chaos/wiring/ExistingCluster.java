@@ -79,9 +79,9 @@ public record ExistingCluster(String context, Map<String, String> environment, T
     /** An experiment's name is the user's, so its fault decides what it needs. */
     private static Set<Removal> removals(CustomRequest stack) {
         var file = stack.file();
-        var names = stack.losses().isEmpty()
+        var names = stack.faults().isEmpty()
                 ? file.experiments().stream().map(ExperimentSpec::name).toList()
-                : stack.losses();
+                : stack.faults();
         var faults = names.stream()
                 .flatMap(name -> file
                         .experiment(FaultCatalog.currentName(name).replaceFirst("\\[.*", ""))
@@ -89,7 +89,7 @@ public record ExistingCluster(String context, Map<String, String> environment, T
                         .orElse(Optional.of(name))
                         .stream())
                 .toList();
-        var removals = new HashSet<>(stack.losses().isEmpty() ? Removal.of(List.of()) : Set.of());
+        var removals = new HashSet<>(stack.faults().isEmpty() ? Removal.of(List.of()) : Set.of());
         if (!faults.isEmpty()) {
             removals.addAll(Removal.of(faults));
         }

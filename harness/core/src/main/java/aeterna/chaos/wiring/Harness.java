@@ -218,9 +218,9 @@ public final class Harness {
     /** The provider of the existing cluster that the request names, or else that of testbeds. */
     Provider provider(StackRequest stack, Progress progress) {
         return stack.own()
-                .flatMap(own -> own.there()
-                        .map(there ->
-                                new ExistingCluster(there.context(), environment, Timekeeper.system()).provider(own)))
+                .flatMap(own -> own.existingCluster()
+                        .map(cluster ->
+                                new ExistingCluster(cluster.context(), environment, Timekeeper.system()).provider(own)))
                 .orElseGet(() -> provider(progress));
     }
 

@@ -52,7 +52,7 @@ final class PatchedStack implements FixTrials.Patchable {
         }
         var plan = original.patched(patches);
         var testbed = tested.setup().testbed();
-        progress.tell("Deploying the stack with a fix");
+        progress.report("Deploying the stack with a fix");
         // A namespace is not deleted until its nodes respond. The old stack itself need not be steady.
         if (!testbed.cluster().nodes().stream().allMatch(NodeStatus::ready)) {
             repair(false);
@@ -94,7 +94,7 @@ final class PatchedStack implements FixTrials.Patchable {
         var entry = announced.get();
         announced = Optional.empty();
         deployed = List.of();
-        progress.tell("Restoring the stack without the fix");
+        progress.report("Restoring the stack without the fix");
         try {
             replaceBy(original);
             tested.journal().heal(entry, Healer.through(tested.setup().testbed()));

@@ -82,7 +82,7 @@ record ReferenceStack(
     private static StackRequest custom(StackRequest release, Path file) {
         return StackRequest.own(
                 StackFile.read(file, release.experiments().map(ExperimentsRequest::file)),
-                release.own().orElseThrow().losses(),
+                release.own().orElseThrow().faults(),
                 release.steadyWithin(),
                 release.keep());
     }

@@ -80,7 +80,7 @@ public record RunRequest(
     /** The faults that {@code EveryFault} injects. */
     public FaultSelection faultSelection() {
         var names = stack.own()
-                .map(CustomRequest::losses)
+                .map(CustomRequest::faults)
                 .or(() -> stack.experiments().map(ExperimentsRequest::names))
                 .orElse(faults);
         return new FaultSelection(names, !faults.isEmpty());

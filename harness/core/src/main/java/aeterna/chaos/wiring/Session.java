@@ -478,7 +478,7 @@ public final class Session {
                 setting,
                 watch.observers(),
                 stack.waits(time),
-                testbed().disposable() ? stack::help : List::of,
+                testbed().disposable() ? stack::repair : List::of,
                 watch.evidence(),
                 folder.evidence(setting),
                 previous,

@@ -48,13 +48,13 @@ public record StackRequest(
                 Optional.empty());
     }
 
-    public StackRequest in(CustomRequest.There cluster) {
+    public StackRequest in(CustomRequest.ClusterRequest cluster) {
         return new StackRequest(profile, flavours, steadyWithin, keep, own.map(one -> one.in(cluster)), experiments);
     }
 
     /** The existing cluster in which the stack runs; empty for a testbed. */
-    Optional<CustomRequest.There> existingCluster() {
-        return own.flatMap(CustomRequest::there);
+    Optional<CustomRequest.ClusterRequest> existingCluster() {
+        return own.flatMap(CustomRequest::existingCluster);
     }
 
     StackRequest with(Profile other) {

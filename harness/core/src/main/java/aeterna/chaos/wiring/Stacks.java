@@ -59,7 +59,7 @@ public final class Stacks {
                         context,
                         new LocalBuilds(context.images(), context.mode(), localBuilds(context.home())),
                         custom.file(),
-                        custom.there().map(CustomRequest.There::probeImage),
+                        custom.existingCluster().map(CustomRequest.ClusterRequest::probeImage),
                         new ImageOverrides(flavours.images())))
                 .orElseGet(() -> requireBuiltIn().plan(context, flavours, experiments));
     }

@@ -47,7 +47,7 @@ public final class TestbedPlan {
                 .orElseGet(() -> new Footprint(nodes, Footprint.NodeKind.OURS, List.of()));
         lines.add("needs   " + footprint.text()
                 + (stack.isPresent() && footprint.images().isEmpty() ? ", and more for the stack" : ""));
-        if (!prospect.there()) {
+        if (!prospect.exists()) {
             try {
                 harness.requireRoom(request, stack, Optional.empty());
                 lines.addAll(harness.headroom(Optional.empty()).warnings(footprint));

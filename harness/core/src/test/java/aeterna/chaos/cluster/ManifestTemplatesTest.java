@@ -109,7 +109,7 @@ class ManifestTemplatesTest {
     }
 
     @Test
-    void aKeyThatStandsTwiceIsRefused() {
+    void rejectsADuplicateKey() {
         assertThat(SCHEMA.complaints("bad.yaml", """
             apiVersion: v1
             kind: ConfigMap

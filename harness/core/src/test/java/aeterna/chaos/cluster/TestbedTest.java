@@ -12,11 +12,11 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class TestbedTest {
-    private final Testbed foreign = new ForeignTestbed(new FakeCluster());
+    private final Testbed existing = new ForeignTestbed(new FakeCluster());
 
     @Test
-    void everyPowerThatATestbedLacksIsRefusedByItsName() {
-        var powers = Map.<Function<Testbed, Object>, String>of(
+    void anUnsupportedFeatureIsRefusedByName() {
+        var features = Map.<Function<Testbed, Object>, String>of(
                 Testbed::machines, "node power control",
                 Testbed::nodeResidue, "node inspection",
                 Testbed::podProcesses, "access to pod processes",
@@ -24,17 +24,17 @@ class TestbedTest {
                 Testbed::prober, "connection checks from nodes",
                 Testbed::strain, "node resource stress",
                 Testbed::volumes, "access to pod volumes");
-        assertThat(foreign.hasMachines()).isFalse();
-        powers.forEach((power, named) -> assertThatThrownBy(() -> power.apply(foreign))
+        assertThat(existing.hasMachines()).isFalse();
+        features.forEach((feature, name) -> assertThatThrownBy(() -> feature.apply(existing))
                 .isInstanceOf(Problem.class)
-                .hasMessage("the testbed staging (foreign) does not support " + named));
+                .hasMessage("the testbed staging (foreign) does not support " + name));
     }
 
     @Test
-    void clientsGoWhereTheTopologyPublishesAPort() {
-        var ours = new FakeCluster().on(new FakeMachines("node-1"));
-        assertThat(ours.address(30080)).isEqualTo("127.0.0.1:1");
-        assertThatThrownBy(() -> ours.address(29999))
+    void addressesComeFromThePublishedPorts() {
+        var testbed = new FakeCluster().on(new FakeMachines("node-1"));
+        assertThat(testbed.address(30080)).isEqualTo("127.0.0.1:1");
+        assertThatThrownBy(() -> testbed.address(29999))
                 .isInstanceOf(Problem.class)
                 .hasMessageContaining("does not publish node port 29999");
     }

@@ -317,7 +317,7 @@ public final class FakeApiServer implements AutoCloseable {
         }
         if (options.path("dryRun").isEmpty()) {
             pods.remove(pod.uid());
-            if (pod.replaced()) {
+            if (pod.isReschedulable()) {
                 pod(pod.namespace(), pod.name() + "x", pod.node(), pod.owner());
             }
         }

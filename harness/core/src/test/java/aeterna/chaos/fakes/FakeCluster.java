@@ -144,7 +144,7 @@ public final class FakeCluster implements Cluster, PodProcesses {
                         pod.address(),
                         pod.labels(),
                         owner,
-                        pod.trouble()));
+                        pod.notReadyReason()));
     }
 
     /** A node that is Ready or not. */
@@ -191,7 +191,7 @@ public final class FakeCluster implements Cluster, PodProcesses {
     }
 
     @Override
-    public List<Refusal> refusals(String manifest) {
+    public List<Refusal> dryRunErrors(String manifest) {
         return refusals.entrySet().stream()
                 .filter(refusal -> manifest.contains(refusal.getKey()))
                 .map(Map.Entry::getValue)
@@ -253,7 +253,7 @@ public final class FakeCluster implements Cluster, PodProcesses {
     }
 
     @Override
-    public List<DisruptionBudget> budgets(String namespace) {
+    public List<DisruptionBudget> disruptionBudgets(String namespace) {
         return List.copyOf(budgets);
     }
 
@@ -273,27 +273,27 @@ public final class FakeCluster implements Cluster, PodProcesses {
     }
 
     @Override
-    public Subscription listen(String namespace, PodListener next) {
+    public Subscription watchPods(String namespace, PodListener next) {
         listener = next;
         pods.values().forEach(next::seen);
         return () -> listener = null;
     }
 
     @Override
-    public Subscription listenEndpoints(String namespace, ChangeListener<EndpointsStatus> next) {
+    public Subscription watchEndpoints(String namespace, ChangeListener<EndpointsStatus> next) {
         endpoints = next;
         return () -> endpoints = null;
     }
 
     @Override
-    public Subscription listenEndpointSlices(String namespace, ChangeListener<EndpointSliceStatus> next) {
+    public Subscription watchEndpointSlices(String namespace, ChangeListener<EndpointSliceStatus> next) {
         sliceListener = next;
         slices.forEach(next::seen);
         return () -> sliceListener = null;
     }
 
     @Override
-    public Subscription listenLeases(String namespace, ChangeListener<LeaseStatus> next) {
+    public Subscription watchLeases(String namespace, ChangeListener<LeaseStatus> next) {
         leases = next;
         return () -> leases = null;
     }
@@ -309,7 +309,7 @@ public final class FakeCluster implements Cluster, PodProcesses {
     }
 
     @Override
-    public Subscription follow(String namespace, String pod, int lines, Consumer<byte[]> sink) {
+    public Subscription followLogs(String namespace, String pod, int lines, Consumer<byte[]> sink) {
         sink.accept(log(namespace, pod, false, lines).getBytes(StandardCharsets.UTF_8));
         followers.put(pod, sink);
         return () -> followers.remove(pod);
@@ -321,7 +321,7 @@ public final class FakeCluster implements Cluster, PodProcesses {
     }
 
     @Override
-    public List<Residue> traces(Topology topology) {
+    public List<Residue> residue(Topology topology) {
         return List.copyOf(traces);
     }
 
@@ -376,7 +376,7 @@ public final class FakeCluster implements Cluster, PodProcesses {
     }
 
     @Override
-    public Eviction wouldEvict(String namespace, String pod, String uid) {
+    public Eviction dryRunEvict(String namespace, String pod, String uid) {
         return new Eviction(Eviction.Decision.ACCEPTED, "");
     }
 
@@ -392,7 +392,7 @@ public final class FakeCluster implements Cluster, PodProcesses {
     }
 
     @Override
-    public Optional<String> claim(String namespace, String claim) {
+    public Optional<String> claimUid(String namespace, String claim) {
         return Optional.empty();
     }
 

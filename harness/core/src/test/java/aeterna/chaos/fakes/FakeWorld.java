@@ -276,7 +276,7 @@ public class FakeWorld extends QuietCluster implements Prober, Volumes {
                         pod.address(),
                         failed.containsKey(pod.uid()) ? Map.of(Mark.LABEL, failed.get(pod.uid())) : pod.labels(),
                         pod.owner(),
-                        pod.trouble()))
+                        pod.notReadyReason()))
                 .toList();
     }
 
@@ -300,13 +300,13 @@ public class FakeWorld extends QuietCluster implements Prober, Volumes {
     }
 
     @Override
-    public Eviction wouldEvict(String namespace, String pod, String uid) {
+    public Eviction dryRunEvict(String namespace, String pod, String uid) {
         return refusals.getOrDefault(pod, new Eviction(Eviction.Decision.ACCEPTED, ""));
     }
 
     @Override
     public Eviction evict(String namespace, String pod, String uid) {
-        var answer = wouldEvict(namespace, pod, uid);
+        var answer = dryRunEvict(namespace, pod, uid);
         if (answer.answer() == Eviction.Decision.ACCEPTED) {
             act(List.of(pod), FakeWorld::otherPod, name -> gone(pods.get(name).uid()));
         }
@@ -346,7 +346,7 @@ public class FakeWorld extends QuietCluster implements Prober, Volumes {
     }
 
     @Override
-    public Optional<String> claim(String namespace, String claim) {
+    public Optional<String> claimUid(String namespace, String claim) {
         return Optional.ofNullable(claims.get(claim));
     }
 

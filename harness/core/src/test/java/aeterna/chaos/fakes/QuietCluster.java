@@ -65,7 +65,7 @@ abstract class QuietCluster implements Cluster {
     }
 
     @Override
-    public List<DisruptionBudget> budgets(String namespace) {
+    public List<DisruptionBudget> disruptionBudgets(String namespace) {
         return List.of();
     }
 
@@ -75,17 +75,17 @@ abstract class QuietCluster implements Cluster {
     }
 
     @Override
-    public Subscription listen(String namespace, PodListener listener) {
+    public Subscription watchPods(String namespace, PodListener listener) {
         return () -> {};
     }
 
     @Override
-    public Subscription listenEndpoints(String namespace, ChangeListener<EndpointsStatus> listener) {
+    public Subscription watchEndpoints(String namespace, ChangeListener<EndpointsStatus> listener) {
         return () -> {};
     }
 
     @Override
-    public Subscription listenLeases(String namespace, ChangeListener<LeaseStatus> listener) {
+    public Subscription watchLeases(String namespace, ChangeListener<LeaseStatus> listener) {
         return () -> {};
     }
 
@@ -100,7 +100,7 @@ abstract class QuietCluster implements Cluster {
     }
 
     @Override
-    public Subscription follow(String namespace, String pod, int lines, Consumer<byte[]> sink) {
+    public Subscription followLogs(String namespace, String pod, int lines, Consumer<byte[]> sink) {
         return () -> {};
     }
 
@@ -120,7 +120,7 @@ abstract class QuietCluster implements Cluster {
     }
 
     @Override
-    public List<Residue> traces(Topology topology) {
+    public List<Residue> residue(Topology topology) {
         return List.of();
     }
 

@@ -53,7 +53,7 @@ public final class Rig {
 
     private final PreviousExperiment previous = new PreviousExperiment();
 
-    public Callable<List<String>> help = List::of;
+    public Callable<List<String>> repair = List::of;
 
     public final List<String> progress = new ArrayList<>();
     public String strange = "";
@@ -104,7 +104,7 @@ public final class Rig {
                         setting.with(trial, seed),
                         observers,
                         unserved,
-                        help,
+                        repair,
                         evidence,
                         folder.resolve("evidence"),
                         previous,

@@ -413,7 +413,7 @@ class FaultContractTest {
                 .startsWith("not applicable: this testbed (fake) lacks "
                         + new TreeSet<>(fault(one, world).requires()))
                 .contains(fault(one, world).requires().stream()
-                        .map(Capability::inWords)
+                        .map(Capability::requirement)
                         .toList());
         assertThat(result.history().first(Entry.Injecting.class)).isEmpty();
         assertThat(world.state()).isEqualTo(before);

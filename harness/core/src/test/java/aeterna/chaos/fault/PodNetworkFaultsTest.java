@@ -227,7 +227,7 @@ class PodNetworkFaultsTest {
         if (!ready) {
             world.unready.add("web-next");
         }
-        prepared.keepUp();
+        prepared.reapply();
 
         assertThat(prepared.witness().look().seen()).isEqualTo(expected);
         prepared.planned().undo().forEach(Healer.through(world.testbed())::heal);

@@ -21,7 +21,7 @@ import aeterna.chaos.run.Runner;
 import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.stack.StackDefinition;
 import aeterna.chaos.stack.StackSettings;
-import aeterna.chaos.wiring.CustomRequest.There;
+import aeterna.chaos.wiring.CustomRequest.ClusterRequest;
 import aeterna.chaos.wiring.ExistingCluster;
 import aeterna.chaos.wiring.ReportRequest;
 import aeterna.chaos.wiring.RunRequest;
@@ -83,7 +83,7 @@ class EveryFaultTest {
         server.close();
     }
 
-    private RunRequest request(boolean dry, There there, String... losses) {
+    private RunRequest request(boolean dry, ClusterRequest there, String... losses) {
         var home = Path.of("").toAbsolutePath();
         var wanted = StackRequest.own(stack, List.of(losses), Duration.ofMinutes(1), false)
                 .in(there);
@@ -107,7 +107,7 @@ class EveryFaultTest {
     }
 
     private RunResult look(String... losses) throws Throwable {
-        return look(request(true, new There("staging", ""), losses));
+        return look(request(true, new ClusterRequest("staging", ""), losses));
     }
 
     private RunResult look(RunRequest request) throws Throwable {
@@ -142,7 +142,7 @@ class EveryFaultTest {
     @Test
     @SuppressWarnings("deprecation")
     void theReleasedTestClassRunsTheSameExperiments() {
-        var request = request(true, new There("staging", ""));
+        var request = request(true, new ClusterRequest("staging", ""));
         var session = open(request);
         assertThat(new EveryLoss().thePromisesAreKept(session.ownStack(), session, request))
                 .extracting(DynamicTest::getDisplayName)
@@ -169,8 +169,8 @@ class EveryFaultTest {
     void faultsAreSplitOnceTheyAreKnown() throws Throwable {
         var shards = new ArrayList<List<String>>();
         for (var index = 1; index <= 3; index++) {
-            var request =
-                    request(true, new There("staging", "")).in(new ShardRequest(new Shard(index, 3), false, Map.of()));
+            var request = request(true, new ClusterRequest("staging", ""))
+                    .in(new ShardRequest(new Shard(index, 3), false, Map.of()));
             shards.add(look(request).histories().stream()
                     .map(history -> history.began().setting().scenario())
                     .toList());
@@ -181,8 +181,8 @@ class EveryFaultTest {
 
     @Test
     void aShardRefusesAnExperimentThatWasNotSplit() {
-        var session =
-                open(request(true, new There("staging", "")).in(new ShardRequest(new Shard(1, 2), false, Map.of())));
+        var session = open(request(true, new ClusterRequest("staging", ""))
+                .in(new ShardRequest(new Shard(1, 2), false, Map.of())));
         assertThatThrownBy(() -> session.runner("shop.other"))
                 .hasMessage("shop.other is not an experiment of shard 1/2");
         assertThatThrownBy(session::finish).hasMessageEndingWith("contains no experiments");
@@ -190,7 +190,7 @@ class EveryFaultTest {
 
     @Test
     void aBaselineThatCannotBeComparedIsRefusedBeforeAnyExperiment() {
-        var usual = request(true, new There("staging", ""));
+        var usual = request(true, new ClusterRequest("staging", ""));
         var gate = new GatePolicy(new Baseline(List.of("run-1"), "k3s", "staging", "shop", new TreeMap<>()));
         var trials = new TrialRequest(
                 OptionalLong.of(7), 1, false, Optional.empty(), true, Optional.empty(), Optional.of(gate));
@@ -228,7 +228,7 @@ class EveryFaultTest {
     @Test
     void nothingIsBegunWhileTheOwnersMonitoringObjects() {
         var alert = SteadyCheck.named("alert Down", () -> new SteadyCheck.Look(false, "fires"));
-        var request = request(false, new There("staging", "probe:1", List.of(alert)));
+        var request = request(false, new ClusterRequest("staging", "probe:1", List.of(alert)));
         assertThatThrownBy(() -> open(request))
                 .isInstanceOf(Problem.class)
                 .hasMessage("a stop condition prevents the run:\n  alert Down: fires");
@@ -248,7 +248,7 @@ class EveryFaultTest {
     @Test
     void nothingIsLostByChaosMeshBeforeItHasShownWhatItDoes() {
         server.chaosMesh.installed = true;
-        var there = new There("staging", "probe:1");
+        var there = new ClusterRequest("staging", "probe:1");
         var session = open(request(true, there, "isolate-pod"));
         assertThatThrownBy(() -> new EveryFault().isSeenAndUndone(session, request(false, there, "isolate-pod")))
                 .isInstanceOf(Problem.class)
@@ -274,7 +274,7 @@ class EveryFaultTest {
     }
 
     private RunRequest gated(boolean dry) {
-        var usual = request(dry, new There("staging", ""));
+        var usual = request(dry, new ClusterRequest("staging", ""));
         var gate = new GatePolicy(Optional.empty(), false, SlowdownTolerance.DEFAULT);
         var trials = new TrialRequest(
                 OptionalLong.of(7), 2, false, Optional.empty(), dry, Optional.empty(), Optional.of(gate));

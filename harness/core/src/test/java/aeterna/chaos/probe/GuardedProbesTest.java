@@ -24,7 +24,8 @@ class GuardedProbesTest {
                     });
             var guarded =
                     new GuardedCluster(new ExistingClusterApi("staging", Path.of("none"), rig.cluster, asked), "shop");
-            try (var probes = new Probes(guarded, ProbeRig.ZONES, "registry/probe:1", "", ProbeMain.SILENCE)) {
+            try (var probes =
+                    new Probes(guarded, ProbeRig.ZONES, "registry/probe:1", "", ProbeMain.DEFAULT_CLIENT_TIMEOUT)) {
                 probes.open(() -> List.of(rig.orders()));
                 var running = probes.clients(List.of("orders")).start(rig.time, rig.entries::add);
                 rig.time.pass(Duration.ofSeconds(3));

@@ -197,7 +197,7 @@ final class ProbeRig implements AutoCloseable {
     }
 
     Probes opened() {
-        var probes = new Probes(cluster, ZONES, "registry/probe:1", "", ProbeMain.SILENCE);
+        var probes = new Probes(cluster, ZONES, "registry/probe:1", "", ProbeMain.DEFAULT_CLIENT_TIMEOUT);
         probes.open(() -> List.of(orders()));
         return probes;
     }

@@ -299,7 +299,7 @@ class ProbesTest {
         rig.every = Duration.ofMinutes(1);
         var running = start(rig.opened());
         rig.away = true;
-        rig.time.pass(ProbeMain.SILENCE.plusSeconds(2));
+        rig.time.pass(ProbeMain.DEFAULT_CLIENT_TIMEOUT.plusSeconds(2));
         assertThat(rig.voided())
                 .hasSize(2)
                 .allMatch(why -> why.contains("did not answer for 5 min: the API server does not answer"));
@@ -361,7 +361,8 @@ class ProbesTest {
         try (var redis = new FakeRedis()) {
             var cache =
                     TestClients.spec(TestClients.parse("cache", "redis: 'cache:6379'"), "127.0.0.1:" + redis.port());
-            var probes = new Probes(rig.cluster, ProbeRig.ZONES, "registry/probe:1", "", ProbeMain.SILENCE);
+            var probes =
+                    new Probes(rig.cluster, ProbeRig.ZONES, "registry/probe:1", "", ProbeMain.DEFAULT_CLIENT_TIMEOUT);
             assertThat(probes.removeTestData(List.of("cache"))).isEmpty();
             probes.open(() -> List.of(new PlannedClient("redis", cache, new ClientWork(true, rig.every))));
             var written = "chaos:" + LedgerKeys.of("cache", Instant.EPOCH).key(0);
@@ -384,7 +385,7 @@ class ProbesTest {
 
     @Test
     void nothingIsMadeBeforeItIsWanted() {
-        var probes = new Probes(rig.cluster, ProbeRig.ZONES, "registry/probe:1", "", ProbeMain.SILENCE);
+        var probes = new Probes(rig.cluster, ProbeRig.ZONES, "registry/probe:1", "", ProbeMain.DEFAULT_CLIENT_TIMEOUT);
         assertThat(probes.endpoint("orders").toString()).isEqualTo("orders");
         assertThatThrownBy(() -> probes.endpoint("orders").ping()).isInstanceOf(Problem.class);
         probes.close();
@@ -394,7 +395,7 @@ class ProbesTest {
     @Test
     void whatIsMadeIsWhatKubernetesReads() {
         var schema = KubernetesSchema.read();
-        var job = new ProbeJob("run", "name", List.of("node-1", "node-2"), ProbeMain.SILENCE);
+        var job = new ProbeJob("run", "name", List.of("node-1", "node-2"), ProbeMain.DEFAULT_CLIENT_TIMEOUT);
         assertThat(schema.complaints("job", job.working("registry/probe:1"))).isEmpty();
         assertThat(schema.complaints("secret", job.secret("uid", new ProbePlan("key", List.of(rig.orders())))))
                 .isEmpty();

@@ -63,7 +63,8 @@ class TargetNodesTest {
     }
 
     private List<String> said() {
-        try (var probes = new Probes(rig.cluster, ProbeRig.ZONES, "registry/probe:1", "aeterna", ProbeMain.SILENCE)) {
+        try (var probes = new Probes(
+                rig.cluster, ProbeRig.ZONES, "registry/probe:1", "aeterna", ProbeMain.DEFAULT_CLIENT_TIMEOUT)) {
             probes.open(() -> List.of(rig.orders()));
             probes.clients(List.of("orders")).start(rig.time, rig.entries::add).close();
         }
@@ -94,7 +95,8 @@ class TargetNodesTest {
     @Test
     void whereTheOtherNodesTakeNobodyTheyGoAnywhere() {
         victim("web", "node-3", "ReplicaSet/web-5f");
-        var probes = new Probes(rig.cluster, ProbeRig.ZONES, "registry/probe:1", "aeterna", ProbeMain.SILENCE);
+        var probes = new Probes(
+                rig.cluster, ProbeRig.ZONES, "registry/probe:1", "aeterna", ProbeMain.DEFAULT_CLIENT_TIMEOUT);
         var make = rig.cluster.applied;
         rig.cluster.applied = manifest -> {
             make.accept(manifest);

@@ -60,7 +60,7 @@ class ConsoleResultsTest {
                         Duration.ZERO,
                         "GET / timed out",
                         List.of())
-                .standingAlone();
+                .asStandalone();
     }
 
     private static History history(String name, Trial trial, Finding finding, Entry... more) {
@@ -179,8 +179,8 @@ class ConsoleResultsTest {
                 outputs.add(Files.readString(file).replace("&#8203;", ""));
             }
         }
-        assertThatThrownBy(
-                        () -> Verdicts.assertHeld(Runner.told(report.histories().get(0))))
+        assertThatThrownBy(() ->
+                        Verdicts.assertHeld(Runner.resultOf(report.histories().get(0))))
                 .satisfies(thrown -> outputs.add(thrown.getMessage()));
         assertThat(outputs)
                 .hasSize(7)
@@ -306,7 +306,7 @@ class ConsoleResultsTest {
     @Test
     void aTestsMessageHasNoWorkflowCommand() {
         var history = history("a", recovery(23_200).with(Remark.essential("the log has\n::error::x ##[error]y")));
-        assertThatThrownBy(() -> Verdicts.assertHeld(Runner.told(history)))
+        assertThatThrownBy(() -> Verdicts.assertHeld(Runner.resultOf(history)))
                 .hasMessageContaining("error::x")
                 .hasMessageNotContaining("##[")
                 .satisfies(thrown -> assertThat(thrown.getMessage().lines())

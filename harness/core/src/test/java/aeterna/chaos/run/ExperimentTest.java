@@ -17,25 +17,25 @@ class ExperimentTest {
     private Rig rig;
 
     @BeforeEach
-    void make() {
+    void createRig() {
         rig = new Rig(folder);
     }
 
-    private void assertThatOneWith(UnaryOperator<Experiment> change, String refused) {
+    private void assertRejected(UnaryOperator<Experiment> change, String refused) {
         var incomplete = change.apply(rig.experiment().inject(rig.fault));
         assertThatThrownBy(() -> rig.runner().run(incomplete)).hasMessageContaining(refused);
     }
 
     @Test
-    void anIncompleteOneIsRefused() {
+    void rejectsAnIncompleteExperiment() {
         var runner = rig.runner();
         assertThatThrownBy(() -> runner.run(Experiment.that("nothing happens")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("add .steadyWhen(…)");
         assertThatThrownBy(() -> runner.run(rig.experiment())).hasMessageContaining("add .inject(…)");
-        assertThatOneWith(Experiment::promise, "add .promise(…)");
-        assertThatOneWith(Experiment::under, "add .under(…)");
-        assertThatOneWith(one -> one.timeout(Duration.ZERO), ".timeout(");
-        assertThatOneWith(one -> one.warmUp(0), ".warmUp(");
+        assertRejected(Experiment::promise, "add .promise(…)");
+        assertRejected(Experiment::under, "add .under(…)");
+        assertRejected(one -> one.timeout(Duration.ZERO), ".timeout(");
+        assertRejected(one -> one.warmUp(0), ".warmUp(");
     }
 }

@@ -136,7 +136,7 @@ class NothingProvenTest extends RunnerRig {
         var busy = SteadyCheck.named("operator at rest", () -> new SteadyCheck.Look(false, "it asked 2 s ago"));
         var result = runVoid(rig.experiment().injectWhen(busy).inject(rig.fault));
         assertThat(result.because()).isEqualTo("not ready for the fault: operator at rest: it asked 2 s ago");
-        assertThat(result.history().users()).isNotEmpty();
+        assertThat(result.history().externalClients()).isNotEmpty();
         assertThat(rig.fault.injected()).isFalse();
     }
 

@@ -33,14 +33,14 @@ class RunnerTest extends RunnerRig {
     @Nested
     class PromisesKept {
         @Test
-        void aZonesOwnClientsAreInTheHistoryAndNoPromiseIsMadeToThem() {
+        void inZoneClientsAreRecordedButNotJudged() {
             var inside = new Client(
                     "zone-b read", Op.Kind.READ, Op.Connection.NEW, Rig.SPACING, Duration.ofSeconds(2), 1, "zone-b");
-            var dark =
+            var failed =
                     new Op(inside.name(), inside.kind(), inside.connection(), 1, 2, 3, Op.Outcome.FAIL, "", "", "", 0);
             rig.observers.add(recorder -> {
                 recorder.record(new Entry.ClientBegan(rig.time.nanos(), inside));
-                recorder.record(dark);
+                recorder.record(failed);
                 return () -> {};
             });
 
@@ -48,12 +48,14 @@ class RunnerTest extends RunnerRig {
 
             assertThat(result.verdict()).as(result.because()).isEqualTo(Verdict.HELD);
             assertThat(result.history().clients()).contains(inside).hasSize(3);
-            assertThat(result.history().users()).doesNotContain(inside).hasSize(2);
-            assertThat(result.history().ops(inside)).containsExactly(dark);
+            assertThat(result.history().externalClients())
+                    .doesNotContain(inside)
+                    .hasSize(2);
+            assertThat(result.history().ops(inside)).containsExactly(failed);
         }
 
         @Test
-        void aFailoverWithinTheLimitIsHeldAndEveryStepIsTakenInOrder() {
+        void aFailoverWithinTheLimitIsHeldAndRunsAllPhasesInOrder() {
             var result = run(failover(12));
 
             assertThat(result.verdict()).as(result.because()).isEqualTo(Verdict.HELD);
@@ -71,13 +73,13 @@ class RunnerTest extends RunnerRig {
         }
 
         @Test
-        void theHistoryOnTheDiskIsTheHistoryThatWasJudged() {
+        void theStoredHistoryEqualsTheJudgedHistory() {
             var result = run(failover(3));
             assertThat(HistoryFile.read(folder.resolve("history.jsonl"))).containsExactly(result.history());
         }
 
         @Test
-        void aRunCostsLittleBeyondWhatItWaitsFor() {
+        void aRunTakesLittleMoreThanItsBaselineAndObservation() {
             run(failover(12));
             var baseline = Duration.ofSeconds(10);
             var promised = Duration.ofSeconds(30);
@@ -86,14 +88,14 @@ class RunnerTest extends RunnerRig {
         }
 
         @Test
-        void redundancyIsWatchedFromTheActOnSoThatItsErrorIsOneSpacing() {
+        void redundancyIsPolledFromTheInjectionSoItsErrorIsOneInterval() {
             rig.fault.doing(() -> {
                 rig.steady = new SteadyCheck.Look(false, "2 of 3");
                 rig.time.at(
                         rig.time.nanos() + Duration.ofSeconds(4).toNanos(),
                         () -> rig.steady = new SteadyCheck.Look(true, "3 of 3"));
             });
-            // Served again long after the stack was whole: the run does not wait for redundancy meanwhile.
+            // The health checks pass long before the clients recover.
             var redundant = run(failover(12)).findings().get(1);
             assertThat(redundant.verdict()).isEqualTo(Verdict.HELD);
             assertThat(redundant.measured().orElseThrow().minusSeconds(4).abs()).isLessThanOrEqualTo(redundant.error());
@@ -101,21 +103,21 @@ class RunnerTest extends RunnerRig {
         }
 
         @Test
-        void aHeldFaultStaysUntilTheClientsAreServedInSpiteOfIt() {
+        void aFaultStaysUntilTheClientsRecover() {
             rig.fault.freezing(rig.machines, "node-1").doing(() -> rig.service.fail(Duration.ofSeconds(25)));
             var result = run(rig.experiment().inject(rig.fault.untilServed()));
 
             assertThat(result.verdict()).as(result.because()).isEqualTo(Verdict.HELD);
             var healed = result.history().healedAt().orElseThrow();
-            var act = result.history().injectedAt().orElseThrow();
+            var injected = result.history().injectedAt().orElseThrow();
             // The outage and the quiet period.
-            assertThat(Duration.ofNanos(healed - act)).isBetween(Duration.ofSeconds(39), Duration.ofSeconds(41));
+            assertThat(Duration.ofNanos(healed - injected)).isBetween(Duration.ofSeconds(39), Duration.ofSeconds(41));
             assertThat(rig.machines.acts()).containsExactly("freeze [node-1]", "thaw [node-1]");
             assertThat(rig.journal.open("fake")).isEmpty();
         }
 
         @Test
-        void aFaultThatNoClientFeltIsStillHeldForTheMinimum() {
+        void aFaultWithoutAnOutageStaysForItsMinimumDuration() {
             rig.fault.freezing(rig.machines, "node-1");
             var result = run(rig.experiment().inject(rig.fault.untilServed(Duration.ofSeconds(20))));
 
@@ -127,7 +129,7 @@ class RunnerTest extends RunnerRig {
         }
 
         @Test
-        void aFixedHoldEndsOnTimeServedOrNot() {
+        void aFixedDurationEndsEvenIfClientsHaveNotRecovered() {
             rig.fault.freezing(rig.machines, "node-1").doing(() -> rig.service.fail(Duration.ofSeconds(20)));
             var result = run(rig.experiment().inject(rig.fault.holdFor(Duration.ofSeconds(8))));
 
@@ -140,7 +142,7 @@ class RunnerTest extends RunnerRig {
         }
 
         @Test
-        void whatKeepsClientsAwayForGoodIsHealedWhenTold() {
+        void healAfterRemovesAFaultIfClientsDoNotRecover() {
             rig.fault.freezing(rig.machines, "node-1").doing(() -> rig.service.fail(Duration.ofSeconds(100)));
             var result = run(rig.experiment()
                     .inject(rig.fault.untilServed(Duration.ofSeconds(45)))
@@ -154,7 +156,7 @@ class RunnerTest extends RunnerRig {
         }
 
         @Test
-        void healingEarlyLeavesTheStackAllTheTimeItPromises() {
+        void healAfterDoesNotShortenThePromisedTime() {
             rig.fault.freezing(rig.machines, "node-1").doing(() -> rig.service.fail(Duration.ofMinutes(4)));
             var result = run(rig.experiment()
                     .inject(rig.fault.untilServed())
@@ -167,22 +169,22 @@ class RunnerTest extends RunnerRig {
         }
 
         @Test
-        void theStackIsLookedAtSeldomUnderAHeldFaultAndEverySecondOnceHealed() {
+        void healthChecksRunRarelyDuringAFaultAndEverySecondAfterIt() {
             rig.fault.freezing(rig.machines, "node-1");
             var history = run(rig.experiment().inject(rig.fault.holdFor(Duration.ofSeconds(45))))
                     .history();
             var healed = history.healedAt().orElseThrow();
-            var looks = history.all(Entry.Looked.class)
+            var checks = history.all(Entry.Looked.class)
                     .map(Entry.Looked::at)
                     .filter(at -> at >= history.injectedAt().orElseThrow())
                     .toList();
 
-            assertThat(looks).filteredOn(at -> at < healed).hasSize(5);
-            assertThat(looks).filteredOn(at -> at >= healed).hasSizeGreaterThanOrEqualTo(5);
+            assertThat(checks).filteredOn(at -> at < healed).hasSize(5);
+            assertThat(checks).filteredOn(at -> at >= healed).hasSizeGreaterThanOrEqualTo(5);
         }
 
         @Test
-        void theWayBackIsOnTheDiskBeforeTheAct() {
+        void theRollbackIsJournaledBeforeTheInjection() {
             rig.fault
                     .undo(THAW)
                     .doing(() -> assertThat(rig.journal.open("fake"))
@@ -198,7 +200,7 @@ class RunnerTest extends RunnerRig {
         }
 
         @Test
-        void leftoversOfEarlierRunsAreHealedFirst() {
+        void leftoverFaultsAreRolledBackFirst() {
             rig.machines.freeze(List.of("node-2"));
             rig.journal.announce("fake", "an earlier fault", List.of(new Undo.Thaw(new TreeSet<>(Set.of("node-2")))));
             assertThat(run(failover(1)).verdict()).isEqualTo(Verdict.HELD);
@@ -218,7 +220,7 @@ class RunnerTest extends RunnerRig {
         }
 
         @Test
-        void troubleWithEvidenceIsNotedAndReplacesNothing() throws Exception {
+        void evidenceErrorsAreRecordedAndKeepTheVerdict() throws Exception {
             rig.evidence.add(Evidence.named("pod logs", folder -> {
                 throw new IllegalStateException("no such pod");
             }));
@@ -245,7 +247,7 @@ class RunnerTest extends RunnerRig {
     @Nested
     class PromisesBroken {
         @Test
-        void aMissIsMeasuredNotTimedOut() {
+        void aLateRecoveryIsMeasuredBeyondTheLimit() {
             var result = run(failover(47));
             assertThat(result.verdict()).isEqualTo(Verdict.BROKEN);
             assertThat(result.because()).endsWith("for 47 s (limit 30 s)");
@@ -253,7 +255,7 @@ class RunnerTest extends RunnerRig {
         }
 
         @Test
-        void neverServedAgainIsBrokenAndTheRunEnds() {
+        void aPermanentOutageIsBrokenAndTheRunEnds() {
             rig.fault.doing(rig.service::down);
             var result = run(rig.experiment().inject(rig.fault));
             assertThat(result.verdict()).isEqualTo(Verdict.BROKEN);
@@ -262,14 +264,14 @@ class RunnerTest extends RunnerRig {
 
         @ParameterizedTest
         @ValueSource(booleans = {false, true})
-        void afterHealingClientsAndStackShareOnePatience(boolean told) {
+        void clientsAndHealthChecksShareOneTimeoutAfterTheRollback(boolean healEarly) {
             rig.fault.doing(() -> {
                 rig.service.down();
                 rig.steady = new SteadyCheck.Look(false, "2 of 3");
             });
             var timeout = Duration.ofMinutes(1);
             var given = rig.experiment().inject(rig.fault);
-            var seen = run(told ? given.healAfter(timeout) : given.timeout(timeout))
+            var seen = run(healEarly ? given.healAfter(timeout) : given.timeout(timeout))
                     .history();
             var waited = seen.began(Phase.LINGER).orElseThrow()
                     - seen.began(Phase.REDUNDANT).orElseThrow();
@@ -278,8 +280,8 @@ class RunnerTest extends RunnerRig {
 
         @ParameterizedTest
         @ValueSource(ints = {50, 5000})
-        void onlyAStackThatNeverServesIsHelpedAndNotBeforeItsClientsHaveEnded(int seconds) {
-            rig.help = () -> List.of("sessions were ended");
+        void onlyAnUnrecoveredStackIsRepairedAndOnlyAfterItsClientsStop(int seconds) {
+            rig.repair = () -> List.of("sessions were ended");
             rig.fault.doing(() -> rig.service.fail(Duration.ofSeconds(seconds)));
             var result = run(rig.experiment().inject(rig.fault));
             var ended =

@@ -421,7 +421,7 @@ class ScheduleTest extends RunnerRig {
 
         assertEnds(result, Verdict.HELD, Reason.NONE);
         assertThat(result.findings()).extracting(Finding::id).containsExactly("noDataLoss", "singlePrimary");
-        assertThat(Duration.ofNanos(result.history().lastMoment()
+        assertThat(Duration.ofNanos(result.history().lastTimestamp()
                                 - result.history().began().at())
                         .toSeconds())
                 .isBetween(100L, 105L);

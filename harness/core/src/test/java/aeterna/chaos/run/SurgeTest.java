@@ -38,7 +38,7 @@ class SurgeTest {
                 .anyMatch(op -> !op.ok())
                 .allMatch(op ->
                         op.scheduled() <= left.at() + Duration.ofSeconds(4).toNanos());
-        assertThat(history.users())
+        assertThat(history.externalClients())
                 .filteredOn(client -> !client.equals(leaving))
                 .hasSize(2)
                 .allSatisfy(client ->

@@ -41,7 +41,7 @@ class StackDeployerTest {
         }
 
         @Override
-        public Optional<String> help() {
+        public Optional<String> repair() {
             if (writes.incrementAndGet() == 1) {
                 throw new IllegalStateException("it is choosing a primary");
             }

@@ -35,7 +35,7 @@ class StackFileTest {
     Path folder;
 
     @Test
-    void aFileSaysAllThatIsNeeded() throws Exception {
+    void readsAllSections() throws Exception {
         Files.createDirectory(folder.resolve("k8s"));
 
         var shop = StackFile.read(Yaml.parse("shop.yaml", SHOP), folder);
@@ -57,16 +57,16 @@ class StackFileTest {
                         tuple("db", "postgres", "db-rw", "5432", true),
                         tuple("queue", "tcp", "queue", "amqp", false));
         assertThat(shop.leaders()).extracting(LeaderSpec::sign).containsExactly(Sign.LABEL, Sign.LEASE);
-        assertThat(shop.promises().served()).isEqualTo(Duration.ofSeconds(30));
-        assertThat(shop.promises().nothingLost()).containsExactly("orders", "db");
-        assertThat(shop.silence()).isEqualTo(Duration.ofMinutes(5));
+        assertThat(shop.promises().recoveryTime()).isEqualTo(Duration.ofSeconds(30));
+        assertThat(shop.promises().noDataLoss()).containsExactly("orders", "db");
+        assertThat(shop.clientTimeout()).isEqualTo(Duration.ofMinutes(5));
         assertThat(StackFile.read(Yaml.parse("shop.yaml", SHOP + "clients end after: 30s\n"), folder)
-                        .silence())
+                        .clientTimeout())
                 .isEqualTo(Duration.ofSeconds(30));
     }
 
     @Test
-    void everythingThatIsWrongIsSaidAtOnce() {
+    void reportsAllErrorsTogether() {
         var file = Yaml.parse("shop.yaml", """
             stack: The Shop
             deploy: {manifests: nowhere}
@@ -91,7 +91,7 @@ class StackFileTest {
     }
 
     @Test
-    void whatIsKnownToBreakIsExpected() {
+    void readsExpectedVerdicts() {
         var shop = StackFile.read(Yaml.parse("shop.yaml", """
             stack: shop
             clients: {web: {http: "web:80/"}}
@@ -114,7 +114,7 @@ class StackFileTest {
     }
 
     @Test
-    void verdictsThatThereAreNotAreRefusedTogether() {
+    void reportsAllInvalidVerdictsTogether() {
         assertThatThrownBy(() -> StackFile.read(Yaml.parse("shop.yaml", """
             stack: shop
             clients: {web: {http: "web:80/"}}
@@ -129,9 +129,9 @@ class StackFileTest {
     }
 
     @Test
-    void moreClientsThanWaysInAreRefused() {
+    void rejectsMoreClientsThanNodePorts() {
         var clients = new StringBuilder();
-        for (var number = 0; number <= StackFile.MOST_CLIENTS; number++) {
+        for (var number = 0; number <= StackFile.MAX_CLIENTS; number++) {
             clients.append("  c").append(number).append(": {tcp: \"web:80\"}\n");
         }
 
@@ -164,22 +164,22 @@ class StackFileTest {
         var promises = StackFile.read(file, Path.of("examples", name)).promises();
 
         assertThat(file.get("promises").map()).containsKey("served again within");
-        assertThat(promises.served()).hasSeconds(recovery);
-        assertThat(promises.redundant()).hasSeconds(redundancy);
-        assertThat(promises.nothingLost()).hasSize(writers);
+        assertThat(promises.recoveryTime()).hasSeconds(recovery);
+        assertThat(promises.redundancyTime()).hasSeconds(redundancy);
+        assertThat(promises.noDataLoss()).hasSize(writers);
     }
 
     @Test
     void clientTimeoutHasOneSpellingInAFile() throws IOException {
-        assertThat(read(MINIMAL + "clientTimeout: 1m").silence()).hasMinutes(1);
+        assertThat(read(MINIMAL + "clientTimeout: 1m").clientTimeout()).hasMinutes(1);
         assertThatThrownBy(() -> read(MINIMAL + "clientTimeout: 1m\nclients end after: 1m"))
                 .hasMessageContainingAll("stack.yaml:6", "old spelling of 'clientTimeout'");
     }
 
     @ParameterizedTest
     @CsvSource({"0.5s, 500", "1m30s, 90000", "2 min, 120000"})
-    void durationsAreReadAsPeopleTypeThem(String text, long millis) throws IOException {
-        assertThat(read(MINIMAL + "clientTimeout: " + text).silence()).hasMillis(millis);
+    void readsCommonDurationFormats(String text, long millis) throws IOException {
+        assertThat(read(MINIMAL + "clientTimeout: " + text).clientTimeout()).hasMillis(millis);
     }
 
     @Test
@@ -189,7 +189,7 @@ class StackFileTest {
         assertThat(shop.namespace()).isEqualTo("shop");
         assertThat(shop.source()).isEmpty();
         assertThat(shop.nodeTimers()).isEmpty();
-        assertThat(shop.promises().nothingLost()).containsExactly("db");
+        assertThat(shop.promises().noDataLoss()).containsExactly("db");
     }
 
     @ParameterizedTest
@@ -208,7 +208,7 @@ class StackFileTest {
     }
 
     @Test
-    void rejectsWhatItWouldIgnore() {
+    void rejectsSettingsThatWouldBeIgnored() {
         assertThatThrownBy(() -> read(MINIMAL + "---\n" + MINIMAL)).hasMessageContaining("single YAML document");
         assertThatThrownBy(() -> read(MINIMAL + "nodeTimers: fast")).hasMessageContaining("invalid nodeTimers 'fast'");
         assertThatThrownBy(() -> read(MINIMAL + "deploy: {manifests: ., set: a=b}"))
@@ -226,7 +226,7 @@ class StackFileTest {
     }
 
     @Test
-    void onlyClientsThatWriteCanLoseNothing() {
+    void noDataLossRequiresAWritingClient() {
         assertThatThrownBy(() -> StackFile.read(Yaml.parse("shop.yaml", """
             stack: shop
             clients: {web: {http: "web:80/"}}

@@ -124,7 +124,7 @@ public class StackSchemaTest {
                 .replace("`", ""));
 
         assertThat(explicit.objectives()).isEqualTo(plain.objectives());
-        assertThat(explicit.silence()).isEqualTo(plain.silence());
+        assertThat(explicit.clientTimeout()).isEqualTo(plain.clientTimeout());
     }
 
     private static StackFile read(String text) {

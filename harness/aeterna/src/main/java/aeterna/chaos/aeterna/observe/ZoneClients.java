@@ -59,7 +59,7 @@ public record ZoneClients(
     @Override
     public Watch watch(Recorder recorder) {
         var work = new Work(recorder);
-        var rounds = time.ask(INTERVAL, LIMIT, work::look, ignored -> {}, work::trouble);
+        var rounds = time.poll(INTERVAL, LIMIT, work::look, ignored -> {}, work::trouble);
         return () -> {
             rounds.close();
             work.end();

@@ -51,7 +51,7 @@ public record ZoneView(Testbed testbed, String namespace, List<ProbedService> se
     @Override
     public Watch watch(Recorder recorder) {
         var probes = new ZoneProbes(recorder);
-        var rounds = time.ask(INTERVAL, LIMIT, probes::look, probes::tell, probes::trouble);
+        var rounds = time.poll(INTERVAL, LIMIT, probes::look, probes::tell, probes::trouble);
         return () -> {
             rounds.close();
             probes.sum();

@@ -71,8 +71,8 @@ record AeternaExperiments(List<ExperimentSpec> specs, String location) implement
 
     static List<Promise> promises(ExperimentSpec spec) {
         var all = new ArrayList<>(List.of(
-                Promises.servedAgainWithin(spec.times().served()),
-                Promises.redundantAgainWithin(spec.times().redundant()),
+                Promises.servedAgainWithin(spec.times().recoveryTime()),
+                Promises.redundantAgainWithin(spec.times().redundancyTime()),
                 Promises.noAcknowledgedWriteLost(),
                 Promises.neverTwoPrimaries()));
         all.addAll(spec.objectives().promises());

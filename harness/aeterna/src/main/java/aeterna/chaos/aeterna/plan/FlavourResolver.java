@@ -275,7 +275,7 @@ public record FlavourResolver(Map<String, String> flavours, Map<String, String> 
                         try {
                             return OperatorManifest.images(manifest);
                         } catch (Problem away) {
-                            progress.tell(
+                            progress.report(
                                     "the upstream operator is not used: " + away.getMessage() + ". " + away.remedy());
                             throw away;
                         }

@@ -169,7 +169,8 @@ public record IssueList(ExpectedIssues known, List<Issue> found, List<Workaround
         var cluster = stack.settings().testbed().cluster();
         var readiness = Readiness.take(cluster, stack.namespace(), stack.known());
         var issues = new ArrayList<>(readiness.unschedulable());
-        issues.addAll(BudgetIssues.of(cluster.budgets(stack.namespace()), readiness, stack.having(HasRoles.class)));
+        issues.addAll(
+                BudgetIssues.of(cluster.disruptionBudgets(stack.namespace()), readiness, stack.having(HasRoles.class)));
         stack.having(HasIssues.class).forEach(component -> issues.addAll(component.flaws()));
         for (var component : stack.having(HasSteadyChecks.class)) {
             for (var check : component.usable(stack.profile())) {

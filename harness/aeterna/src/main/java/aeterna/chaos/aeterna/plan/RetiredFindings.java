@@ -40,6 +40,6 @@ record RetiredFindings(Manifests manifests) {
 
     private boolean canLoseHalfWithOneZone(PodController pods) {
         var topology = manifests.topology();
-        return 2 * pods.mostInOneZone(topology) >= Math.min(pods.replicas(), pods.places(topology));
+        return 2 * pods.maxPodsPerZone(topology) >= Math.min(pods.replicas(), pods.maxSchedulable(topology));
     }
 }

@@ -123,7 +123,7 @@ class HttpEndpointTest {
     }
 
     @Test
-    void nobodyKnowsWhatCameOfTheRest() {
+    void otherErrorResponsesHaveAnUnknownOutcome() {
         answer = http("500 Internal Server Error", "", "{}");
         assertThat(write(Connection.NEW).outcome()).isEqualTo(Outcome.UNKNOWN);
 

@@ -139,7 +139,7 @@ class MemoryEndpointTest {
     }
 
     @Test
-    void nobodyKnowsWhatCameOfAWriteThatOnlyOneStoreMayHave() throws Exception {
+    void aPossiblyPartialWriteHasAnUnknownOutcome() throws Exception {
         try (var clientSession = entrance().open(Connection.NEW)) {
             refusal = 500;
             assertThat(clientSession.write("run-1", DEADLINE).outcome()).isEqualTo(Outcome.UNKNOWN);

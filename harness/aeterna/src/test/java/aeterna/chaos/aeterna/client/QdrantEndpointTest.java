@@ -165,7 +165,7 @@ class QdrantEndpointTest {
     }
 
     @Test
-    void nobodyKnowsWhatCameOfAFailedWrite() throws Exception {
+    void aFailedWriteHasAnUnknownOutcome() throws Exception {
         try (var clientSession = entrance().open(Connection.NEW)) {
             refusal = 500;
             assertThat(clientSession.write("run-1", DEADLINE)).satisfies(reply -> {

@@ -143,7 +143,7 @@ record BadEndpoints(Facts facts, Failure failure, Hop hop, PodSet workload) {
                 ? failure.path()
                 : hop.caller()
                         .flatMap(caller -> caller.podSpec())
-                        .map(pod -> url.matcher(pod.words()))
+                        .map(pod -> url.matcher(pod.scalarText()))
                         .filter(Matcher::find)
                         .map(found -> found.group(1));
         return path.flatMap(found -> hop.port(facts).map(port -> "httpGet: {path: " + found + ", port: " + port + "}"))

@@ -41,7 +41,7 @@ public final class CauseRules implements Explainer {
                 .filter(finding -> LOST.contains(finding.reason()))
                 .findFirst();
         if (lost.isPresent()) {
-            return told(facts, new LostData(facts).cause(lost.get()), new Story(facts, facts.end), List.of());
+            return explanation(facts, new LostData(facts).cause(lost.get()), new Story(facts, facts.end), List.of());
         }
         var stuck = history.first(RunEvent.FaultStuck.class);
         if (stuck.isPresent()) {
@@ -51,7 +51,7 @@ public final class CauseRules implements Explainer {
                     refusesEvictions(stuck.get())
                             ? "the API server refused an eviction"
                             : "the operation had not completed");
-            return told(facts, stuck(facts, stuck.get()), steps, List.of());
+            return explanation(facts, stuck(facts, stuck.get()), steps, List.of());
         }
         // After a fault that is expected to hurt, the time since its removal is the sharper question.
         var failure = Stream.concat(
@@ -69,7 +69,7 @@ public final class CauseRules implements Explainer {
         new Stores(facts)
                 .report(Spans.of(facts.fault, facts.end), "")
                 .ifPresent(waiting -> story.add(waiting.at(), waiting.what()));
-        return told(facts, ofPods(facts, broken), story, List.of());
+        return explanation(facts, ofPods(facts, broken), story, List.of());
     }
 
     private static Stream<Finding> named(List<Finding> findings, String... ids) {
@@ -86,7 +86,7 @@ public final class CauseRules implements Explainer {
                 .report(failure.span(), failure.client().name())
                 .ifPresent(waiting -> story.add(waiting.at(), waiting.what()));
         story.add(failure.servedAgain(), failure.open() ? "requests were still failing" : "requests succeeded again");
-        return told(facts, causes.cause(), story, causes.path());
+        return explanation(facts, causes.cause(), story, causes.path());
     }
 
     /** A stuck drain quotes the API server's answer for each pod that it did not evict. */
@@ -200,7 +200,7 @@ public final class CauseRules implements Explainer {
                 () -> late.stream().flatMap(missing -> missing.cause().stream()).findFirst());
     }
 
-    private static Explanation told(Facts facts, Optional<FoundCause> found, Story story, List<Hop> path) {
+    private static Explanation explanation(Facts facts, Optional<FoundCause> found, Story story, List<Hop> path) {
         var hit = facts.hit().stream()
                 .filter(workload -> facts.hit().size() == 1
                         || path.stream().anyMatch(hop -> hop.behind().contains(workload)))

@@ -49,7 +49,7 @@ final class Facts {
         var injection = history.injection().orElseThrow();
         injected = injection.planned();
         fault = injection.at();
-        end = history.began(Phase.READ_BACK).orElseGet(history::lastMoment);
+        end = history.began(Phase.READ_BACK).orElseGet(history::lastTimestamp);
         held = history.began().hold().kind() == Hold.Kind.ONE_SHOT
                 ? Spans.NONE
                 : Spans.of(fault, history.healedAt().orElse(end));
@@ -180,9 +180,9 @@ final class Facts {
     /** The audit's first finding of one of these rules for a workload. */
     Optional<PlacedIssue> audit(PodSet workload, String... rules) {
         return workload.written()
-                .map(pods -> manifests.isWritten(pods.object())
+                .map(pods -> manifests.isDeclared(pods.object())
                         ? pods.object()
-                        : manifests.around(pods.object()).orElse(pods.object()))
+                        : manifests.enclosingObject(pods.object()).orElse(pods.object()))
                 .flatMap(subject -> audit(rules)
                         .filter(found -> found.subject().equals(subject))
                         .findFirst());

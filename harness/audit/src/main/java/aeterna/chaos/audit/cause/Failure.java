@@ -31,7 +31,7 @@ record Failure(Client client, List<Op> all, List<Op> bad, boolean open, Optional
         var from = PromiseIds.covers("recoveryAfterHealing", finding.id()) ? facts.held.end() : facts.fault;
         var outage =
                 finding.outages().stream().max(Comparator.comparingLong(one -> one.to() - Math.max(from, one.from())));
-        return facts.history.users().stream()
+        return facts.history.externalClients().stream()
                 .filter(client ->
                         outage.map(one -> one.client().equals(client.name())).orElse(true))
                 .map(client -> {

@@ -65,7 +65,7 @@ record Fixes(Facts facts) {
     /** Nothing for an object that an operator creates, because the operator would undo the change. */
     Stream<Explanation.ObjectPatch> change(Yaml object, String patch) {
         var operations = NODES.arrayNode();
-        if (facts.manifests.isWritten(object)) {
+        if (facts.manifests.isDeclared(object)) {
             diff("", json(object), json(object.expanded().patched(Yaml.parse("a fix", patch))), operations);
         }
         return operations.isEmpty() ? Stream.empty() : Stream.of(patch(object, operations));

@@ -27,7 +27,7 @@ record LostData(Facts facts) {
             Pattern.compile("(?i)/(tmp|run|var/run|dev/shm|etc)(/.*)?|.*(cache|logs?|conf|config|tmp)");
 
     Optional<FoundCause> cause(Finding finding) {
-        var writers = facts.history.users().stream()
+        var writers = facts.history.externalClients().stream()
                 .filter(client -> client.kind() == Op.Kind.WRITE)
                 .toList();
         var emptied = writers.stream()

@@ -141,7 +141,7 @@ final class OutageCauses {
             if (!needed || hop.behind().size() > 1) {
                 return Optional.empty();
             }
-            var writes = facts.history.users().stream()
+            var writes = facts.history.externalClients().stream()
                     .anyMatch(client -> client.kind() == Op.Kind.WRITE
                             && Hop.of(facts, client).stream()
                                     .anyMatch(one -> one.service().equals(hop.service())));

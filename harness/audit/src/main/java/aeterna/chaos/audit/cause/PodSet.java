@@ -101,7 +101,7 @@ record PodSet(String name, List<PodLife> pods, Optional<PodController> written) 
                                 .flatMap(container ->
                                         Stream.of("command", "args", "env").flatMap(key -> container.at(key).stream()))
                                 .anyMatch(setting ->
-                                        pattern.matcher(setting.words()).find()))
+                                        pattern.matcher(setting.scalarText()).find()))
                 .isPresent();
     }
 }

@@ -11,7 +11,7 @@ record SinglePod(Facts facts, PodSet workload) {
     private Optional<Yaml> autoscaler() {
         return workload.written()
                 .flatMap(pods -> pods.autoscalers().stream()
-                        .filter(facts.manifests::isWritten)
+                        .filter(facts.manifests::isDeclared)
                         .findFirst());
     }
 

@@ -60,7 +60,7 @@ final class ChartValues {
         var place = block.atOrSelf("replicaCount");
         var made = new ArrayList<Yaml>();
         var votes = VOTERS.contains(name);
-        var workload = place.makes("""
+        var workload = place.parseGenerated("""
             apiVersion: apps/v1
             kind: %s
             metadata: {name: "%s", annotations: {%s}}
@@ -78,8 +78,8 @@ final class ChartValues {
                 .flatMap(key -> block.at(key).map(value -> value.under("spec", "template", "spec", key)).stream())
                 .reduce(workload, Yaml::patched));
         enabled(block, "pdb", "podDisruptionBudget")
-                .forEach(budget -> made.add(
-                        with(budget.makes("""
+                .forEach(budget -> made.add(with(
+                        budget.parseGenerated("""
                             apiVersion: policy/v1
                             kind: PodDisruptionBudget
                             metadata: {name: "%s"}
@@ -88,7 +88,7 @@ final class ChartValues {
         enabled(block, "autoscaling")
                 .forEach(autoscaling -> made.add(with(
                         autoscaling
-                                .makes("""
+                                .parseGenerated("""
                                     apiVersion: autoscaling/v2
                                     kind: HorizontalPodAutoscaler
                                     metadata: {name: "%s"}

@@ -75,7 +75,7 @@ final class KnownCharts {
     static Yaml completed(Yaml object) {
         return Optional.ofNullable(PODS.get(KubeObjects.displayName(object)))
                 .filter(pods -> object.has("spec", "template"))
-                .map(pods -> object.patched(object.makes(pods).get(0)))
+                .map(pods -> object.patched(object.parseGenerated(pods).get(0)))
                 .orElse(object);
     }
 
@@ -89,14 +89,14 @@ final class KnownCharts {
             metadata: {name: opal-server}
             spec: {selector: {matchLabels: {app.kubernetes.io/name: aeterna-opal-server}}}
             """));
-        values.at("dragonfly", "replicaCount").ifPresent(cache -> known.made.addAll(cache.makes("""
+        values.at("dragonfly", "replicaCount").ifPresent(cache -> known.made.addAll(cache.parseGenerated("""
             apiVersion: v1
             kind: Service
             metadata: {name: dragonfly}
             spec: {selector: {app.kubernetes.io/name: dragonfly}, ports: [{port: 6379, targetPort: dragonfly}]}
             """)));
         values.at("aeterna", "replicaCount").ifPresent(api -> {
-            known.made.addAll(api.makes("""
+            known.made.addAll(api.parseGenerated("""
                 apiVersion: batch/v1
                 kind: Job
                 metadata: {name: aeterna-migration}
@@ -124,7 +124,7 @@ final class KnownCharts {
         values.at("postgresql", "cloudnativepg")
                 .filter(database -> database.isMapping() && !database.isFalse("enabled"))
                 .ifPresent(database -> {
-                    made.add(database.makes("""
+                    made.add(database.parseGenerated("""
                         apiVersion: postgresql.cnpg.io/v1
                         kind: Cluster
                         metadata: {name: aeterna-postgres}
@@ -144,7 +144,7 @@ final class KnownCharts {
 
     /** An object with the one setting of its block that matters. */
     private void add(Yaml block, String setting, String object) {
-        var frame = block.makes(object).get(0);
+        var frame = block.parseGenerated(object).get(0);
         made.add(block.at(setting)
                 .map(value -> frame.patched(value.under("spec", setting)))
                 .orElse(frame));

@@ -105,7 +105,7 @@ public final class Checklist {
     private Optional<String> few(String component, Predicate<PodController> isPart) {
         var there = manifests.podControllers().stream()
                 .filter(pods -> WORKLOADS.contains(pods.kind()) && isPart.test(pods))
-                .mapToInt(pods -> Math.min(pods.replicas(), pods.places(manifests.topology())))
+                .mapToInt(pods -> Math.min(pods.replicas(), pods.maxSchedulable(manifests.topology())))
                 .max()
                 .orElse(0);
         return there < LEAST ? Optional.of(component + " can run only " + there) : Optional.empty();
@@ -122,7 +122,7 @@ public final class Checklist {
         return forAll(
                 "Anti-affinity rules deployed",
                 pods -> !pods.pod().listAt("topologySpreadConstraints").isEmpty()
-                        || pods.neighbours().stream().anyMatch(pods::matches),
+                        || pods.affinitySelectors().stream().anyMatch(pods::matches),
                 "pods can share a node or a zone: ");
     }
 

@@ -27,14 +27,14 @@ public enum Capability {
     /** Blocking the API server's port also disconnects the cluster's own controllers. */
     API_OUTAGE("controllers that reach the API server through its public port");
 
-    private final String inWords;
+    private final String requirement;
 
-    Capability(String inWords) {
-        this.inWords = inWords;
+    Capability(String requirement) {
+        this.requirement = requirement;
     }
 
     /** What a testbed needs for this capability, for messages. */
-    public String inWords() {
-        return inWords;
+    public String requirement() {
+        return requirement;
     }
 }

@@ -39,6 +39,6 @@ final class BenchAuditCommand implements Callable<Integer> {
             throw new Problem("--rounds is " + rounds, "Specify at least 1.");
         }
         var bench = new AuditBench(cliContext.programs(), cliContext.launcher(), cliContext.clock(), cliContext.out());
-        return bench.run(rounds, cliContext.benches()) ? ExitCode.OK : ExitCode.MISSED;
+        return bench.run(rounds, cliContext.benchmarkDirectory()) ? ExitCode.OK : ExitCode.MISSED;
     }
 }

@@ -47,7 +47,11 @@ final class BenchConsistencyCommand implements Callable<Integer> {
             throw new Problem("--histories is " + histories, "Specify at least 1.");
         }
         var bench = new ConsistencyBench(cliContext.programs(), cliContext.clock(), cliContext.out());
-        return bench.run(cliContext.home().resolve("harness/bench/porcupine"), histories, seed, cliContext.benches())
+        return bench.run(
+                        cliContext.home().resolve("harness/bench/porcupine"),
+                        histories,
+                        seed,
+                        cliContext.benchmarkDirectory())
                 ? ExitCode.OK
                 : ExitCode.MISSED;
     }

@@ -77,7 +77,7 @@ final class BenchContainerClientCommand implements Callable<Integer> {
         if (!Files.isReadable(STATUS)) {
             throw new Problem("this benchmark reads its memory from " + STATUS, "Run it on Linux.");
         }
-        var directory = Files.createDirectories(cliContext.benches().resolve("container-client"));
+        var directory = Files.createDirectories(cliContext.benchmarkDirectory().resolve("container-client"));
         var began = cliContext.clock().nanos();
         var met = judge(run(directory));
         ReportFiles.write(Report.read(new RunDirectory(directory)));

@@ -110,7 +110,7 @@ final class BenchCrashCommand implements Callable<Integer> {
                             cliContext.programs(),
                             time,
                             cliContext.console().out())
-                    .run(trials, chosen.isEmpty() ? all : chosen, ways, cliContext.benches(), resume);
+                    .run(trials, chosen.isEmpty() ? all : chosen, ways, cliContext.benchmarkDirectory(), resume);
             return met ? ExitCode.OK : ExitCode.MISSED;
         }
     }

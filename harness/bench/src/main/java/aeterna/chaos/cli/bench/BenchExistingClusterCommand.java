@@ -57,14 +57,15 @@ final class BenchExistingClusterCommand implements Callable<Integer> {
         if (nodes.stream().anyMatch(size -> size < 2 || size > 5_000)) {
             throw new Problem("--nodes is " + nodes, "Specify sizes from 2 to 5000 nodes.");
         }
-        var folder = cliContext.benches().resolve("foreign-cluster");
+        var folder = cliContext.benchmarkDirectory().resolve("foreign-cluster");
         var stack = FilledApiServer.write(folder.resolve("stack.yaml"), """
             stack: %s
             clients: {web: {http: "web:80/"}}
             promises: {recoveryTime: 30s, redundancyTime: 3m}
             """.formatted(ManyNodes.NAMESPACE));
         var kubeconfig = folder.resolve("kubeconfig");
-        var request = new CustomRequest(StackFile.read(stack), List.of()).in(new CustomRequest.There(CONTEXT, "none"));
+        var request = new CustomRequest(StackFile.read(stack), List.of())
+                .in(new CustomRequest.ClusterRequest(CONTEXT, "none"));
         var environment = Map.of("KUBECONFIG", kubeconfig.toString());
         var cluster = new ExistingCluster(CONTEXT, environment, cliContext.clock());
         var owner = new ExistingCluster("owner", environment, cliContext.clock());
@@ -83,7 +84,7 @@ final class BenchExistingClusterCommand implements Callable<Integer> {
                         nodes,
                         size -> new FilledApiServer(
                                 size, folder.resolve("server"), cliContext.programs(), cliContext.clock()),
-                        cliContext.benches());
+                        cliContext.benchmarkDirectory());
         return met ? ExitCode.OK : ExitCode.MISSED;
     }
 

@@ -58,7 +58,9 @@ final class BenchFirstRunCommand implements Callable<Integer> {
         var chaos = inEmptyCaches(Invocation.of(cliContext.launcher().toString()), caches);
         try {
             return new FirstRunBench(cliContext.programs(), cliContext.clock(), cliContext.out())
-                    .run(chaos.and(List.of("run", scenario, "--verbose", "--name", TESTBED)), cliContext.benches());
+                    .run(
+                            chaos.and(List.of("run", scenario, "--verbose", "--name", TESTBED)),
+                            cliContext.benchmarkDirectory());
         } finally {
             must(chaos.and(List.of("down", "--name", TESTBED)), "the benchmark's testbed could not be removed");
             must(

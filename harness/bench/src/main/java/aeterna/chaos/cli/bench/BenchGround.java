@@ -37,7 +37,7 @@ final class BenchGround {
             var journal = harness.journal(time, watcher);
             harness.leftovers(journal).undo(testbed, cliContext.out()::println);
             testbed.verifyIdentity();
-            var results = cliContext.benches();
+            var results = cliContext.benchmarkDirectory();
             return bench.run(harness, testbed, journal, results) ? ExitCode.OK : ExitCode.MISSED;
         }
     }

@@ -165,8 +165,8 @@ final class BenchJudgeCommand implements Callable<Integer> {
     }
 
     private SimulatedRuns simulate(MutationScore score) throws IOException {
-        var runs =
-                new SimulatedRuns(Files.createDirectories(cliContext.benches().resolve("judge")));
+        var runs = new SimulatedRuns(
+                Files.createDirectories(cliContext.benchmarkDirectory().resolve("judge")));
         Mutant.all()
                 .forEach(mutant ->
                         score.add(mutant.name(), mutant.right(), mutant.judged().apply(runs)));
@@ -184,7 +184,7 @@ final class BenchJudgeCommand implements Callable<Integer> {
                 testbed.mode(),
                 stack,
                 new TrialRequest(OptionalLong.empty(), 1, true, Optional.empty(), false),
-                ReportRequest.of(new Reports(cliContext.benches().resolve("judge-live")), "", ""),
+                ReportRequest.of(new Reports(cliContext.benchmarkDirectory().resolve("judge-live")), "", ""),
                 List.of(),
                 Collections.nCopies(cases.size(), LiveMutant.USUALLY));
         prerequisites.complete(cliContext);

@@ -47,7 +47,7 @@ final class BenchLedgerCommand implements Callable<Integer> {
         if (experiments < LEAST_EXPERIMENTS) {
             throw new Problem("--experiments is " + experiments, "Specify at least " + LEAST_EXPERIMENTS + ".");
         }
-        var directory = Files.createDirectories(cliContext.benches().resolve("ledger"));
+        var directory = Files.createDirectories(cliContext.benchmarkDirectory().resolve("ledger"));
         var met = true;
         for (var speed : LedgerBench.StoreSpeed.values()) {
             var cost = new LedgerBench(speed, directory, cliContext.clock()).run(experiments);

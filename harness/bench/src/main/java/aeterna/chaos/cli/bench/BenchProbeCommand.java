@@ -44,7 +44,7 @@ final class BenchProbeCommand implements Callable<Integer> {
             throw new Problem("--trials is " + trials, "Measure each downtime at least once.");
         }
         var met = new ProbeBench(cliContext.programs(), cliContext.clock(), cliContext.progress(), cliContext.out())
-                .run(trials, cliContext.benches(), resume);
+                .run(trials, cliContext.benchmarkDirectory(), resume);
         return met ? ExitCode.OK : ExitCode.MISSED;
     }
 }

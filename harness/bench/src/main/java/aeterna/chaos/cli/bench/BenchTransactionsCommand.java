@@ -27,7 +27,7 @@ final class BenchTransactionsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         return new TransactionBench(cliContext.programs(), cliContext.clock(), cliContext.out())
-                        .run(cliContext.benches())
+                        .run(cliContext.benchmarkDirectory())
                 ? ExitCode.OK
                 : ExitCode.MISSED;
     }

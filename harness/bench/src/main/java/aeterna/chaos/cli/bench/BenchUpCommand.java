@@ -95,7 +95,7 @@ final class BenchUpCommand implements Runnable {
                         withStack ? Optional.of(deployment(request, stack)) : Optional.empty(),
                         cliContext.clock(),
                         cliContext.out())
-                .run(rounds, cliContext.benches());
+                .run(rounds, cliContext.benchmarkDirectory());
     }
 
     /** The images are got before anything is measured. */

@@ -23,7 +23,7 @@ import java.util.Map;
  * The dependencies of all commands. Tests can replace each of them.
  *
  * @param home the project directory
- * @param typed the options of the command line that suggested commands take over
+ * @param selectionOptions the options that select the testbed and the stack; suggested commands repeat them
  */
 public record CliContext(
         Path home,
@@ -31,7 +31,7 @@ public record CliContext(
         Console console,
         Timekeeper clock,
         Programs programs,
-        List<String> typed) {
+        List<String> selectionOptions) {
     public CliContext(
             Path home, Map<String, String> environment, Console console, Timekeeper clock, Programs programs) {
         this(home, environment, console, clock, programs, List.of());
@@ -39,15 +39,15 @@ public record CliContext(
 
     /** The real dependencies. The launcher passes the project directory in the system property {@code chaos.home}. */
     public static CliContext ofProcess(String... arguments) {
-        var typed = SuggestedCommands.selecting(List.of(arguments));
+        var selectionOptions = SuggestedCommands.selecting(List.of(arguments));
         Map<String, String> environment = Environment.ofProcess();
         return new CliContext(
                 Home.of(System.getProperties(), environment),
                 environment,
-                Console.ofProcess(typed),
+                Console.ofProcess(selectionOptions),
                 Timekeeper.system(),
                 new SystemPrograms(environment.getOrDefault("PATH", "")),
-                typed);
+                selectionOptions);
     }
 
     public PrintStream out() {
@@ -67,7 +67,7 @@ public record CliContext(
     }
 
     /** The directory of raw results of benchmarks. */
-    public Path benches() {
+    public Path benchmarkDirectory() {
         return Home.ofResults(home).resolve(Path.of("reports", "bench"));
     }
 

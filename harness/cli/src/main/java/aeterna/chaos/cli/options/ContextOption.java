@@ -46,7 +46,7 @@ public final class ContextOption {
      */
     public CustomRequest stack(Optional<Path> file, List<String> faults) {
         return new CustomRequest(StackFile.read(file.orElseThrow(ContextOption::noStack)), faults)
-                .in(new CustomRequest.There(context, ""));
+                .in(new CustomRequest.ClusterRequest(context, ""));
     }
 
     /**
@@ -63,7 +63,7 @@ public final class ContextOption {
             throw noStack();
         }
         var proxies = new ProxyVariables(environment);
-        return wanted.in(new CustomRequest.There(
+        return wanted.in(new CustomRequest.ClusterRequest(
                 context,
                 probeImage,
                 stopWhen.stream().map(text -> StopWhen.of(text, proxies)).toList()));

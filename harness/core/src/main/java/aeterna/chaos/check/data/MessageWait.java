@@ -37,7 +37,7 @@ public record MessageWait(String endpoint, Duration length, boolean open) {
                 .filter(wait -> wait.length.compareTo(limit) > 0)
                 .findFirst()
                 .map(wait -> Finding.of(promise, Verdict.BROKEN, wait.length, wait.describe(limit))
-                        .standingAlone()
+                        .asStandalone()
                         .withReason(Reason.LATE))
                 .or(() -> waits.stream()
                         .filter(MessageWait::open)

@@ -53,7 +53,7 @@ public record NoAcknowledgedWriteLost(Set<String> except) implements SafetyPromi
                             this,
                             Verdict.BROKEN,
                             ledger.lost().size() + " of " + acknowledged + " acknowledged writes are lost")
-                    .standingAlone()
+                    .asStandalone()
                     .with(keys(ledger.lost(), history))
                     .with(Expiry.hint(ledger.lost(), history))
                     .withReason(Reason.DATA_LOST);
@@ -80,7 +80,7 @@ public record NoAcknowledgedWriteLost(Set<String> except) implements SafetyPromi
                 .count();
         return Optional.of(
                 Finding.of(promise, Verdict.BROKEN, corrupted.size() + " records are stored with a wrong value")
-                        .standingAlone()
+                        .asStandalone()
                         .with(keys(corrupted, history))
                         .with(
                                 missing == 0

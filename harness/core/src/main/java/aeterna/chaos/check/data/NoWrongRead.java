@@ -28,7 +28,7 @@ public record NoWrongRead() implements SafetyPromise {
                         this,
                         Verdict.BROKEN,
                         wrong.size() + (wrong.size() == 1 ? " read" : " reads") + " returned another key's record")
-                .standingAlone()
+                .asStandalone()
                 .with(Remark.essential("first, " + Client.label(first.client()) + " asked for " + first.key()
                         + " and got " + first.error()))
                 .withReason(Reason.WRONG_RECORD);

@@ -57,7 +57,7 @@ public record OldWrites(List<LedgerEvent.OldKeysRead> reads) {
             return own.verdict() == Verdict.BROKEN
                     ? own.with(Remark.essential(loss))
                     : Finding.of(promise, Verdict.BROKEN, loss)
-                            .standingAlone()
+                            .asStandalone()
                             .with(Remark.background("keys: " + Words.first(LISTED, wrong)))
                             .with(remarks(reads))
                             .withReason(Reason.OLD_DATA_LOST);

@@ -95,7 +95,7 @@ public record ReplicaGap(String store, String pod, boolean everywhere, boolean s
                                 : " acknowledged writes that another replica has");
         return settled
                 ? Finding.of(promise, Verdict.BROKEN, lacks)
-                        .standingAlone()
+                        .asStandalone()
                         .with(NoAcknowledgedWriteLost.keys(missing, history))
                         .with(everywhere ? Expiry.hint(missing, history) : List.of())
                         .withReason(Reason.REPLICA_INCOMPLETE)

@@ -70,14 +70,14 @@ public final class DockerEngine {
             requireSame(wanted, factory.getTransportConfig().getDockerHost());
             return found;
         } catch (IllegalStateException noEngine) {
-            throw silent(wanted, noEngine);
+            throw unreachable(wanted, noEngine);
         }
     }
 
     /** Testcontainers falls back to another daemon if the configured one is down, which would endanger that daemon's testbeds. */
     static void requireSame(EngineAddress wanted, URI found) {
         if (!socket(wanted.uri()).equals(socket(found))) {
-            throw silent(wanted, null);
+            throw unreachable(wanted, null);
         }
     }
 
@@ -92,7 +92,7 @@ public final class DockerEngine {
         }
     }
 
-    private static Problem silent(EngineAddress wanted, Exception cause) {
+    private static Problem unreachable(EngineAddress wanted, Exception cause) {
         return new Problem(
                 "cannot connect to Docker at " + wanted,
                 "Start Docker (`./chaos doctor` does this as root on Debian), or set DOCKER_HOST. If Docker is "

@@ -143,7 +143,7 @@ public final class Conditions {
 
     private List<PodStatus> replaceable() {
         return pods().stream()
-                .filter(PodStatus::replaced)
+                .filter(PodStatus::isReschedulable)
                 .filter(PodStatus::ready)
                 .toList();
     }
@@ -164,7 +164,7 @@ public final class Conditions {
                         .ifPresent(why -> objections.add("deleting " + pod.id() + " is refused: " + why));
             }
             if (scope.removals().contains(Removal.EVICT)) {
-                var answer = api.cluster().wouldEvict(pod.namespace(), pod.name(), pod.uid());
+                var answer = api.cluster().dryRunEvict(pod.namespace(), pod.name(), pod.uid());
                 if (answer.answer() == Eviction.Decision.NEVER) {
                     objections.add("evicting " + pod.id() + " is refused: " + answer.why());
                 }
@@ -187,7 +187,7 @@ public final class Conditions {
         }
         return removals.stream()
                 .sorted()
-                .flatMap(removal -> api.cluster().refusals(MeshObject.example(removal, pod)).stream()
+                .flatMap(removal -> api.cluster().dryRunErrors(MeshObject.example(removal, pod)).stream()
                         .map(refusal ->
                                 "a " + removal.kind() + " for " + removal.inWords() + " is refused: " + refusal.said()))
                 .toList();

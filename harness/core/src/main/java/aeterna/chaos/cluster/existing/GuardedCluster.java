@@ -121,10 +121,10 @@ public final class GuardedCluster implements Cluster {
 
     /** A dry run changes nothing, so the cached pod is sufficient. */
     @Override
-    public Eviction wouldEvict(String namespace, String pod, String uid) {
+    public Eviction dryRunEvict(String namespace, String pod, String uid) {
         return rules.victim(namespace, pod, uid, () -> pods.find(pod)).isEmpty()
                 ? new Eviction(Eviction.Decision.GONE, "")
-                : cluster.wouldEvict(namespace, pod, uid);
+                : cluster.dryRunEvict(namespace, pod, uid);
     }
 
     // The harness's objects
@@ -234,8 +234,8 @@ public final class GuardedCluster implements Cluster {
     }
 
     @Override
-    public List<DisruptionBudget> budgets(String namespace) {
-        return cluster.budgets(seen(namespace));
+    public List<DisruptionBudget> disruptionBudgets(String namespace) {
+        return cluster.disruptionBudgets(seen(namespace));
     }
 
     /** This permission is optional, because the policies only explain a failure. */
@@ -257,18 +257,18 @@ public final class GuardedCluster implements Cluster {
     }
 
     @Override
-    public Subscription listen(String namespace, PodListener listener) {
-        return seen(namespace).equals(Mark.NAMESPACE) ? cluster.listen(namespace, listener) : pods.listen(listener);
+    public Subscription watchPods(String namespace, PodListener listener) {
+        return seen(namespace).equals(Mark.NAMESPACE) ? cluster.watchPods(namespace, listener) : pods.listen(listener);
     }
 
     @Override
-    public Subscription listenEndpoints(String namespace, ChangeListener<EndpointsStatus> listener) {
-        return cluster.listenEndpoints(seen(namespace), listener);
+    public Subscription watchEndpoints(String namespace, ChangeListener<EndpointsStatus> listener) {
+        return cluster.watchEndpoints(seen(namespace), listener);
     }
 
     @Override
-    public Subscription listenLeases(String namespace, ChangeListener<LeaseStatus> listener) {
-        return cluster.listenLeases(seen(namespace), listener);
+    public Subscription watchLeases(String namespace, ChangeListener<LeaseStatus> listener) {
+        return cluster.watchLeases(seen(namespace), listener);
     }
 
     @Override
@@ -283,8 +283,8 @@ public final class GuardedCluster implements Cluster {
     }
 
     @Override
-    public Subscription follow(String namespace, String pod, int lines, Consumer<byte[]> sink) {
-        return namespace.equals(Mark.NAMESPACE) ? cluster.follow(namespace, pod, lines, sink) : () -> {};
+    public Subscription followLogs(String namespace, String pod, int lines, Consumer<byte[]> sink) {
+        return namespace.equals(Mark.NAMESPACE) ? cluster.followLogs(namespace, pod, lines, sink) : () -> {};
     }
 
     @Override
@@ -293,8 +293,8 @@ public final class GuardedCluster implements Cluster {
     }
 
     @Override
-    public Optional<String> claim(String namespace, String claim) {
-        return cluster.claim(seen(namespace), claim);
+    public Optional<String> claimUid(String namespace, String claim) {
+        return cluster.claimUid(seen(namespace), claim);
     }
 
     @Override
@@ -304,7 +304,7 @@ public final class GuardedCluster implements Cluster {
 
     /** Controllers replace deleted pods, and nothing else is changed. */
     @Override
-    public List<Residue> traces(Topology topology) {
+    public List<Residue> residue(Topology topology) {
         return List.of();
     }
 

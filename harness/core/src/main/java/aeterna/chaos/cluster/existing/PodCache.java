@@ -61,7 +61,7 @@ final class PodCache implements AutoCloseable {
     }
 
     Subscription listen(PodListener listener) {
-        return view().listen(listener);
+        return view().watchPods(listener);
     }
 
     @Override

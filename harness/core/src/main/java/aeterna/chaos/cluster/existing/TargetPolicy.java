@@ -58,7 +58,7 @@ record TargetPolicy(ExistingClusterApi api, String namespace) {
         }
         requireAllowed();
         var victim = look.get().filter(there -> there.uid().equals(uid)).filter(TargetPolicy::alive);
-        if (victim.filter(there -> !there.replaced()).isPresent()) {
+        if (victim.filter(there -> !there.isReschedulable()).isPresent()) {
             throw new Problem(
                     where + "/" + pod + " cannot be a target, because it would not be replaced on another node",
                     "Target a pod of a Deployment or StatefulSet.");

@@ -200,7 +200,7 @@ public final class KubeCluster implements Cluster {
     }
 
     @Override
-    public List<DisruptionBudget> budgets(String namespace) {
+    public List<DisruptionBudget> disruptionBudgets(String namespace) {
         return client.policy().v1().podDisruptionBudget().inNamespace(namespace).list().getItems().stream()
                 .map(DisruptionBudget::of)
                 .sorted(Comparator.comparing(DisruptionBudget::name))
@@ -236,7 +236,7 @@ public final class KubeCluster implements Cluster {
     }
 
     @Override
-    public Subscription listen(String namespace, PodListener listener) {
+    public Subscription watchPods(String namespace, PodListener listener) {
         return shared.listen(namespace, listener);
     }
 
@@ -246,17 +246,17 @@ public final class KubeCluster implements Cluster {
     }
 
     @Override
-    public Subscription listenEndpoints(String namespace, ChangeListener<EndpointsStatus> listener) {
+    public Subscription watchEndpoints(String namespace, ChangeListener<EndpointsStatus> listener) {
         return Informers.endpoints(client, namespace, listener);
     }
 
     @Override
-    public Subscription listenEndpointSlices(String namespace, ChangeListener<EndpointSliceStatus> listener) {
+    public Subscription watchEndpointSlices(String namespace, ChangeListener<EndpointSliceStatus> listener) {
         return Informers.endpointSlices(client, namespace, listener);
     }
 
     @Override
-    public Subscription listenLeases(String namespace, ChangeListener<LeaseStatus> listener) {
+    public Subscription watchLeases(String namespace, ChangeListener<LeaseStatus> listener) {
         return Informers.leases(client, namespace, listener);
     }
 
@@ -276,7 +276,7 @@ public final class KubeCluster implements Cluster {
     }
 
     @Override
-    public Subscription follow(String namespace, String pod, int lines, Consumer<byte[]> sink) {
+    public Subscription followLogs(String namespace, String pod, int lines, Consumer<byte[]> sink) {
         return new PodLogs(client).follow(namespace, pod, lines, sink);
     }
 
@@ -286,7 +286,7 @@ public final class KubeCluster implements Cluster {
     }
 
     @Override
-    public List<Residue> traces(Topology topology) {
+    public List<Residue> residue(Topology topology) {
         return new ClusterResidue(client).of(topology);
     }
 
@@ -301,7 +301,7 @@ public final class KubeCluster implements Cluster {
     }
 
     @Override
-    public Eviction wouldEvict(String namespace, String pod, String uid) {
+    public Eviction dryRunEvict(String namespace, String pod, String uid) {
         return new Deletion(client).evict(namespace, pod, uid, true);
     }
 
@@ -344,7 +344,7 @@ public final class KubeCluster implements Cluster {
     }
 
     @Override
-    public Optional<String> claim(String namespace, String claim) {
+    public Optional<String> claimUid(String namespace, String claim) {
         return Optional.ofNullable(client.persistentVolumeClaims()
                         .inNamespace(namespace)
                         .withName(claim)
@@ -358,7 +358,7 @@ public final class KubeCluster implements Cluster {
     }
 
     @Override
-    public List<Refusal> refusals(String manifest) {
+    public List<Refusal> dryRunErrors(String manifest) {
         return new ServerSideApply(client, json).refusals(manifest);
     }
 

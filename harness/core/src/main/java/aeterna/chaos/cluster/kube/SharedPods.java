@@ -26,7 +26,7 @@ final class SharedPods {
         if (!views.containsKey(namespace)) {
             views.put(namespace, open.apply(namespace));
         }
-        var subscription = views.get(namespace).listen(listener);
+        var subscription = views.get(namespace).watchPods(listener);
         listeners.merge(namespace, 1, Integer::sum);
         var closed = new AtomicBoolean();
         return () -> {

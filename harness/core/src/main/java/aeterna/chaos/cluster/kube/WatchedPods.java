@@ -49,7 +49,7 @@ final class WatchedPods implements PodView {
     }
 
     @Override
-    public Subscription listen(PodListener listener) {
+    public Subscription watchPods(PodListener listener) {
         var handler = Informers.handler(PodReader::status, (pod, missed) -> gone(listener, pod, missed), listener);
         listeners.add(listener);
         informer.addEventHandler(handler);

@@ -14,9 +14,9 @@ import java.util.Set;
  * @param terminating true once its deletion was requested
  * @param uid changes when the pod is recreated
  * @param restarts restarts of all its containers together
- * @param address its pod address; empty when it has none
+ * @param address its pod IP; empty when it has none
  * @param owner its controller, as {@code kind/name}; empty for a bare pod
- * @param trouble why it is not Ready; empty if it is Ready or its status gives no reason
+ * @param notReadyReason why it is not Ready; empty if it is Ready or its status gives no reason
  */
 public record PodStatus(
         String namespace,
@@ -30,7 +30,7 @@ public record PodStatus(
         String address,
         Map<String, String> labels,
         String owner,
-        String trouble,
+        String notReadyReason,
         PodState state) {
     /** DaemonSet pods and static pods are bound to their nodes, and Job pods run once. */
     private static final Set<String> BOUND_OR_ONCE = Set.of("DaemonSet", "Node", "Job");
@@ -52,7 +52,7 @@ public record PodStatus(
             String address,
             Map<String, String> labels,
             String owner,
-            String trouble) {
+            String notReadyReason) {
         this(
                 namespace,
                 name,
@@ -65,7 +65,7 @@ public record PodStatus(
                 address,
                 labels,
                 owner,
-                trouble,
+                notReadyReason,
                 PodState.of(
                         terminating
                                 ? PodState.PodStep.TERMINATING
@@ -88,7 +88,7 @@ public record PodStatus(
     }
 
     /** Whether a controller replaces the pod on any schedulable node. */
-    public boolean replaced() {
+    public boolean isReschedulable() {
         return !controllerKind().isEmpty() && !BOUND_OR_ONCE.contains(controllerKind());
     }
 
@@ -100,7 +100,7 @@ public record PodStatus(
 
     /** Whether a container has exited, and has not been started again yet. */
     public boolean awaitsRestart() {
-        return trouble.contains("exit code") || trouble.startsWith("CrashLoopBackOff");
+        return notReadyReason.contains("exit code") || notReadyReason.startsWith("CrashLoopBackOff");
     }
 
     /** Whether a host, with or without a port, is this pod's IP address, its name, or one of its DNS names. */

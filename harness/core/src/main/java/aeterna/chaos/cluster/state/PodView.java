@@ -9,7 +9,7 @@ public interface PodView extends AutoCloseable {
     Optional<List<PodStatus>> now();
 
     /** Reports the existing pods and then every change. */
-    Subscription listen(PodListener listener);
+    Subscription watchPods(PodListener listener);
 
     @Override
     void close();

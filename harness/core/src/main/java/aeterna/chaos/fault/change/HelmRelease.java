@@ -44,7 +44,7 @@ public record HelmRelease(Programs programs, Testbed testbed, String name, Strin
 
     /** The objects of the latest revision, without hooks. They differ from a rendering if the chart uses {@code lookup} or random names. */
     public List<Yaml> objects(Yaml place) {
-        return KubeObjects.flatten(place.makes(run(helm("get", "manifest", name)))).stream()
+        return KubeObjects.flatten(place.parseGenerated(run(helm("get", "manifest", name)))).stream()
                 .filter(Yaml::isMapping)
                 .toList();
     }

@@ -27,8 +27,8 @@ public record Evictions(Testbed testbed, Supplier<List<PodStatus>> left) {
     public void requirePossible() {
         try {
             left.get()
-                    .forEach(pod ->
-                            requirePossible(pod, testbed.cluster().wouldEvict(pod.namespace(), pod.name(), pod.uid())));
+                    .forEach(pod -> requirePossible(
+                            pod, testbed.cluster().dryRunEvict(pod.namespace(), pod.name(), pod.uid())));
         } catch (RuntimeException failed) {
             // If the dry run gets no response, the real evictions reveal any refusal.
             if (!unanswered(failed)) {

@@ -264,7 +264,7 @@ public final class PodLinks {
             return observation;
         }
         if (!where(contacts, asIntended).containsAll(wanted)) {
-            return observation.only(Extent.PARTLY, "some get no answer at all");
+            return observation.downgradedTo(Extent.PARTLY, "some get no answer at all");
         }
         return confirmed(
                 observation,
@@ -282,7 +282,7 @@ public final class PodLinks {
                 .toList();
         return without.isEmpty()
                 ? observation
-                : observation.only(
+                : observation.downgradedTo(
                         Extent.PARTLY, "no traffic rules in " + BlastRadiusCheck.some(TargetResolver.ids(without)));
     }
 

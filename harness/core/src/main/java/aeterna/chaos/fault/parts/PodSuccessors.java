@@ -61,6 +61,6 @@ public final class PodSuccessors {
                         && pod.namespace().equals(old.namespace())
                         && pod.controllerKind().equals(old.controllerKind())
                         && pod.controller().equals(old.controller())
-                        && (old.replaced() || pod.node().equals(old.node())));
+                        && (old.isReschedulable() || pod.node().equals(old.node())));
     }
 }

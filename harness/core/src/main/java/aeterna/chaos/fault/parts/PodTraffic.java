@@ -188,7 +188,7 @@ public final class PodTraffic {
                 failing.size() + " of " + routes.open().size() + " tested connections fail: "
                         + BlastRadiusCheck.some(failing));
         return seen.ofTargets() == Extent.LANDED && counts(tag).isEmpty()
-                ? seen.only(Extent.PARTLY, "no node has traffic rules")
+                ? seen.downgradedTo(Extent.PARTLY, "no node has traffic rules")
                 : seen;
     }
 
@@ -230,7 +230,7 @@ public final class PodTraffic {
                 .filter(took -> took.compareTo(how.latency().minus(how.jitter())) < 0)
                 .count();
         return seen.ofTargets() == Extent.LANDED && fast > 0
-                ? seen.only(Extent.PARTLY, fast + " were not delayed")
+                ? seen.downgradedTo(Extent.PARTLY, fast + " were not delayed")
                 : seen;
     }
 

@@ -72,10 +72,11 @@ public final class PowerCutWitness {
         }
         var working = named(disk -> !shutDown.contains(disk));
         if (!working.isEmpty()) {
-            return power.only(Extent.PARTLY, "volumes that were not shut down: " + working);
+            return power.downgradedTo(Extent.PARTLY, "volumes that were not shut down: " + working);
         }
         if (power.ofTargets().over()) {
-            return power.only(Extent.PARTLY, "no canary was read from " + named(disk -> !canaries.containsKey(disk)));
+            return power.downgradedTo(
+                    Extent.PARTLY, "no canary was read from " + named(disk -> !canaries.containsKey(disk)));
         }
         return new Observation(
                 power.seen(),

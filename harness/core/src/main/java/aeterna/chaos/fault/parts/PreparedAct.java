@@ -36,7 +36,7 @@ public record PreparedAct(Injected planned, Witness witness, TimedAct act, Act a
     }
 
     @Override
-    public void keepUp() throws Exception {
+    public void reapply() throws Exception {
         again.go();
     }
 }

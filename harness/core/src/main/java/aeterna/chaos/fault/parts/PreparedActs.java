@@ -25,7 +25,7 @@ public record PreparedActs(Injected planned, Witness witness, SerialActs acts, P
     }
 
     @Override
-    public void keepUp() throws Exception {
+    public void reapply() throws Exception {
         upkeep.go();
     }
 }

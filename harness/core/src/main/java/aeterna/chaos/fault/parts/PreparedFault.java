@@ -32,5 +32,5 @@ public interface PreparedFault {
      * Reapplies the fault where the target can undo it, such as by freeing disk space. The runner calls it before each check of the
      * witness while the fault is in place. The steps of {@link #planned()} must undo this too.
      */
-    default void keepUp() throws Exception {}
+    default void reapply() throws Exception {}
 }

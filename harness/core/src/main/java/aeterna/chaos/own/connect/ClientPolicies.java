@@ -109,11 +109,11 @@ public final class ClientPolicies {
                         .anyMatch(peer -> peer.is("0.0.0.0/0", "ipBlock", "cidr")
                                 || (inCluster
                                         && peer.at("podSelector")
-                                                .map(Yaml::words)
+                                                .map(Yaml::scalarText)
                                                 .orElse("")
                                                 .isEmpty()
                                         && peer.at("namespaceSelector")
-                                                .map(Yaml::words)
+                                                .map(Yaml::scalarText)
                                                 .filter(words -> words.isEmpty() || words.contains("aeterna-chaos"))
                                                 .isPresent()));
     }

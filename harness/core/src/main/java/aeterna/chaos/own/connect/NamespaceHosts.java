@@ -42,7 +42,7 @@ final class NamespaceHosts implements AutoCloseable {
         this.namespace = namespace;
         this.background = background;
         services = cluster.services(namespace);
-        watch = cluster.listen(namespace, new PodListener() {
+        watch = cluster.watchPods(namespace, new PodListener() {
             @Override
             public void seen(PodStatus pod) {
                 pods.put(pod.name(), pod);
@@ -69,7 +69,7 @@ final class NamespaceHosts implements AutoCloseable {
     }
 
     private Subscription watchSlices() {
-        return cluster.listenEndpointSlices(namespace, new ChangeListener<>() {
+        return cluster.watchEndpointSlices(namespace, new ChangeListener<>() {
             @Override
             public void seen(EndpointSliceStatus slice) {
                 slices.compute(slice.name(), (name, old) -> slice.ready().isEmpty() ? null : slice);

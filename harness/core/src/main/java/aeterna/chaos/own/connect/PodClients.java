@@ -33,7 +33,7 @@ public final class PodClients implements ClientPlacement {
                 context.settings().testbed().topology(),
                 image.reference(),
                 file.namespace(),
-                file.silence());
+                file.clientTimeout());
         context.settings().testbed().useProber(probes.prober());
     }
 

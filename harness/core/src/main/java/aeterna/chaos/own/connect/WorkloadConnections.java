@@ -128,6 +128,6 @@ final class WorkloadConnections {
                         .filter(owned ->
                                 !owned.listAt("metadata", "ownerReferences").isEmpty())
                         .isPresent()
-                : pod.replaced();
+                : pod.isReschedulable();
     }
 }

@@ -41,7 +41,7 @@ public final class DataOwners {
                 && !object.is("0", "spec", "replicas")
                 && (DataStore.in(object).isPresent()
                         || specValues(object, "volumeClaimTemplates|persistentVolumeClaim")
-                                .anyMatch(claim -> !claim.words().isEmpty()));
+                                .anyMatch(claim -> !claim.scalarText().isEmpty()));
     }
 
     private static Stream<Yaml> specValues(Yaml object, String keys) {

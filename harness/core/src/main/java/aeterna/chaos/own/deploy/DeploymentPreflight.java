@@ -58,7 +58,7 @@ public record DeploymentPreflight(
 
     private List<Refusal> refusals(Yaml object, ValidationErrors objections) {
         try {
-            return cluster.refusals(CustomManifests.text(object, file.namespace(), replaced));
+            return cluster.dryRunErrors(CustomManifests.text(object, file.namespace(), replaced));
         } catch (Problem unreadable) {
             objections.add(object, KubeObjects.title(object) + ": " + unreadable.getMessage(), FIX);
             return List.of();

@@ -109,7 +109,7 @@ public record LocalBuilds(Images images, ImageMode mode, Function<String, Option
                         || (mode != ImageMode.REAL
                                 && images.obtain(List.of(reference), true, progress)
                                         .isEmpty()));
-        recipe.ifPresent(name -> progress.tell("images: the locally built image " + name + " replaces " + reference));
+        recipe.ifPresent(name -> progress.report("images: the locally built image " + name + " replaces " + reference));
         return recipe;
     }
 

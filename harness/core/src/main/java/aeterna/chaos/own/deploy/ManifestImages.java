@@ -32,7 +32,7 @@ public record ManifestImages(CustomManifests manifests) {
                         .anyMatch(secret -> secret.textAt("type").orElse("").startsWith("kubernetes.io/docker"))
                 || manifests.steps().stream()
                         .anyMatch(step -> step instanceof SetupCommand
-                                && step.place().words().contains("imagePullSecrets"));
+                                && step.place().scalarText().contains("imagePullSecrets"));
         return manifests
                 .filter(object -> anyPod
                         || PodTemplates.workloadSpec(object)

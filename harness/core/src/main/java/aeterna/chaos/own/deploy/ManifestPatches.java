@@ -78,7 +78,7 @@ public record ManifestPatches(List<ObjectPatch> patches) {
                     return Optional.empty();
                 }
                 var json = new ManifestJson(KubernetesFields.ofRelease()).of(changed);
-                changed = object.makes(apply(patch, json)).get(0);
+                changed = object.parseGenerated(apply(patch, json)).get(0);
             }
         }
         return Optional.of(changed);

@@ -41,8 +41,10 @@ final class OperatorImages {
         if (Set.of("CustomResourceDefinition", "Secret").contains(KubeObjects.kind(object))) {
             return Stream.empty();
         }
-        var words =
-                WORD.matcher(object.words()).results().map(MatchResult::group).filter(ImageReference::hasVersion);
+        var words = WORD.matcher(object.scalarText())
+                .results()
+                .map(MatchResult::group)
+                .filter(ImageReference::hasVersion);
         return Stream.concat(
                         words,
                         KubeObjects.isCustom(object) ? Stream.concat(fields(object), split(object)) : Stream.empty())

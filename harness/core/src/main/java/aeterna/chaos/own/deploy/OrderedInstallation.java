@@ -146,7 +146,7 @@ public record OrderedInstallation(
 
     private void adapt(TestbedAdapter adapter, RenderedStep next, Progress progress, Duration timeout) {
         var adaptations = adapter.adaptTo(manifests.objects());
-        adaptations.statements().forEach(one -> progress.tell("stack: the testbed supplies " + one));
+        adaptations.statements().forEach(one -> progress.report("stack: the testbed supplies " + one));
         if (adapter.pending(adaptations).isPresent()) {
             try (var shown = progress.begin("stack: adapting the testbed", Duration.ofSeconds(3))) {
                 try {

@@ -80,14 +80,14 @@ final class RunningTask {
         pods.stream()
                 .filter(pod -> over || pod.restarts() > 0)
                 // A Job can reach its backoff limit although its last run succeeds.
-                .filter(pod -> log.isEmpty() || !pod.trouble().startsWith("Completed"))
+                .filter(pod -> log.isEmpty() || !pod.notReadyReason().startsWith("Completed"))
                 .reduce((one, other) -> one.phase().equals("Failed") ? one : other)
                 .ifPresent(pod -> {
                     var lines = cluster.log(pod.namespace(), pod.name(), false, LOG_LINES)
                             .strip();
                     if (!lines.isEmpty() && (log.isEmpty() || !pod.terminating())) {
                         log = "\nThe last log lines of " + pod.name()
-                                + (pod.trouble().isEmpty() ? "" : " (" + pod.trouble() + ")") + ":\n  "
+                                + (pod.notReadyReason().isEmpty() ? "" : " (" + pod.notReadyReason() + ")") + ":\n  "
                                 + lines.replace("\n", "\n  ");
                     }
                 });

@@ -144,7 +144,7 @@ record SourceInstaller(
     private boolean mayBeAcceptedLater(String text) {
         var starting = !source.ordered()
                 && !stack.manifests().ofKind("CustomResourceDefinition").isEmpty();
-        return cluster().refusals(text).stream()
+        return cluster().dryRunErrors(text).stream()
                 .allMatch(refusal -> starting
                         && (refusal.field().equals("kind") || refusal.said().contains("admission webhook")));
     }

@@ -155,7 +155,7 @@ public final class CustomFaults implements StackFaults {
         var experiment = Experiment.that(file.name() + " keeps its promises: " + aimed.name())
                 .steadyWhen(checks.toArray(SteadyCheck[]::new))
                 .under(stack.clients(objectives))
-                .abortUnless(stack.demandedOfClients())
+                .abortUnless(stack.clientHealthChecks())
                 .promise(spec.map(file::promisesOf).orElseGet(file::allPromises).toArray(Promise[]::new));
         var whole = DeclaredExperiments.injecting(experiment, aimed.on(stack), spec, objectives);
         return whole.safetyOnly() && spec.filter(ExperimentSpec::allowsLoss).isEmpty()
@@ -176,7 +176,7 @@ public final class CustomFaults implements StackFaults {
                 : Hold.oneShot();
         return ExperimentTime.of(
                 hold(fault).orElse(usual),
-                spec.map(ExperimentSpec::times).orElse(file.promises()).served(),
+                spec.map(ExperimentSpec::times).orElse(file.promises()).recoveryTime(),
                 spec.map(ExperimentSpec::objectives).orElse(file.objectives()).judging());
     }
 

@@ -26,7 +26,7 @@ record SafetyWorkloads(StackFile file, ConsistencySpec promised) {
     }
 
     private boolean writes(String client) {
-        return file.promises().nothingLost().contains(client);
+        return file.promises().noDataLoss().contains(client);
     }
 
     Experiment addTo(Experiment experiment, Function<String, Endpoint> endpoints) {

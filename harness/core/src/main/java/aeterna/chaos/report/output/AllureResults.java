@@ -140,7 +140,7 @@ record AllureResults(Report report) {
                         .setMessage(judged.verdict() + ": " + result.message())
                         .setTrace(ResultText.plain(result)))
                 .setStart(epochMillis(history, began.at()))
-                .setStop(epochMillis(history, history.lastMoment()))
+                .setStop(epochMillis(history, history.lastTimestamp()))
                 .setSteps(steps(history));
     }
 
@@ -170,7 +170,7 @@ record AllureResults(Report report) {
         var steps = new ArrayList<StepResult>();
         for (var i = 0; i < phases.size(); i++) {
             var from = phases.get(i).at();
-            var to = i + 1 < phases.size() ? phases.get(i + 1).at() : Math.max(from, history.lastMoment());
+            var to = i + 1 < phases.size() ? phases.get(i + 1).at() : Math.max(from, history.lastTimestamp());
             var phase = phases.get(i).phase();
             var voided = voids.stream()
                     .filter(entry -> entry.at() >= from && entry.at() <= to)

@@ -153,7 +153,7 @@ public final class JUnitXml {
 
     private static String seconds(List<History> histories) {
         return histories.stream()
-                .map(history -> history.lastMoment() - history.began().at())
+                .map(history -> history.lastTimestamp() - history.began().at())
                 .map(nanos -> BigDecimal.valueOf(nanos, 9).setScale(3, RoundingMode.HALF_UP))
                 .reduce(BigDecimal.ZERO, BigDecimal::add)
                 .toPlainString();

@@ -160,7 +160,7 @@ record ExperimentSection(Report report, Detail detail, Html page) {
     }
 
     private void phases(History history) {
-        var last = history.lastMoment();
+        var last = history.lastTimestamp();
         page.raw("<details><summary>").text("Phases and their durations");
         page.raw("</summary><div class=\"wide\"><table class=\"phases\"><thead>");
         page.row("th", List.of("Phase", "Start (s)", "Duration")).raw("</thead><tbody>\n");

@@ -48,7 +48,7 @@ record MutatingPolicy(String name, String rule, String mutation) {
     }
 
     void apply(Cluster cluster) {
-        if (cluster.refusals(manifest()).stream()
+        if (cluster.dryRunErrors(manifest()).stream()
                 .anyMatch(refusal -> refusal.field().equals("kind"))) {
             throw new Problem(
                     "this testbed was created by an earlier version, and cannot be adapted to the manifests",

@@ -155,7 +155,7 @@ public final class TestbedAdapter {
     public Optional<String> pending(Adaptations wanted) {
         // A class without a provisioner is invalid until the policy adds one.
         if (!wanted.localClasses().isEmpty()
-                && !cluster.refusals(storageClass(probe(wanted)).manifest()).isEmpty()) {
+                && !cluster.dryRunErrors(storageClass(probe(wanted)).manifest()).isEmpty()) {
             return Optional.of("the policy for StorageClasses is not loaded");
         }
         return wanted.allocatable() ? unraisedNode() : Optional.empty();

@@ -145,7 +145,7 @@ public final class TestbedImages {
                             what,
                             "Check the free disk space with `docker system df`, then run `./chaos down` and try again.");
                 }
-                progress.tell("warning: " + what + ". A pod that moves there pulls it during the experiment");
+                progress.report("warning: " + what + ". A pod that moves there pulls it during the experiment");
             });
         }
     }
@@ -197,7 +197,7 @@ public final class TestbedImages {
     /** No fault displaces the add-ons on the control plane. A pod that has not started may name an image that does not exist. */
     private boolean mayMove(PodImages images) {
         var pod = images.pod();
-        return pod.replaced()
+        return pod.isReschedulable()
                 && pod.ready()
                 && !pod.terminating()
                 && !(pod.namespace().equals(ImageLoaderPods.NAMESPACE)

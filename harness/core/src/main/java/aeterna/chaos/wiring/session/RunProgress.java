@@ -82,7 +82,7 @@ public final class RunProgress implements Progress, ResultListener {
 
     private void announce(String line) {
         if (verbose) {
-            progress.tell(line);
+            progress.report(line);
         }
     }
 
@@ -150,7 +150,7 @@ public final class RunProgress implements Progress, ResultListener {
     }
 
     @Override
-    public void tell(String line) {
-        results.layout().paragraph(experiment + ": " + line).forEach(progress::tell);
+    public void report(String line) {
+        results.layout().paragraph(experiment + ": " + line).forEach(progress::report);
     }
 }

@@ -61,7 +61,8 @@ public record MetricsAddOn(ManifestTemplates addOns, Function<Progress, Image> s
 
     private static Problem notReady(Cluster cluster) {
         var pods = cluster.pods("kube-system", Map.of("k8s-app", NAME)).stream()
-                .map(pod -> "; " + pod.name() + " is " + (pod.trouble().isEmpty() ? pod.phase() : pod.trouble()))
+                .map(pod -> "; " + pod.name() + " is "
+                        + (pod.notReadyReason().isEmpty() ? pod.phase() : pod.notReadyReason()))
                 .collect(Collectors.joining());
         return new Problem(
                 NAME + " did not serve the metrics API within " + LIMIT.toMinutes() + " minutes" + pods,

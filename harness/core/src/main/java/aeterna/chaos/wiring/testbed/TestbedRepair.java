@@ -69,7 +69,7 @@ public final class TestbedRepair {
         if (gone.isEmpty() && unsteady.isPresent()) {
             if (setup.testbed().disposable()) {
                 // Manual repairs come first: waiting cannot fix a standby that is ahead of its primary.
-                attempt(() -> stack.help().forEach(disturbing), "the stack's own repair steps failed");
+                attempt(() -> stack.repair().forEach(disturbing), "the stack's own repair steps failed");
             }
             unsteady = unsteady(stack);
         }

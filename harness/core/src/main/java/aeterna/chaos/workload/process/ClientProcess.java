@@ -50,7 +50,7 @@ public final class ClientProcess implements AutoCloseable {
     }
 
     private final Timekeeper time;
-    private final Duration silence;
+    private final Duration responseTimeout;
     private final ProgramOutput output;
     private final Map<String, PendingRequest> pending = new LinkedHashMap<>();
     private final UserProgram.RunningProgram program;
@@ -63,7 +63,7 @@ public final class ClientProcess implements AutoCloseable {
 
     public ClientProcess(UserProgram client, Duration deadline, Timekeeper time) {
         this.time = time;
-        silence = deadline.plus(GRACE);
+        responseTimeout = deadline.plus(GRACE);
         output = new ProgramOutput(client, this::printed, (code, how) -> fail(how));
         program = client.start(output);
         watchdog = time.every(WATCH, WATCH, () -> silent().ifPresent(why -> fail(why + output.tail())));
@@ -161,7 +161,7 @@ public final class ClientProcess implements AutoCloseable {
     /** A client that omits its failures would otherwise fill its in-flight limit, which looks like an outage. */
     private Optional<String> skipped(PendingRequest request) {
         var oldest = pending.values().iterator().next();
-        return request.sent() - oldest.sent() > silence.toNanos()
+        return request.sent() - oldest.sent() > responseTimeout.toNanos()
                 ? Optional.of("printed no line for " + oldest + ", although it answered later requests")
                 : Optional.empty();
     }
@@ -175,7 +175,7 @@ public final class ClientProcess implements AutoCloseable {
     }
 
     private synchronized Optional<String> silent() {
-        var limit = answered ? silence : STARTUP;
+        var limit = answered ? responseTimeout : STARTUP;
         return pending.values().stream()
                 .findFirst()
                 .filter(oldest -> time.since(Math.max(lastLine, oldest.sent())).compareTo(limit) > 0)

@@ -72,7 +72,7 @@ class ServerSideApplyTest {
 
     @Test
     void nothingIsChangedByAsking() {
-        assertThat(cluster.refusals(SERVICE)).isEmpty();
+        assertThat(cluster.dryRunErrors(SERVICE)).isEmpty();
         assertThat(asked)
                 .startsWith("PATCH /api/v1/namespaces/shop/services/web?")
                 .contains("dryRun=All");
@@ -94,7 +94,7 @@ class ServerSideApplyTest {
                 "Service is invalid",
                 "{\"causes\": [{\"field\": \"spec.ports[0].nodePort\", \"message\": \"Invalid value: 1\"},"
                         + "{\"field\": \"spec.type\", \"message\": \"Unsupported value\"}]}");
-        assertThat(cluster.refusals(SERVICE))
+        assertThat(cluster.dryRunErrors(SERVICE))
                 .containsExactly(
                         new Refusal("spec.ports[0].nodePort", "Invalid value: 1"),
                         new Refusal("spec.type", "Unsupported value"));
@@ -106,16 +106,18 @@ class ServerSideApplyTest {
                 500,
                 "failed to create typed patch object (shop/web; v1): .spec.prots: field not declared in schema",
                 "{}");
-        assertThat(cluster.refusals(SERVICE)).containsExactly(new Refusal("spec.prots", "unknown field spec.prots"));
+        assertThat(cluster.dryRunErrors(SERVICE))
+                .containsExactly(new Refusal("spec.prots", "unknown field spec.prots"));
 
         answers(404, "the server could not find the requested resource", "{}");
-        assertThat(cluster.refusals(SERVICE)).containsExactly(new Refusal("kind", "there is no kind Service of v1"));
+        assertThat(cluster.dryRunErrors(SERVICE))
+                .containsExactly(new Refusal("kind", "there is no kind Service of v1"));
     }
 
     @Test
     void aValueOfTheWrongTypeIsNotRetried() {
         answers(500, "failed to create typed patch object (shop/web; v1): .spec.ports: expected list", "{}");
-        assertThat(cluster.refusals(SERVICE)).hasSize(1);
+        assertThat(cluster.dryRunErrors(SERVICE)).hasSize(1);
     }
 
     @Test
@@ -134,15 +136,15 @@ class ServerSideApplyTest {
         assertThat(asked)
                 .startsWith("PUT /api/v1/namespaces/shop/services/web?")
                 .doesNotContain("dryRun");
-        assertThat(cluster.refusals(SERVICE)).isEmpty();
+        assertThat(cluster.dryRunErrors(SERVICE)).isEmpty();
         assertThat(asked).startsWith("PUT ").contains("dryRun=All");
     }
 
     @Test
     void whatMayPassIsNoRefusal() {
         answers(500, "failed calling webhook", "{}");
-        assertThat(cluster.refusals(SERVICE)).isEmpty();
+        assertThat(cluster.dryRunErrors(SERVICE)).isEmpty();
         answers(403, "services is forbidden: status unknown for quota: small", "{}");
-        assertThat(cluster.refusals(SERVICE)).isEmpty();
+        assertThat(cluster.dryRunErrors(SERVICE)).isEmpty();
     }
 }

@@ -27,7 +27,7 @@ class SharedPodsTest {
             }
 
             @Override
-            public Subscription listen(PodListener listener) {
+            public Subscription watchPods(PodListener listener) {
                 return () -> {};
             }
 

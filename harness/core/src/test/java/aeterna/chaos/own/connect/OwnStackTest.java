@@ -100,7 +100,7 @@ class OwnStackTest {
                 .contains("\"web.shop.svc:80\"", "\"db.shop.svc:5432\"", "\"app\"", "\"secret\"")
                 .contains("\"writes\":true", "\"writes\":false");
         assertThat(stack.clients()).hasToString("web and db from inside the cluster");
-        assertThat(stack.demandedOfClients()).hasSize(1);
+        assertThat(stack.clientHealthChecks()).hasSize(1);
     }
 
     @Test
@@ -178,7 +178,7 @@ class OwnStackTest {
                 .filteredOn(manifest -> manifest.contains("type: NodePort"))
                 .hasSize(2);
         assertThat(stack.probes()).isEmpty();
-        assertThat(stack.demandedOfClients()).isEmpty();
+        assertThat(stack.clientHealthChecks()).isEmpty();
         assertThat(stack.clients())
                 .hasToString("web write new and web write reused (with reads) and db read new and db read reused");
     }

@@ -170,7 +170,7 @@ class CustomFaultsTest {
                 .contains("drain-zone")
                 .doesNotContain("control-plane-outage");
         assertThatThrownBy(() -> named("control-plane-outage").on(faults, testbed))
-                .hasMessageContainingAll("control-plane-outage", Capability.API_OUTAGE.inWords());
+                .hasMessageContainingAll("control-plane-outage", Capability.API_OUTAGE.requirement());
     }
 
     @Test
@@ -185,9 +185,9 @@ class CustomFaultsTest {
         assertThatThrownBy(() -> named("drain-node").on(existing, cluster))
                 .hasMessageContaining("use evict-node instead");
         assertThatThrownBy(() -> named("latency").on(existing, cluster))
-                .hasMessageContainingAll("latency[app]", Capability.POD_NETWORK.inWords());
+                .hasMessageContainingAll("latency[app]", Capability.POD_NETWORK.requirement());
         assertThatThrownBy(() -> named("bandwidth").on(existing, cluster))
-                .hasMessageContaining(Capability.TRAFFIC.inWords());
+                .hasMessageContaining(Capability.TRAFFIC.requirement());
     }
 
     @Test

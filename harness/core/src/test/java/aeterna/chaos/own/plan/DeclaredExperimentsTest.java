@@ -222,7 +222,7 @@ class DeclaredExperimentsTest {
         declare("disk: {fault: {fill-volume: {leader: db, path: /data}}}");
         world.capabilities.remove(Capability.VOLUMES);
 
-        assertThatThrownBy(this::select).hasMessageContainingAll("disk", Capability.VOLUMES.inWords());
+        assertThatThrownBy(this::select).hasMessageContainingAll("disk", Capability.VOLUMES.requirement());
     }
 
     @ParameterizedTest

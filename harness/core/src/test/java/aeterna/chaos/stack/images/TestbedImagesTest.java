@@ -46,7 +46,7 @@ class TestbedImagesTest {
                                     container.get("image").text(),
                                     container.get("imagePullPolicy").text(),
                                     namespace,
-                                    object.get("spec").get("imagePullSecrets").words())
+                                    object.get("spec").get("imagePullSecrets").scalarText())
                             .strip());
                 }
                 var pod = new PodStatus(

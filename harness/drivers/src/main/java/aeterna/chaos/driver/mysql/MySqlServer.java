@@ -51,28 +51,28 @@ final class MySqlServer {
         return new MySqlServer(client.at(address), false);
     }
 
-    /** A connection in autocommit mode. {@code silence} limits the login and each later response. */
-    Connection connect(Duration silence) throws SQLException {
+    /** A connection in autocommit mode. {@code socketTimeout} limits the login and each later response. */
+    Connection connect(Duration socketTimeout) throws SQLException {
         try {
-            return connect(silence, client.path());
+            return connect(socketTimeout, client.path());
         } catch (SQLException failure) {
             if (!createsDatabase || failure.getErrorCode() != MySqlErrors.UNKNOWN_DATABASE) {
                 throw failure;
             }
         }
-        try (var database = connect(silence, "")) {
+        try (var database = connect(socketTimeout, "")) {
             onPrimary(database, () -> update(database, "create database if not exists `" + client.path() + "`"));
         }
-        return connect(silence, client.path());
+        return connect(socketTimeout, client.path());
     }
 
-    private Connection connect(Duration silence, String name) throws SQLException {
+    private Connection connect(Duration socketTimeout, String name) throws SQLException {
         var login = client.credentials().orElseThrow();
         var settings = new Properties();
         settings.setProperty("user", login.username());
         settings.setProperty("password", login.password());
-        settings.setProperty("connectTimeout", String.valueOf(millis(silence)));
-        settings.setProperty("socketTimeout", String.valueOf(millis(silence)));
+        settings.setProperty("connectTimeout", String.valueOf(millis(socketTimeout)));
+        settings.setProperty("socketTimeout", String.valueOf(millis(socketTimeout)));
         settings.setProperty("autocommit", "true");
         settings.setProperty("useServerPrepStmts", "false");
         settings.setProperty("allowLocalInfile", "false");
@@ -108,8 +108,8 @@ final class MySqlServer {
      * A connection whose reads wait until a member of Galera or Group Replication has applied all earlier commits. It starts in a
      * transaction: after a variable that ProxySQL does not track is set, it refuses a select that its rules would send to a replica.
      */
-    Connection connectSynchronized(Duration silence) throws SQLException {
-        var database = connect(silence);
+    Connection connectSynchronized(Duration socketTimeout) throws SQLException {
+        var database = connect(socketTimeout);
         try {
             if (allowsDirtyReads(database)) {
                 set(database, "wsrep_dirty_reads", "0");

@@ -118,7 +118,7 @@ public final class ResourceRules {
                 .forEach(pods -> highest.computeIfAbsent(
                                 KubeObjects.namespace(pods.object()),
                                 any -> manifests
-                                        .podControllersBeside(pods.object())
+                                        .podControllersInNamespaceOf(pods.object())
                                         .filter(other -> other.isLongRunning()
                                                 && !PodClaims.has(other)
                                                 && hasKnownPriority(other, manifests))

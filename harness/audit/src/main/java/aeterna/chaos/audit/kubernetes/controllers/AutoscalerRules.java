@@ -30,7 +30,7 @@ public final class AutoscalerRules {
 
     private static void unreachableMaxReplicas(Manifests manifests, Findings findings) {
         for (var pods : manifests.podControllers()) {
-            var places = pods.places(manifests.topology());
+            var places = pods.maxSchedulable(manifests.topology());
             var autoscalers = pods.autoscalers();
             if (autoscalers.size() > 1) {
                 findings.at(
@@ -69,7 +69,7 @@ public final class AutoscalerRules {
         pods.object()
                 .at("spec", "replicas")
                 // A live object always has a replica count, even if its manifest has none.
-                .filter(replicas -> !pods.autoscalers().isEmpty() && !Manifests.runs(pods.object()))
+                .filter(replicas -> !pods.autoscalers().isEmpty() && !Manifests.isLive(pods.object()))
                 .ifPresent(replicas -> findings.at(
                         replicas,
                         pods.id(),
@@ -102,7 +102,7 @@ public final class AutoscalerRules {
                         .findFirst()
                         .ifPresent(container -> findings
                                 // A LimitRange that is not among the manifests could supply the request.
-                                .atMost(Severity.WARNING, !Manifests.runs(pods.object()))
+                                .atMost(Severity.WARNING, !Manifests.isLive(pods.object()))
                                 .at(
                                         container,
                                         pods.id(),
@@ -135,7 +135,7 @@ public final class AutoscalerRules {
                     && manifests
                             .podControllersNamed(name, KubeObjects.namespace(autoscaler))
                             .noneMatch(pods -> pods.kind().equals(kind))
-                    && manifests.podControllersBeside(autoscaler).anyMatch(PodController::isLongRunning)) {
+                    && manifests.podControllersInNamespaceOf(autoscaler).anyMatch(PodController::isLongRunning)) {
                 findings.unless(manifests.unknownController(autoscaler))
                         .at(
                                 autoscaler.atOrSelf("spec", "scaleTargetRef"),

@@ -33,7 +33,7 @@ public final class RolloutRules {
 
     private static void unschedulableSurgePod(Manifests manifests, Findings findings) {
         for (var pods : manifests.podControllers()) {
-            var places = pods.places(manifests.topology());
+            var places = pods.maxSchedulable(manifests.topology());
             if (pods.kind().equals("Deployment")
                     && pods.replicas() == places
                     && UpdateStrategy.mostAway(pods) == 0

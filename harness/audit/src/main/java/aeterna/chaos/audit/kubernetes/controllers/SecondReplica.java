@@ -37,7 +37,7 @@ final class SecondReplica {
                 .filter(text -> !StorePods.areStateful(pods)
                         && !pods.controller().mustRunAlone()
                         && !Backends.takeHostPort(pods)
-                        && pods.places(manifests.topology()) > 2
+                        && pods.maxSchedulable(manifests.topology()) > 2
                         && Placement.placesWithoutAZone(pods, manifests.topology()) > 1
                         && Placement.DOMAINS.stream().anyMatch(key -> Placement.keepsApart(pods, key, 2))
                         && manifests.selecting("PodDisruptionBudget", pods).stream()

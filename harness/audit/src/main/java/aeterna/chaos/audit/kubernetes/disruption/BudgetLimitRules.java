@@ -113,7 +113,7 @@ public final class BudgetLimitRules {
         for (var budget : EvictionBudget.all(manifests)) {
             // A store's pod that is not ready may be the one that is copying data just now.
             if (budget.over().stream().allMatch(pods -> pods.kind().equals("Deployment"))
-                    && manifests.isWritten(budget.object())
+                    && manifests.isDeclared(budget.object())
                     && !budget.object().is("AlwaysAllow", "spec", "unhealthyPodEvictionPolicy")) {
                 findings.of(budget.over().get(0))
                         .at(
@@ -150,11 +150,11 @@ public final class BudgetLimitRules {
                                 volumes
                                         && budget.over().stream()
                                                 .allMatch(pods -> Placement.keepsApart(pods, Zone.LABEL)
-                                                        && !pods.spread(Zone.LABEL)))
+                                                        && !pods.hasStrictSpread(Zone.LABEL)))
                         .advising(
                                 "Spread the pods over zones with a topologySpreadConstraint on " + Zone.LABEL
                                         + ". Existing volumes stay in their zone until you recreate them.",
-                                volumes && budget.over().stream().noneMatch(pods -> pods.spread(Zone.LABEL)))
+                                volumes && budget.over().stream().noneMatch(pods -> pods.hasStrictSpread(Zone.LABEL)))
                         .at(
                                 budget.place(),
                                 KubeObjects.id(budget.object()),
@@ -176,9 +176,9 @@ public final class BudgetLimitRules {
     }
 
     private static int podsWithoutZone(PodController pods, Topology topology) {
-        var there = Math.min(pods.replicas(), pods.places(topology));
+        var there = Math.min(pods.replicas(), pods.maxSchedulable(topology));
         return PodClaims.holdEach(pods)
-                ? there - pods.mostInOneZone(topology)
+                ? there - pods.maxPodsPerZone(topology)
                 : Math.min(there, Placement.placesWithoutAZone(pods, topology));
     }
 }

@@ -78,7 +78,7 @@ public final class BudgetSelectorRules {
                                 "its pods are selected by the PDBs "
                                         + budgets.stream()
                                                 .map(budget -> KubeObjects.displayName(budget)
-                                                        + (manifests.isWritten(budget)
+                                                        + (manifests.isDeclared(budget)
                                                                 ? ""
                                                                 : " (created by the operator)"))
                                                 .collect(Collectors.joining(" and ")));

@@ -63,7 +63,7 @@ record EvictionBudget(Yaml object, List<PodController> over, boolean countsOther
     /** How many of the pods can be scheduled. */
     int places(Topology topology) {
         return over.stream()
-                .mapToInt(pods -> Math.min(pods.replicas(), pods.places(topology)))
+                .mapToInt(pods -> Math.min(pods.replicas(), pods.maxSchedulable(topology)))
                 .sum();
     }
 

@@ -29,7 +29,7 @@ public final class QuorumRules {
         var topology = manifests.topology();
         for (var group : VoterGroup.all(manifests)) {
             var alone = group.members().stream()
-                    .filter(pods -> losesMajority(pods, pods.mostInOneZone(topology), topology))
+                    .filter(pods -> losesMajority(pods, pods.maxPodsPerZone(topology), topology))
                     .toList();
             // Workloads that only together have half of the voters in a zone get one finding.
             var reported = alone.isEmpty()
@@ -43,7 +43,7 @@ public final class QuorumRules {
     }
 
     private static int scheduledVoters(PodController pods, Topology topology) {
-        return Math.min(pods.replicas(), pods.places(topology)) + pods.voters() - pods.replicas();
+        return Math.min(pods.replicas(), pods.maxSchedulable(topology)) + pods.voters() - pods.replicas();
     }
 
     private static boolean losesMajority(PodController pods, int lost, Topology topology) {

@@ -44,7 +44,7 @@ public final class RunbookRules {
 
     /** Whether the ordinal exists. Operators number their pods differently. */
     private static boolean hasOrdinal(PodController pods, int number, Manifests manifests) {
-        return pods.kind().equals("StatefulSet") && (number < pods.replicas() || !manifests.isWritten(pods.object()));
+        return pods.kind().equals("StatefulSet") && (number < pods.replicas() || !manifests.isDeclared(pods.object()));
     }
 
     /** A runbook that deletes an instance by its number, although an operator chooses the primary. */
@@ -60,8 +60,9 @@ public final class RunbookRules {
 
     private static void primaryAssumedByOrdinal(Manifests manifests, Findings findings) {
         manifests.podControllers().stream()
-                .filter(pods ->
-                        pods.kind().equals("StatefulSet") && pods.replicas() > 1 && !manifests.isWritten(pods.object()))
+                .filter(pods -> pods.kind().equals("StatefulSet")
+                        && pods.replicas() > 1
+                        && !manifests.isDeclared(pods.object()))
                 .forEach(pods -> reportDeletionsByOrdinal(pods, manifests, findings));
     }
 

@@ -73,7 +73,7 @@ final class VoterEvictions {
         // A pod with two PDBs cannot be evicted.
         var evictable = withBudgets(group, 1);
         // An operator's own PDB covers its whole cluster, although it is modelled once for each workload.
-        var budgets = budgets(evictable).stream().filter(manifests::isWritten).toList();
+        var budgets = budgets(evictable).stream().filter(manifests::isDeclared).toList();
         var allowed = budgets.stream()
                 .mapToInt(budget -> evictions(budget, evictable))
                 .sum();

@@ -74,7 +74,7 @@ record VoterGroup(List<PodController> members) {
     /** How many voters can be in a zone that has a pod of this workload. */
     int mostInOneZone(PodController pods, Topology topology) {
         var most = sharingAZoneWith(pods).members.stream()
-                .mapToInt(one -> one.mostInOneZone(topology))
+                .mapToInt(one -> one.maxPodsPerZone(topology))
                 .sum();
         if (members.size() == 1) {
             return most;

@@ -51,7 +51,7 @@ public final class NetworkPolicyRules {
                             .anyMatch(service -> isUnreachable(service, pods, manifests)))
                     .findFirst();
             // The audit knows only the main ports of an operator's pods.
-            if (cut.isEmpty() && !selected.stream().allMatch(pods -> manifests.isWritten(pods.object()))) {
+            if (cut.isEmpty() && !selected.stream().allMatch(pods -> manifests.isDeclared(pods.object()))) {
                 continue;
             }
             var opensUsed = policy.listAt("spec", "ingress").stream()

@@ -43,7 +43,7 @@ public final class SelectorRules {
                     manifests,
                     findings.of(pods).atMost(Severity.WARNING, true),
                     pods.object(),
-                    pods.neighbours().stream(),
+                    pods.affinitySelectors().stream(),
                     resources);
         }
         // The peers of a NetworkPolicy are not checked: clients are usually deployed from other files.
@@ -69,7 +69,10 @@ public final class SelectorRules {
         selectors
                 .filter(selector -> !mayMatch(selector, object, manifests)
                         // Without any workload in the namespace, the workloads are in other files.
-                        && manifests.podControllersBeside(object).findAny().isPresent()
+                        && manifests
+                                .podControllersInNamespaceOf(object)
+                                .findAny()
+                                .isPresent()
                         && selector.values().values().stream()
                                 .flatMap(List::stream)
                                 .noneMatch(resources::contains))
@@ -87,7 +90,7 @@ public final class SelectorRules {
     }
 
     private static Optional<String> doubt(Yaml object, Manifests manifests) {
-        return KubeObjects.namespace(object).equals("kube-system") && !Manifests.runs(object)
+        return KubeObjects.namespace(object).equals("kube-system") && !Manifests.isLive(object)
                 ? Optional.of("the cluster runs its own pods in kube-system")
                 : manifests.unknownController(object);
     }

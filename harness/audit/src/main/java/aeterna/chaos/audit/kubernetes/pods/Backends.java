@@ -117,6 +117,7 @@ public final class Backends {
     public static boolean mention(PodController pods, String port) {
         var number = Pattern.compile("(?<![\\w.])" + Pattern.quote(port) + "(?!\\w)");
         return port.matches("\\d+")
-                && (number.matcher(pods.pod().words()).find() || pods.config().contains(number));
+                && (number.matcher(pods.pod().scalarText()).find()
+                        || pods.config().contains(number));
     }
 }

@@ -59,7 +59,7 @@ public final class Placement {
         var most = Integer.MAX_VALUE;
         for (var key : List.of(PodController.HOSTNAME, Zone.LABEL)) {
             var left = domainsWithoutAZone(key, topology);
-            if (pods.apart(key)) {
+            if (pods.hasAntiAffinity(key)) {
                 most = Math.min(most, left);
             }
             most = Math.min(

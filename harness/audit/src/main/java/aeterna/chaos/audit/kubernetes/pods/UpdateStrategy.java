@@ -24,7 +24,7 @@ public final class UpdateStrategy {
 
     /** Whether one more pod can be scheduled next to the old ones. */
     public static boolean canSurge(PodController pods, Manifests manifests) {
-        return !Backends.takeHostPort(pods) && pods.places(manifests.topology()) > pods.replicas();
+        return !Backends.takeHostPort(pods) && pods.maxSchedulable(manifests.topology()) > pods.replicas();
     }
 
     /** Whether all old pods stop before the first new pod starts. */

@@ -36,7 +36,7 @@ public interface WorkloadCheck {
                         CheckedWorkloads.class,
                         any -> new CheckedWorkloads(manifests.podControllers().stream()
                                 .filter(pods -> pods.isLongRunning()
-                                        && manifests.isWritten(pods.object())
+                                        && manifests.isDeclared(pods.object())
                                         && !Placement.isBesideTheStack(pods))
                                 .toList()))
                 .workloads()

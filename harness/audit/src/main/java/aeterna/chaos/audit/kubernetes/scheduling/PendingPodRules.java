@@ -31,7 +31,7 @@ public final class PendingPodRules {
 
     private static void unschedulableReplicas(Manifests manifests, Findings findings) {
         for (var pods : manifests.podControllers()) {
-            var places = pods.places(manifests.topology());
+            var places = pods.maxSchedulable(manifests.topology());
             if (pods.replicas() > places) {
                 findings.counting(pods)
                         .onTopology(true)
@@ -61,7 +61,7 @@ public final class PendingPodRules {
         if (topology.zones().size() > 1
                 && !PodClaims.has(pods)
                 && !pods.kind().equals("StatefulSet")
-                && pods.replicas() <= pods.places(topology)
+                && pods.replicas() <= pods.maxSchedulable(topology)
                 && left < pods.replicas()) {
             findings.counting(pods)
                     .onTopology(true)

@@ -53,7 +53,7 @@ public final class SpreadRules {
                 && topology.zones().size() > 1
                 && Placement.keepsApart(pods, PodController.HOSTNAME)
                 && !Placement.keepsApart(pods, Zone.LABEL)
-                && pods.mostInOneZone(topology) >= pods.replicas()) {
+                && pods.maxPodsPerZone(topology) >= pods.replicas()) {
             findings.at(
                     pods.object(),
                     pods.id(),

@@ -151,7 +151,7 @@ public final class VolumeRules {
             Set.of("configMap", "downwardAPI", "emptyDir", "ephemeral", "name", "projected", "secret");
 
     private static void storeWithoutVolume(Manifests manifests, Findings findings) {
-        WorkloadCheck.of(VolumeRules::checkStoreVolumes).look(manifests, findings);
+        WorkloadCheck.of(VolumeRules::checkStoreVolumes).check(manifests, findings);
         Stream.of(OperatorKind.KAFKA, OperatorKind.KAFKA_NODE_POOL)
                 .flatMap(kind -> manifests.ofKind(kind).stream())
                 .forEach(resource -> Stream.of(

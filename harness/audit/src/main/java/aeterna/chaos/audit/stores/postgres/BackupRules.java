@@ -77,7 +77,7 @@ public final class BackupRules {
                                 + ", which is removed in CloudNativePG 1.32",
                         PostgresCluster.usedBy(backup, manifests)
                                 .filter(cluster -> cluster.at("spec", "plugins")
-                                        .map(Yaml::words)
+                                        .map(Yaml::scalarText)
                                         .orElse("")
                                         .contains(PLUGIN))
                                 .map(cluster -> "spec: {method: plugin, pluginConfiguration: {name: " + PLUGIN + "}}"));

@@ -44,7 +44,7 @@ public final class InvalidResourceRules {
             cluster.spec()
                     .at("postgresql", "parameters")
                     // The operator adds these parameters to the live object.
-                    .filter(parameters -> parameters.isMapping() && !Manifests.runs(cluster.object()))
+                    .filter(parameters -> parameters.isMapping() && !Manifests.isLive(cluster.object()))
                     .ifPresent(parameters -> parameters.map().forEach((name, value) -> {
                         if (FIXED.contains(name)) {
                             findings.at(

@@ -37,7 +37,7 @@ public final class PoolerRules {
         var clients = new NamespaceIndex<PodController>();
         manifests.podControllers().stream()
                 .filter(pods -> pods.replicas() > 1)
-                .forEach(pods -> PRIMARY.matcher(pods.pod().words())
+                .forEach(pods -> PRIMARY.matcher(pods.pod().scalarText())
                         .results()
                         .forEach(host -> clients.add(host.group(1), pods.object(), pods)));
         for (var cluster : clusters) {

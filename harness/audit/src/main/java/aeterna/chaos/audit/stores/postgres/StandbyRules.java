@@ -49,7 +49,8 @@ public final class StandbyRules {
                                         .filter(patch -> confirming == 1
                                                 ? cluster.instances() < 3
                                                         && cluster.pods(manifests)
-                                                                .filter(pods -> pods.places(manifests.topology()) >= 3)
+                                                                .filter(pods ->
+                                                                        pods.maxSchedulable(manifests.topology()) >= 3)
                                                                 .isPresent()
                                                 : standbys > 1));
             }
@@ -211,7 +212,7 @@ public final class StandbyRules {
         for (var cluster : PostgresCluster.of(manifests)) {
             var confirming = cluster.confirming();
             cluster.pods(manifests).stream()
-                    .mapToInt(made -> made.mostInOneZone(manifests.topology()))
+                    .mapToInt(made -> made.maxPodsPerZone(manifests.topology()))
                     // Another rule reports a zone that holds half of the instances.
                     .filter(lost -> confirming > 0 && lost > confirming && 2 * lost < cluster.instances())
                     .findFirst()

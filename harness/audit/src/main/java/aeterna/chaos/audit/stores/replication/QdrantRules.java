@@ -57,7 +57,7 @@ public final class QdrantRules {
 
     private static boolean joins(QdrantPeers qdrant) {
         return Stream.concat(
-                        Stream.of(qdrant.pods().pod().words()),
+                        Stream.of(qdrant.pods().pod().scalarText()),
                         qdrant.texts().stream().flatMap(text -> text.textAt().stream()))
                 .anyMatch(text -> text.contains("--bootstrap") || text.contains("QDRANT_BOOTSTRAP"));
     }

@@ -86,7 +86,7 @@ public final class StartupRules {
         return Stream.of("readinessProbe", "startupProbe")
                 .flatMap(key -> container.at(key).stream())
                 .flatMap(probe -> Stream.concat(
-                        probe.at("exec").or(() -> probe.at("httpGet", "path")).map(Yaml::words).stream(),
+                        probe.at("exec").or(() -> probe.at("httpGet", "path")).map(Yaml::scalarText).stream(),
                         probe.textAt("tcpSocket", "port").stream()
                                 .flatMap(port -> PodTemplates.portAliases(port, List.of(container)).stream())));
     }

@@ -107,7 +107,7 @@ public final class UnreplicatedStoreRules {
         if (pods.replicas() < 2
                 || !pods.isLongRunning()
                 || pods.containers().stream().noneMatch(known.store()::runsIn)
-                || known.replication().matcher(pods.pod().words()).find()
+                || known.replication().matcher(pods.pod().scalarText()).find()
                 || pods.config().contains(known.replication())
                 || hasVariable(known.replication(), pods, manifests)) {
             return;
@@ -148,7 +148,7 @@ public final class UnreplicatedStoreRules {
                         pods.containers().stream()
                                 .filter(store::runsIn)
                                 .flatMap(container -> container.at("ports").stream())
-                                .flatMap(declared -> declared.words().lines()))
+                                .flatMap(declared -> declared.scalarText().lines()))
                 .toList();
         return service.listAt("spec", "ports").stream().map(Backends::target).anyMatch(ports::contains);
     }
@@ -157,7 +157,7 @@ public final class UnreplicatedStoreRules {
         return pods.containers().stream()
                 .filter(container -> container
                                 .at("command")
-                                .filter(command -> command.words().contains(".sh"))
+                                .filter(command -> command.scalarText().contains(".sh"))
                                 .isPresent()
                         && store.runsIn(container))
                 .findFirst()

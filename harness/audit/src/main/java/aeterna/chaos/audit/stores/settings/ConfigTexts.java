@@ -43,7 +43,7 @@ public final class ConfigTexts {
             return List.of();
         }
         try {
-            return text.makes(content);
+            return text.parseGenerated(content);
         } catch (Problem noYaml) {
             return List.of();
         }

@@ -129,8 +129,8 @@ public record PostgresCluster(Yaml object, String id, Yaml spec) {
     public boolean canAffordConfirmation(Manifests manifests) {
         return instances() > 2
                 && pods(manifests)
-                        .filter(pods ->
-                                pods.mostInOneZone(manifests.topology()) == 1 && pods.places(manifests.topology()) > 2)
+                        .filter(pods -> pods.maxPodsPerZone(manifests.topology()) == 1
+                                && pods.maxSchedulable(manifests.topology()) > 2)
                         .isPresent();
     }
 

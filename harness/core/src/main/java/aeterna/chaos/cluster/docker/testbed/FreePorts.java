@@ -33,7 +33,7 @@ record FreePorts(Set<Integer> published, boolean here) {
                 if (attempt == ATTEMPTS || !wasTaken(failed.getMessage())) {
                     throw failed;
                 }
-                progress.tell("another program took one of the testbed's ports; choosing the ports again");
+                progress.report("another program took one of the testbed's ports; choosing the ports again");
             }
         }
     }

@@ -30,7 +30,7 @@ record KernelLimits(Function<Stream<String>, List<JsonNode>> netops) {
         var report = netops.apply(Stream.of("bridgefilter")).get(0);
         var state = report.get("state").asString();
         if (state.equals("loaded")) {
-            progress.tell("loaded the kernel module br_netfilter");
+            progress.report("loaded the kernel module br_netfilter");
         } else if (state.equals("missing") && node.flavour() == Image.Flavour.OFFLINE) {
             // Upstream's nodes manage without: k3s writes a rule for which the kernel loads it, and kind's network has
             // no bridge.
@@ -45,7 +45,7 @@ record KernelLimits(Function<Stream<String>, List<JsonNode>> netops) {
         var low = netops.apply(Stream.of("limits"));
         low.stream()
                 .filter(limit -> limit.get("raised").asBoolean())
-                .forEach(limit -> progress.tell("raised " + inWords(limit)));
+                .forEach(limit -> progress.report("raised " + inWords(limit)));
         var stay =
                 low.stream().filter(limit -> !limit.get("raised").asBoolean()).toList();
         if (!stay.isEmpty()) {

@@ -78,7 +78,7 @@ record NewCluster(Testbed testbed, Blueprint.Materials materials, Progress progr
             var waiting = new ArrayList<>(testbed.cluster().pods().stream()
                     .filter(pod -> !pod.ready())
                     .map(pod -> pod.name() + " ("
-                            + (pod.trouble().isEmpty() ? pod.phase() : pod.trouble())
+                            + (pod.notReadyReason().isEmpty() ? pod.phase() : pod.notReadyReason())
                             + (pod.node().isEmpty() ? "" : " on " + pod.node()) + ")")
                     .toList());
             waiting.addAll(testbed.cluster().unavailableApis());

@@ -25,8 +25,8 @@ record NodeFallback(Blueprint blueprint, Progress progress) {
                     .withOurNode()
                     .filter(any -> node.flavour() == Image.Flavour.REAL && started.get() && nodesMayHaveCaused(failed))
                     .orElseThrow(() -> failed);
-            progress.tell(node.reference() + " does not work on this machine: " + failed.getMessage());
-            progress.tell("using this project's node image instead; --images local-node selects it at once");
+            progress.report(node.reference() + " does not work on this machine: " + failed.getMessage());
+            progress.report("using this project's node image instead; --images local-node selects it at once");
             return attempt.make(ours.get(), () -> {});
         }
     }

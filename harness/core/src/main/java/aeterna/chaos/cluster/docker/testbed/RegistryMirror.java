@@ -165,7 +165,7 @@ final class RegistryMirror {
         } catch (IOException failed) {
             throw notUploaded(reference, failed);
         }
-        progress.tell(
+        progress.report(
                 "warning: " + defect + ". The nodes pull the image from its own registry, without your Docker settings."
                         + " They get the build that is published there");
     }

@@ -83,7 +83,7 @@ record TestbedSelfTest(Cluster cluster, Machines machines, Disks disks, Timekeep
 
     private String notReady(String name) {
         var pod = pod(name);
-        return pod.ready() ? "" : (pod.id() + " is " + pod.phase() + " " + pod.trouble()).strip();
+        return pod.ready() ? "" : (pod.id() + " is " + pod.phase() + " " + pod.notReadyReason()).strip();
     }
 
     /** A whole request, because the kernel accepts connections for a frozen process. */
