@@ -1,6 +1,7 @@
 package aeterna.chaos.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.aeterna.StackImages;
 import aeterna.chaos.aeterna.deploy.StackSources;
@@ -15,11 +16,15 @@ import aeterna.chaos.fault.PowerOffWithStandbysBehind;
 import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Observation.Extent;
 import aeterna.chaos.model.Op;
+import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Target;
 import aeterna.chaos.stack.Component;
+import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.stack.RestoredDatabase;
 import aeterna.chaos.stack.Stack;
+import aeterna.chaos.stack.StackDefinition;
+import aeterna.chaos.stack.StackSettings;
 import aeterna.chaos.time.Clock;
 import aeterna.chaos.time.Rounds;
 import aeterna.chaos.time.Ticker;
@@ -31,6 +36,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -69,6 +75,20 @@ class DeprecatedNamesTest {
         assertThat(cache.steady(stack.profile())).hasSize(1);
         assertThat(cache.images()).containsExactly("redis", "dragonfly-operator");
         assertThat(pooler.roles()).isEmpty();
+    }
+
+    @Test
+    void aDeploymentCallsAnOverrideOfDemandAccepted() {
+        var settings = new StackSettings(cluster.on(machines), new Profile("shop", new TreeMap<>()), Map.of(), time);
+        var subclass = new ComponentStack(new StackDefinition("shop", List.of()), settings) {
+            @Override
+            protected void demandAccepted() {
+                throw new IllegalStateException("rejected");
+            }
+        };
+
+        assertThatThrownBy(() -> subclass.deploy(Progress.none(), Duration.ofSeconds(1)))
+                .hasMessage("rejected");
     }
 
     @Test
