@@ -183,10 +183,22 @@ public final class Journal {
                             + String.join(
                                     "; ",
                                     failures.stream().map(Throwable::getMessage).toList()),
-                    "Fix the cause and run ./chaos heal, or delete the testbed with ./chaos down.");
+                    remedy(failures));
             failures.forEach(problem::addSuppressed);
             throw problem;
         }
+    }
+
+    /** The failed steps' own fixes, if each has one. */
+    private static String remedy(List<RuntimeException> failures) {
+        var known = failures.stream()
+                .map(Throwable::getCause)
+                .filter(Problem.class::isInstance)
+                .map(cause -> ((Problem) cause).remedy())
+                .toList();
+        return known.size() == failures.size()
+                ? String.join(" ", known.stream().distinct().toList()) + " Then run ./chaos heal."
+                : "Fix the cause and run ./chaos heal, or delete the testbed with ./chaos down.";
     }
 
     private void write(JournalLine journalLine) {

@@ -189,6 +189,18 @@ class JournalTest {
     }
 
     @Test
+    void aFailedStepKeepsItsSuggestedFix() {
+        journal.announce("staging", "isolate", List.of(new Undo.ClearTraffic("abcd")));
+        Healer stuck = undo -> {
+            throw new Problem("the object is stuck", "Delete the pod.");
+        };
+        assertThatThrownBy(() -> journal.heal("staging", stuck))
+                .isInstanceOfSatisfying(
+                        Problem.class,
+                        problem -> assertThat(problem.remedy()).isEqualTo("Delete the pod. Then run ./chaos heal."));
+    }
+
+    @Test
     void damageThatWentWithAnEarlierTestbedIsSignedOff() {
         journal.announce("testbed", "freeze", List.of(new Undo.Thaw(new TreeSet<>(Set.of("node-6")))));
         assertThat(journal.heal("testbed", healer)).hasSize(1);
