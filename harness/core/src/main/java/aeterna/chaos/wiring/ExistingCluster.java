@@ -125,7 +125,7 @@ public record ExistingCluster(String context, Map<String, String> environment, T
     }
 
     Provider provider(CustomRequest stack) {
-        return new ExistingProvider(this::connect, scope(stack), api -> conditions(api, stack), this::lock);
+        return new ExistingProvider(this::connect, scope(stack), api -> conditions(api, stack), this::lock, time);
     }
 
     private Reservation lock(String name, ReservedFor reservedFor) {

@@ -54,6 +54,9 @@ public final class FakeApiServer implements AutoCloseable {
     /** What a webhook says to deletions and evictions; empty when it agrees. */
     public String objection = "";
 
+    /** The names of the pods that use their node's network. */
+    public final List<String> hostNetwork = new ArrayList<>();
+
     public String uid = "cluster-1";
 
     /** Told of each of them before it is judged. */
@@ -191,10 +194,21 @@ public final class FakeApiServer implements AutoCloseable {
             return SILENT_WATCH;
         }
         var making = asked.verb().equals("patch");
-        if (making && asked.group().equals("chaos-mesh.org") && !chaosMesh.objection.isEmpty()) {
-            return status(403, chaosMesh.objection);
+        var refusal = making && asked.group().equals("chaos-mesh.org") ? chaosMeshObjection(asked, body) : "";
+        if (!refusal.isEmpty()) {
+            return status(403, refusal);
         }
         return making && dry ? json(body.toString()) : carryOut(asked, body);
+    }
+
+    /** Chaos Mesh's webhook requires the permission to create the object in each namespace that it targets. */
+    private String chaosMeshObjection(Asked asked, JsonNode object) {
+        return object.path("spec").path("selector").path("pods").propertyNames().stream()
+                .filter(target -> !roles.allow(new Asked("create", target, asked.group(), asked.resource(), "")))
+                .map(target -> "admission webhook \"vauth.kb.io\" denied the request: jane is forbidden on namespace "
+                        + target)
+                .findFirst()
+                .orElse(chaosMesh.objection);
     }
 
     private static String verb(String method, String name) {
@@ -346,7 +360,8 @@ public final class FakeApiServer implements AutoCloseable {
                         ? ""
                         : "{\"apiVersion\":\"v1\",\"kind\":\"" + owner[0] + "\",\"name\":\"" + owner[1]
                                 + "\",\"uid\":\"o\",\"controller\":true}")
-                + "]},\"spec\":{\"nodeName\":\"" + pod.node() + "\"},\"status\":{\"phase\":\"" + pod.phase()
+                + "]},\"spec\":{\"hostNetwork\":" + hostNetwork.contains(pod.name()) + ",\"nodeName\":\"" + pod.node()
+                + "\"},\"status\":{\"phase\":\"" + pod.phase()
                 + "\",\"podIP\":\"" + pod.address() + "\",\"containerStatuses\":[" + container
                 + "],\"conditions\":[{\"type\":\"Ready\",\"status\":\""
                 + (pod.ready() ? "True" : "False") + "\"}]}}";

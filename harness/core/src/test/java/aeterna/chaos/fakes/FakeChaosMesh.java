@@ -7,53 +7,35 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Chaos Mesh as its users know it, for containers that are killed and pods that are cut off: its controller works at once, and its known
- * faults can be asked for.
- */
+/** A substitute for Chaos Mesh 2.8 that kills containers and applies network faults at once, or fails in a selected way. */
 public final class FakeChaosMesh {
     /** How it behaves. */
     public enum Behaviour {
         /** Does what it is told, and says so. */
-        OBEYS("True", "True", "False"),
+        OBEYS,
         /** Says that it has done it, and has not. */
-        LIES("True", "True", "False"),
+        LIES,
         /** Hits the whole namespace. */
-        SPILLS("True", "True", "False"),
+        SPILLS,
         /** Delays for half as long as it is told, and loses all where it is to lose some. */
-        MISUNDERSTANDS("True", "True", "False"),
+        MISUNDERSTANDS,
         /** Ends containers with SIGTERM. */
-        SAYS_GOODBYE("True", "True", "False"),
-        /** Its first try fails, and then it says that all is recovered. */
-        RECOVERS_WHAT_WAS_NEVER_INJECTED("True", "False", "True"),
-        /** Does not find the pod. */
-        MISSES("False", "True", "True"),
-        /** Its daemon is away, and its finalizer hangs. */
-        HANGS("True", "False", "False");
-
-        private final String selected;
-        private final String injected;
-        private final String recovered;
-
-        Behaviour(String selected, String injected, String recovered) {
-            this.selected = selected;
-            this.injected = injected;
-            this.recovered = recovered;
-        }
-
-        /** Each with its status behind it. */
-        private List<String> conditions() {
-            return List.of("Selected", selected, "AllInjected", injected, "AllRecovered", recovered);
-        }
+        SAYS_GOODBYE,
+        /** Selects no pod, as when it filters namespaces. */
+        MISSES,
+        /** No chaos-daemon runs on the pod's node. */
+        NO_DAEMON,
+        /** The kernel has no netem, so only kills and partitions work. */
+        NO_NETEM,
+        /** Its controller stops after the injection, so no finalizer is released. */
+        HANGS
     }
-
-    private static final Set<Behaviour> DOES_SOMETHING =
-            Set.of(Behaviour.OBEYS, Behaviour.SAYS_GOODBYE, Behaviour.SPILLS, Behaviour.MISUNDERSTANDS);
 
     /** Whether the cluster has it. */
     public boolean installed;
@@ -72,6 +54,9 @@ public final class FakeChaosMesh {
     /** What is done to the network of pods, by uid: the specifications of its objects. */
     public final Map<String, JsonNode> networks = new TreeMap<>();
 
+    /** The objects that are deleted but still have their finalizer. */
+    private final Set<String> terminating = new TreeSet<>();
+
     private final Map<String, PodStatus> pods;
     private final BiConsumer<PodStatus, Integer> hit;
 
@@ -88,6 +73,7 @@ public final class FakeChaosMesh {
 
     /** What the API server answers; empty when there is no such object. */
     Optional<String> answer(Asked asked, JsonNode body) {
+        finalizeObjects();
         return switch (asked.verb()) {
             case "patch" -> Optional.of(make(asked.name(), (ObjectNode) body).toString());
             case "get" -> Optional.ofNullable(objects.get(asked.name())).map(JsonNode::toString);
@@ -105,34 +91,87 @@ public final class FakeChaosMesh {
 
     private Optional<String> delete(String name) {
         var there = Optional.ofNullable(objects.get(name)).map(JsonNode::toString);
-        if (behaviour != Behaviour.HANGS) {
-            objects.remove(name);
-            networks.clear();
-        }
+        there.ifPresent(any -> terminating.add(name));
+        finalizeObjects();
         return there;
     }
 
+    /** A network fault must be applied before it is rolled back, so one that keeps failing remains as long as its pod. */
+    private void finalizeObjects() {
+        terminating.retainAll(objects.keySet());
+        for (var name : List.copyOf(terminating)) {
+            var object = objects.get(name);
+            var retried = isNetwork(object)
+                    && targets(object).stream()
+                            .anyMatch(pod -> error(object, pod).isPresent());
+            if (behaviour != Behaviour.HANGS && !retried) {
+                objects.remove(name);
+                terminating.remove(name);
+                networks.clear();
+            }
+        }
+    }
+
+    private static boolean isNetwork(JsonNode object) {
+        return object.path("kind").asString().equals("NetworkChaos");
+    }
+
+    private List<PodStatus> targets(JsonNode object) {
+        var named = object.path("spec").path("selector").path("pods");
+        return pods.values().stream()
+                .filter(pod -> behaviour != Behaviour.MISSES)
+                .filter(pod -> named.path(pod.namespace())
+                        .valueStream()
+                        .anyMatch(one -> one.asString().equals(pod.name()) || behaviour == Behaviour.SPILLS))
+                .toList();
+    }
+
+    private Optional<String> error(JsonNode object, PodStatus pod) {
+        var action = object.path("spec").path("action").asString();
+        if (behaviour == Behaviour.NO_DAEMON) {
+            return Optional.of("cannot find daemonIP on node " + pod.node());
+        }
+        return behaviour == Behaviour.NO_NETEM && List.of("delay", "loss").contains(action)
+                ? Optional.of("failed to apply for pod " + pod.id() + ": unable to set tcs for pod " + pod.name())
+                : Optional.empty();
+    }
+
     private JsonNode make(String name, ObjectNode object) {
-        var conditions = object.putObject("status").putArray("conditions");
-        var told = behaviour.conditions();
-        for (var i = 0; i < told.size(); i += 2) {
-            conditions.addObject().put("type", told.get(i)).put("status", told.get(i + 1));
-        }
-        objects.put(name, object);
         made.put(name, JsonMapper.shared().readTree(object.toString()));
-        if (DOES_SOMETHING.contains(behaviour)) {
-            var victims = object.path("spec").path("selector").path("pods");
-            List.copyOf(pods.values()).stream()
-                    .filter(pod -> victims.path(pod.namespace())
-                            .valueStream()
-                            .anyMatch(one -> one.asString().equals(pod.name()) || behaviour == Behaviour.SPILLS))
-                    .forEach(pod -> hit(pod, object));
+        objects.put(name, object);
+        var status = object.putObject("status");
+        var records = status.putObject("experiment").putArray("containerRecords");
+        var targets = targets(object);
+        var failed = false;
+        for (var pod : targets) {
+            var error = error(object, pod);
+            var event =
+                    records.addObject().put("id", pod.id()).putArray("events").addObject();
+            event.put("type", error.isPresent() ? "Failed" : "Succeeded");
+            error.ifPresent(message -> event.put("message", message));
+            failed |= error.isPresent();
+            if (error.isEmpty() && behaviour != Behaviour.LIES) {
+                hit(pod, object);
+            }
         }
+        var conditions = status.putArray("conditions");
+        // A kill that failed counts as recovered.
+        Map.of(
+                        "Selected",
+                        !targets.isEmpty(),
+                        "AllInjected",
+                        !targets.isEmpty() && !failed,
+                        "AllRecovered",
+                        failed && !isNetwork(object),
+                        "Paused",
+                        false)
+                .forEach((type, holds) ->
+                        conditions.addObject().put("type", type).put("status", holds ? "True" : "False"));
         return object;
     }
 
     private void hit(PodStatus pod, JsonNode object) {
-        if (object.path("kind").asString().equals("NetworkChaos")) {
+        if (isNetwork(object)) {
             networks.put(pod.uid(), object.path("spec"));
             hit.accept(pod, 0);
         } else {

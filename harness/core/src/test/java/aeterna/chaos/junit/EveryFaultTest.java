@@ -253,7 +253,7 @@ class EveryFaultTest {
         assertThatThrownBy(() -> new EveryFault().isSeenAndUndone(session, request(false, there, "isolate-pod")))
                 .isInstanceOf(Problem.class)
                 .hasMessageContaining("no fault is injected in the cluster of the context staging")
-                .hasMessageContaining("ready client pods: 0");
+                .hasMessageContaining("cannot identify the Job of this run");
         assertThatThrownBy(session::finish).hasMessageEndingWith("contains no experiments");
         assertThat(server.acts).isEmpty();
     }

@@ -15,8 +15,6 @@ record AbruptKill(ExistingClusterApi api, PodStatus victim) {
     /** Chaos Mesh selects its targets once, within this time. */
     private static final Duration SELECTION = Duration.ofSeconds(10);
 
-    private static final Duration LOOK = Duration.ofMillis(500);
-
     /** The exit code after SIGKILL. */
     private static final int KILLED = 137;
 
@@ -29,27 +27,26 @@ record AbruptKill(ExistingClusterApi api, PodStatus victim) {
         var mesh = new ChaosMesh(api);
         var targeted = running();
         var object = MeshObject.kill("kill-" + UUID.randomUUID(), victim, targeted.keySet());
-        var spared = targeted;
-        var word = "";
         var asked = time.nanos();
         try {
             mesh.make(object);
-            spared = time.until(
+            var spared = time.until(
                     MeshObject.TIMEOUT,
-                    LOOK,
+                    ChaosMesh.LOOK,
                     () -> spared(targeted),
                     left -> left.isEmpty()
-                            || (time.since(asked).compareTo(SELECTION) > 0 && mesh.selectedNothing(object)));
-            word = spared.isEmpty() ? "" : mesh.word(object);
+                            || (time.since(asked).compareTo(SELECTION) > 0
+                                    && mesh.status(object).selectedNothing()));
+            if (!spared.isEmpty()) {
+                var status = mesh.status(object);
+                throw new Problem(
+                        "Chaos Mesh did not kill " + String.join(", ", spared.keySet()) + " of " + victim.id()
+                                + "; it reports " + status,
+                        status.remedy(victim));
+            }
         } finally {
+            // Unlike a network fault, a kill that failed does not hold its object back.
             mesh.remove(object);
-        }
-        if (!spared.isEmpty()) {
-            var gone = time.eventually(ChaosMesh.REMOVAL, () -> !mesh.left().contains(object.id()));
-            throw new Problem(
-                    "Chaos Mesh did not kill " + String.join(", ", spared.keySet()) + " of " + victim.id()
-                            + "; it reports " + word,
-                    gone ? ChaosMesh.requires(victim) : ChaosMesh.cure(List.of(object.id())));
         }
     }
 

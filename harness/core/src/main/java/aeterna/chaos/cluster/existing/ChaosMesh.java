@@ -1,7 +1,6 @@
 package aeterna.chaos.cluster.existing;
 
 import aeterna.chaos.cluster.existing.Scope.Removal;
-import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.model.Mark;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Shell;
@@ -12,8 +11,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +27,11 @@ public record ChaosMesh(ExistingClusterApi api) {
 
     /** The timeout for removing a fault. */
     static final Duration REMOVAL = Duration.ofSeconds(30);
+
+    /** The timeout for applying a network fault. Chaos Mesh's own tests allow 15 s. */
+    static final Duration APPLYING = Duration.ofSeconds(20);
+
+    static final Duration LOOK = Duration.ofMillis(500);
 
     static final String VERSION = "chaos-mesh.org/v1alpha1";
 
@@ -71,34 +77,13 @@ public record ChaosMesh(ExistingClusterApi api) {
                         + Mark.NAMESPACE + "}\n");
     }
 
-    private Optional<Yaml> status(MeshObject object) {
-        return api.cluster()
-                .manifest(VERSION, object.kind(), Mark.NAMESPACE, object.name())
-                .flatMap(there -> there.find("status"));
+    private Optional<Yaml> find(String id) {
+        var parts = id.split("/", 2);
+        return api.cluster().manifest(VERSION, parts[0], Mark.NAMESPACE, parts[1]);
     }
 
-    /** Whether the Selected condition is False. That is briefly so for every new object. */
-    boolean selectedNothing(MeshObject object) {
-        return status(object).stream()
-                .flatMap(status -> status.listAt("conditions").stream())
-                .anyMatch(condition -> condition.textAt("type").orElse("").equals("Selected")
-                        && condition.textAt("status").orElse("").equals("False"));
-    }
-
-    /** The object's conditions and event messages. */
-    String word(MeshObject object) {
-        var said = new TreeSet<String>();
-        status(object).ifPresent(status -> {
-            status.listAt("conditions")
-                    .forEach(condition -> said.add(condition.textAt("type").orElse("") + ": "
-                            + condition.textAt("status").orElse("")));
-            status.listAt("experiment", "containerRecords").stream()
-                    .flatMap(record -> record.listAt("events").stream())
-                    .flatMap(event -> event.textAt("message").stream())
-                    .filter(message -> !message.isBlank())
-                    .forEach(said::add);
-        });
-        return said.isEmpty() ? "nothing" : String.join(", ", said);
+    MeshStatus status(MeshObject object) {
+        return MeshStatus.of(find(object.id()));
     }
 
     /** The remaining objects of all runs, as {@code kind/name}. */
@@ -121,24 +106,43 @@ public record ChaosMesh(ExistingClusterApi api) {
             remove(parts[0], parts[1]);
             tell.accept("removed " + object);
         }
-        if (!time.eventually(REMOVAL, () -> left().isEmpty())) {
-            var hanging = left();
+        awaitRemoval(time, any -> true);
+    }
+
+    /**
+     * Waits until Chaos Mesh has rolled back and released the deleted objects with those IDs.
+     *
+     * @throws Problem on timeout
+     */
+    void awaitRemoval(Timekeeper time, Predicate<String> ids) {
+        Supplier<List<String>> remaining = () -> left().stream().filter(ids).toList();
+        if (time.eventually(REMOVAL, LOOK, remaining::get, List::isEmpty).isPresent()) {
+            return;
+        }
+        var hanging = remaining.get();
+        if (!hanging.isEmpty()) {
             throw new Problem(
-                    "Chaos Mesh did not finish removing " + String.join(", ", hanging) + " within " + Words.of(REMOVAL),
+                    "Chaos Mesh did not finish removing " + String.join(", ", hanging) + " within " + Words.of(REMOVAL)
+                            + "; it reports " + MeshStatus.of(find(hanging.get(0))),
                     cure(hanging));
         }
     }
 
-    /** The suggested fix when Chaos Mesh fails to inject a fault into that pod. */
-    static String requires(PodStatus victim) {
-        return "Ask the cluster owner to check that Chaos Mesh may target the namespace " + victim.namespace()
-                + ", and that chaos-daemon runs on " + victim.node() + " with the correct container runtime socket.";
-    }
-
-    /** The suggested fix for objects that are stuck terminating. Removing their finalizers would leave the fault in place. */
-    static String cure(List<String> hanging) {
+    /**
+     * The suggested fix for objects that are stuck terminating. Chaos Mesh retries a network fault that it could not apply even after
+     * the deletion. Without the finalizer, a later retry would succeed and never be rolled back.
+     */
+    String cure(List<String> hanging) {
+        var deletions = hanging.stream()
+                .flatMap(id -> find(id).flatMap(object -> object.at("spec", "selector", "pods")).stream())
+                .flatMap(pods -> pods.map().entrySet().stream())
+                .flatMap(pods -> pods.getValue().list().stream()
+                        .map(pod ->
+                                "kubectl delete pod -n " + Shell.quote(pods.getKey()) + " " + Shell.quote(pod.text())))
+                .distinct()
+                .collect(Collectors.joining("; "));
         return "Find the cause with kubectl describe -n " + Mark.NAMESPACE + " " + String.join(" ", hanging)
-                + ". Removal completes when chaos-daemon responds on the target pod's node, or when the pod's owner "
-                + "deletes the pod. Do not remove the finalizer.";
+                + ". Removal completes when chaos-daemon succeeds on the target pod's node, or when the pod's owner "
+                + "deletes the pod" + (deletions.isEmpty() ? "" : ": " + deletions) + ". Do not remove the finalizer.";
     }
 }

@@ -10,9 +10,9 @@ import aeterna.chaos.model.Mark;
 import aeterna.chaos.model.Place;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,17 +20,12 @@ import java.util.UUID;
 import java.util.function.Predicate;
 
 /**
- * Tests Chaos Mesh on the harness's client pods. With a wrong runtime socket, kernel or CNI plugin, a user's pod could stay broken.
+ * Tests Chaos Mesh on a pod created for that purpose. With a wrong runtime socket, kernel or CNI plugin, a user's pod could stay broken.
  *
  * @param prober connects from the client pods
  */
 record ChaosMeshSelfTest(ExistingClusterApi api, Prober prober, Timekeeper time) {
     static final Duration USUALLY = Duration.ofSeconds(10);
-
-    /** Chaos Mesh's own tests allow 15 s for a network change. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
-
-    private static final Duration LOOK = Duration.ofMillis(500);
 
     /** The fastest attempt counts, because any single one may be delayed. */
     private static final int TRIES = 3;
@@ -38,43 +33,55 @@ record ChaosMeshSelfTest(ExistingClusterApi api, Prober prober, Timekeeper time)
     /** A closed port is enough: a refused connection proves a round trip. */
     private static final int CLOSED = 1;
 
+    /** Longer than all tests together can take. */
+    private static final Duration LIFETIME = Duration.ofMinutes(6);
+
     /**
      * Injects and verifies the mechanisms that these faults need.
      *
      * @throws Problem if one does not work
      */
     void carryOut(Set<Removal> removals) throws InterruptedException {
-        if (removals.contains(Removal.KILL_ABRUPTLY)) {
-            kill();
-        }
-        if (removals.stream().anyMatch(removal -> removal.kind().equals(ChaosMesh.NETWORK))) {
-            network(removals);
+        var mesh = new ChaosMesh(api);
+        var name = name();
+        var job = job(name, mesh.run());
+        try {
+            try {
+                api.cluster().apply(job);
+                test(removals, started(name));
+            } finally {
+                api.cluster().delete(job);
+            }
+        } catch (Problem failed) {
+            // Chaos Mesh releases a network fault that it could not apply only when the pod is gone.
+            try {
+                mesh.awaitRemoval(time, any -> true);
+            } catch (Problem stuck) {
+                stuck.addSuppressed(failed);
+                throw new Problem(failed.getMessage() + "\n  " + stuck.getMessage(), stuck.remedy(), stuck);
+            }
+            throw failed;
         }
     }
 
-    private void network(Set<Removal> removals) throws InterruptedException {
-        var pods = clients();
-        if (pods.size() < 2) {
-            throw new Problem(
-                    "ready client pods: " + pods.size() + "; two are required, so that one can observe the other",
-                    "See kubectl get pods -n " + Mark.NAMESPACE + ".");
-        }
-        var victim = pods.get(0);
-        var usual = quickest(victim, pods)
-                .orElseThrow(() -> new Problem(
-                        "the client pods cannot reach each other, so they cannot observe " + victim.id(),
-                        "NetworkPolicies must allow connections within the namespace " + Mark.NAMESPACE + "."));
+    private void test(Set<Removal> removals, PodStatus victim) throws InterruptedException {
         if (removals.contains(Removal.ISOLATE)) {
-            hit(MeshObject.cutOff(name(), victim), "isolate", pods, Optional::isEmpty);
+            requireReachable(victim);
+            hit(MeshObject.cutOff(name(), victim), "isolate", "isolate-pod", Optional::isEmpty);
         }
         if (removals.contains(Removal.DELAY) || removals.contains(Removal.DROP)) {
             // Both use netem, and a delay is quicker to verify.
-            var late = usual.plus(Degradation.LATE_POD.latency().multipliedBy(9).dividedBy(10));
+            var late = requireReachable(victim)
+                    .plus(Degradation.LATE_POD.latency().multipliedBy(9).dividedBy(10));
             hit(
                     MeshObject.degrade(name(), victim, Degradation.LATE_POD),
                     "slow down",
-                    pods,
+                    "pod-latency and pod-packet-loss",
                     took -> took.filter(one -> one.compareTo(late) >= 0).isPresent());
+        }
+        // Last, because the pod does not restart.
+        if (removals.contains(Removal.KILL_ABRUPTLY)) {
+            new AbruptKill(api, victim).carryOut(time);
         }
     }
 
@@ -82,62 +89,74 @@ record ChaosMeshSelfTest(ExistingClusterApi api, Prober prober, Timekeeper time)
         return "trial-" + UUID.randomUUID();
     }
 
-    private List<PodStatus> clients() {
-        return api.cluster().pods(Mark.NAMESPACE, Map.of()).stream()
-                .filter(pod -> pod.labels().containsKey(Mark.RUN) && pod.ready() && !pod.terminating())
-                .toList();
+    /** The usual connection time. */
+    private Duration requireReachable(PodStatus victim) throws InterruptedException {
+        // A CNI plugin may need a moment to admit a new pod.
+        return time.until(ChaosMesh.APPLYING, ChaosMesh.LOOK, () -> quickest(victim), Optional::isPresent)
+                .orElseThrow(() -> new Problem(
+                        "the client pods cannot reach " + victim.id() + ", so they cannot observe it",
+                        "NetworkPolicies must allow connections within the namespace " + Mark.NAMESPACE + "."));
     }
 
-    /** @param shows detects the fault from the fastest connection time, which is empty if the target does not respond */
-    private void hit(MeshObject object, String what, List<PodStatus> pods, Predicate<Optional<Duration>> shows)
+    /**
+     * Injects one network fault and removes it.
+     *
+     * @param faults the names of the faults that need it
+     * @param shows detects the fault from the fastest connection time, which is empty if the target does not respond
+     */
+    private void hit(MeshObject object, String what, String faults, Predicate<Optional<Duration>> shows)
             throws InterruptedException {
         var mesh = new ChaosMesh(api);
         var victim = object.victim();
-        var landed = false;
-        var word = "";
+        var otherwise = " Alternatively, select faults other than " + faults + ".";
         try {
             mesh.make(object);
-            landed = time.until(TIMEOUT, LOOK, () -> shows.test(quickest(victim, pods)));
-            word = landed ? "" : mesh.word(object);
+            if (!time.until(ChaosMesh.APPLYING, ChaosMesh.LOOK, () -> shows.test(quickest(victim)))) {
+                var status = mesh.status(object);
+                throw new Problem(
+                        "it did not " + what + " " + victim.id() + "; it reports " + status,
+                        status.remedy(victim) + otherwise);
+            }
         } finally {
             mesh.remove(object);
         }
-        // An isolated pod also becomes NotReady, and the clients need it Ready again.
-        var healed = time.until(
+        if (!time.until(
                 ChaosMesh.REMOVAL,
-                LOOK,
-                () -> !mesh.left().contains(object.id())
-                        && !shows.test(quickest(victim, pods))
-                        && clients().size() >= pods.size());
-        if (!landed || !healed) {
+                ChaosMesh.LOOK,
+                () -> !mesh.left().contains(object.id()) && !shows.test(quickest(victim)))) {
             throw new Problem(
-                    landed
-                            ? "it did " + what + " " + victim.id() + ", but did not remove the fault"
-                            : "it did not " + what + " " + victim.id() + "; it reports " + word,
-                    healed
-                            ? ChaosMesh.requires(victim) + " The node's kernel must support iptables, ipset and netem."
-                            : ChaosMesh.cure(List.of(object.id())));
+                    "it did " + what + " " + victim.id() + ", but did not remove the fault",
+                    "Ask the cluster owner to check the log of chaos-daemon on " + victim.node() + "." + otherwise);
         }
     }
 
-    /** The fastest connection time from the other pods; empty if there is no response. */
-    private Optional<Duration> quickest(PodStatus victim, List<PodStatus> pods) {
-        var attempts = pods.stream()
-                .filter(pod -> !pod.equals(victim))
+    /** The fastest connection time from the client pods; empty if there is no response. */
+    private Optional<Duration> quickest(PodStatus victim) {
+        var attempts = api.cluster().pods(Mark.NAMESPACE, Map.of()).stream()
+                .filter(pod -> pod.labels().containsKey(Mark.RUN) && pod.ready() && !pod.terminating())
                 .map(pod -> Attempt.connect(new Place(pod.node(), pod.uid()), victim.address(), CLOSED))
                 .flatMap(attempt -> Collections.nCopies(TRIES, attempt).stream())
                 .toList();
+        if (attempts.isEmpty()) {
+            throw new Problem(
+                    "no client pod is Ready to observe " + victim.id(),
+                    "See kubectl get pods -n " + Mark.NAMESPACE + ".");
+        }
         return prober.reach(attempts).stream()
                 .filter(ProbeResult::answered)
                 .map(ProbeResult::took)
                 .min(Duration::compareTo);
     }
 
-    /** Uses a separate pod, because a killed client pod would not be replaced. */
-    private void kill() throws InterruptedException {
-        var clients = new ChaosMesh(api).run();
-        var name = name();
-        var trial = """
+    /** A Job with one idle pod. It copies the client pods' spec, which the cluster is known to admit and schedule. */
+    private static String job(String name, Yaml clients) {
+        var spec = clients.get("spec").get("template").get("spec");
+        var idle = Yaml.parse("test pod", """
+            terminationGracePeriodSeconds: 1
+            containers: [{name: "%s", command: [sleep, "%d"], args: null, readinessProbe: null}]
+            """.formatted(
+                        spec.listAt("containers").get(0).get("name").text(), LIFETIME.toSeconds()));
+        return """
             apiVersion: batch/v1
             kind: Job
             metadata:
@@ -145,27 +164,23 @@ record ChaosMeshSelfTest(ExistingClusterApi api, Prober prober, Timekeeper time)
               namespace: %s
             %sspec:
               backoffLimit: 0
-              activeDeadlineSeconds: 300
+              activeDeadlineSeconds: %d
               template:
                 spec:
-            """.formatted(name, Mark.NAMESPACE, MeshObject.ownedBy(clients))
-                + clients.get("spec").get("template").get("spec").document().indent(6);
-        try {
-            api.cluster().apply(trial);
-            var running = time.until(
-                    MeshObject.TIMEOUT,
-                    LOOK,
-                    () -> api.cluster().pods(Mark.NAMESPACE, Map.of()).stream()
-                            .filter(pod ->
-                                    pod.controller().equals(name) && pod.phase().equals("Running"))
-                            .findFirst(),
-                    Optional::isPresent);
-            var victim = running.orElseThrow(() -> new Problem(
-                    "the pod of the Job " + name + " did not start",
-                    "See kubectl get events -n " + Mark.NAMESPACE + "."));
-            new AbruptKill(api, victim).carryOut(time);
-        } finally {
-            api.cluster().delete(trial);
-        }
+            """.formatted(name, Mark.NAMESPACE, MeshObject.ownedBy(clients), LIFETIME.toSeconds())
+                + spec.patched(idle).document().indent(6);
+    }
+
+    private PodStatus started(String job) throws InterruptedException {
+        return time.until(
+                        MeshObject.TIMEOUT,
+                        ChaosMesh.LOOK,
+                        () -> api.cluster().pods(Mark.NAMESPACE, Map.of()).stream()
+                                .filter(pod -> pod.controller().equals(job) && pod.ready())
+                                .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow(() -> new Problem(
+                        "the pod of the Job " + job + " did not start",
+                        "See kubectl get events -n " + Mark.NAMESPACE + "."));
     }
 }

@@ -116,7 +116,7 @@ public final class Conditions {
         var left = mesh.left();
         return left.isEmpty()
                 ? Condition.met("Chaos Mesh", "installed")
-                : Condition.unmet("Chaos Mesh", "an earlier run left " + String.join(", ", left), ChaosMesh.cure(left));
+                : Condition.unmet("Chaos Mesh", "an earlier run left " + String.join(", ", left), mesh.cure(left));
     }
 
     private Condition ownNamespace() {

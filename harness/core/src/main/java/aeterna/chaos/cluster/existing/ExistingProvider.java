@@ -5,6 +5,7 @@ import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.TestbedRequest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
+import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -21,7 +22,8 @@ public record ExistingProvider(
         Supplier<ExistingClusterApi> connect,
         Scope scope,
         Function<ExistingClusterApi, Conditions> conditions,
-        BiFunction<String, ReservedFor, Reservation> lock)
+        BiFunction<String, ReservedFor, Reservation> lock,
+        Timekeeper time)
         implements Provider {
     private static final Duration USUALLY = Duration.ofSeconds(3);
 
@@ -37,7 +39,7 @@ public record ExistingProvider(
 
     private Testbed open(ExistingClusterApi api) {
         try {
-            return api.ask(() -> new ExistingTestbed(api, scope.namespace()));
+            return api.ask(() -> new ExistingTestbed(api, scope.namespace(), time));
         } catch (RuntimeException unreachable) {
             api.close();
             throw unreachable;

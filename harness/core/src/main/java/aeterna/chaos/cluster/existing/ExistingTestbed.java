@@ -33,6 +33,7 @@ public final class ExistingTestbed implements Testbed {
             Map.of(ChaosMesh.KILLS, Capability.POD_KILL, ChaosMesh.NETWORK, Capability.POD_NETWORK);
 
     private final ExistingClusterApi api;
+    private final Timekeeper clock;
     private final TargetPolicy rules;
     private final GuardedCluster guarded;
     private final Topology topology;
@@ -41,8 +42,9 @@ public final class ExistingTestbed implements Testbed {
     private volatile Optional<Prober> inside = Optional.empty();
 
     /** @param namespace the only namespace whose pods may be targeted */
-    ExistingTestbed(ExistingClusterApi api, String namespace) {
+    ExistingTestbed(ExistingClusterApi api, String namespace, Timekeeper clock) {
         this.api = api;
+        this.clock = clock;
         rules = new TargetPolicy(api, namespace);
         guarded = new GuardedCluster(api, namespace);
         uid = guarded.uid();
@@ -123,7 +125,7 @@ public final class ExistingTestbed implements Testbed {
 
     @Override
     public Traffic traffic() {
-        return new MeshTraffic(api, guarded, rules);
+        return new MeshTraffic(api, guarded, rules, clock);
     }
 
     @Override
@@ -145,15 +147,15 @@ public final class ExistingTestbed implements Testbed {
         if (removals.stream().noneMatch(Removal::byChaosMesh)) {
             return;
         }
-        try (var step = progress.begin("testing Chaos Mesh on the client pods", ChaosMeshSelfTest.USUALLY)) {
+        try (var step = progress.begin("testing Chaos Mesh on a test pod", ChaosMeshSelfTest.USUALLY)) {
             try {
                 new ChaosMeshSelfTest(api, prober(), time).carryOut(removals);
             } catch (Problem failed) {
                 step.failed("see below");
                 throw new Problem(
                         "no fault is injected in the cluster of the context " + name()
-                                + ", because Chaos Mesh failed on the harness's client pods:\n  " + failed.getMessage(),
-                        failed.remedy() + " Alternatively, select faults that do not need Chaos Mesh.",
+                                + ", because Chaos Mesh failed its self-test:\n  " + failed.getMessage(),
+                        failed.remedy(),
                         failed);
             }
         }

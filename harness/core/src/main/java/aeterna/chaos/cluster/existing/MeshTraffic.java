@@ -9,13 +9,14 @@ import aeterna.chaos.model.Degradation;
 import aeterna.chaos.model.Place;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Shell;
+import aeterna.chaos.time.Timekeeper;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
 /** Network faults in an existing cluster, through Chaos Mesh: one pod at a time, under {@link TargetPolicy}. */
-record MeshTraffic(ExistingClusterApi api, Cluster guarded, TargetPolicy rules) implements Traffic {
+record MeshTraffic(ExistingClusterApi api, Cluster guarded, TargetPolicy rules, Timekeeper time) implements Traffic {
     /** Supports only the entire ingress of one pod. Its egress is dropped too. */
     @Override
     public void block(String tag, Collection<Flow> flows) {
@@ -47,7 +48,29 @@ record MeshTraffic(ExistingClusterApi api, Cluster guarded, TargetPolicy rules) 
                     "no network fault was injected into " + victim.id() + ": " + why,
                     "Run the command again when the stack is healthy.");
         });
-        mesh.make(what.apply(victim));
+        requireOwnNetwork(victim);
+        var object = what.apply(victim);
+        mesh.make(object);
+        // The witness supplies the evidence. Without this wait, the reason for a miss would be lost.
+        if (time.eventually(ChaosMesh.APPLYING, ChaosMesh.LOOK, () -> mesh.status(object), MeshStatus::injected)
+                .isEmpty()) {
+            var status = mesh.status(object);
+            throw new Problem(
+                    "Chaos Mesh did not inject the network fault into " + victim.id() + "; it reports " + status,
+                    status.remedy(victim));
+        }
+    }
+
+    /** Chaos Mesh either refuses such a pod and never releases the object, or applies the fault to the whole node. */
+    private void requireOwnNetwork(PodStatus victim) {
+        if (api.cluster()
+                .manifest("v1", "Pod", victim.namespace(), victim.name())
+                .filter(pod -> pod.isTrue("spec", "hostNetwork"))
+                .isPresent()) {
+            throw new Problem(
+                    "no network fault was injected into " + victim.id() + ": it uses its node's network (hostNetwork)",
+                    "Target a pod that has its own network.");
+        }
     }
 
     private PodStatus victim(String uid) {
@@ -66,7 +89,9 @@ record MeshTraffic(ExistingClusterApi api, Cluster guarded, TargetPolicy rules) 
 
     @Override
     public void clear(String tag) {
-        new ChaosMesh(api).remove(ChaosMesh.NETWORK, name(tag));
+        var mesh = new ChaosMesh(api);
+        mesh.remove(ChaosMesh.NETWORK, name(tag));
+        mesh.awaitRemoval(time, (ChaosMesh.NETWORK + "/" + name(tag))::equals);
     }
 
     @Override

@@ -79,7 +79,7 @@ class ChaosMeshSelfTestTest {
     @ParameterizedTest
     @ValueSource(strings = {"kill-pod-abruptly", "isolate-pod", "latency", "loss"})
     void itsWordIsNotTakenHereEither(String loss) {
-        for (var behaviour : List.of(Behaviour.LIES, Behaviour.RECOVERS_WHAT_WAS_NEVER_INJECTED, Behaviour.MISSES)) {
+        for (var behaviour : List.of(Behaviour.LIES, Behaviour.NO_DAEMON, Behaviour.MISSES)) {
             staging.server.chaosMesh.behaviour = behaviour;
             staging.server.jobs.clear();
             assertThatThrownBy(() -> selfTestFaults(loss))
@@ -89,13 +89,40 @@ class ChaosMeshSelfTestTest {
                             "no fault is injected in the cluster of the context staging, because Chaos Mesh failed")
                     .hasMessageContaining("did not ")
                     .satisfies(problem -> assertThat(((Problem) problem).remedy())
-                            .contains("may target the namespace aeterna-chaos, and that chaos-daemon runs on node-1"));
+                            .contains(
+                                    behaviour == Behaviour.MISSES
+                                            ? "may target the namespace aeterna-chaos"
+                                            : "chaos-daemon runs on node-1"));
+            assertThat(staging.server.chaosMesh.objects).isEmpty();
             assertNothingOfTheOwnersWasHit();
         }
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"kill-pod-abruptly", "isolate-pod", "latency"})
+    @ValueSource(strings = {"pod-latency", "pod-packet-loss"})
+    void aKernelWithoutNetemIsNamedAndNothingRemains(String loss) {
+        staging.server.chaosMesh.behaviour = Behaviour.NO_NETEM;
+        assertThatThrownBy(() -> selfTestFaults("isolate-pod", loss))
+                .hasMessageContaining("unable to set tcs")
+                .isInstanceOfSatisfying(
+                        Problem.class,
+                        problem -> assertThat(problem.remedy())
+                                .startsWith("The kernel of node-1 probably has no netem")
+                                .endsWith("select faults other than pod-latency and pod-packet-loss."));
+        assertThat(staging.server.chaosMesh.objects).isEmpty();
+        assertNothingOfTheOwnersWasHit();
+    }
+
+    @Test
+    void killsAndPartitionsNeedNoNetem() throws Exception {
+        staging.server.chaosMesh.behaviour = Behaviour.NO_NETEM;
+        selfTestFaults("isolate-pod", "kill-pod-abruptly");
+        assertThat(staging.server.chaosMesh.made).hasSize(2);
+        assertThat(staging.server.chaosMesh.objects).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"isolate-pod", "latency"})
     void whatHangsIsNamed(String loss) {
         staging.server.chaosMesh.behaviour = Behaviour.HANGS;
         assertThatThrownBy(() -> selfTestFaults(loss))

@@ -96,11 +96,10 @@ class ChaosMeshTest {
 
     @ParameterizedTest
     @CsvSource({
-        "LIES, AllInjected: True, chaos-daemon runs on node-1",
-        "SAYS_GOODBYE, AllInjected: True, chaos-daemon runs on node-1",
-        "RECOVERS_WHAT_WAS_NEVER_INJECTED, AllRecovered: True, chaos-daemon runs on node-1",
-        "MISSES, Selected: False, may target the namespace shop",
-        "HANGS, AllInjected: False, Do not remove the finalizer"
+        "LIES, success, chaos-daemon runs on node-1",
+        "SAYS_GOODBYE, success, chaos-daemon runs on node-1",
+        "NO_DAEMON, cannot find daemonIP on node node-1, chaos-daemon runs on node-1",
+        "MISSES, that it selected no pod, kubectl annotate namespace shop chaos-mesh.org/inject=enabled"
     })
     void whatItSaysIsNotBelieved(Behaviour behaviour, String word, String remedy) {
         staging.server.chaosMesh.behaviour = behaviour;
@@ -114,6 +113,7 @@ class ChaosMeshTest {
                             problem -> assertThat(((Problem) problem).remedy()).contains(remedy));
         }
         assertThat(staging.server.acts).noneMatch(act -> act.startsWith("delete pods"));
+        assertThat(staging.server.chaosMesh.objects).isEmpty();
         assertThat(staging.server.pods).containsKey(victim.uid());
     }
 
@@ -176,11 +176,10 @@ class ChaosMeshTest {
     }
 
     @Test
-    void whatARunHasLeftIsRemovedOrNamed() {
+    void whatARunHasLeftIsRemovedOrNamed() throws Exception {
         staging.server.chaosMesh.behaviour = Behaviour.HANGS;
         try (var testbed = open()) {
-            var prepared = prepare(testbed);
-            assertThatThrownBy(() -> prepared.inject(new BackoffTime())).isInstanceOf(Problem.class);
+            prepare(testbed).inject(new BackoffTime());
         }
         staging.server.jobs.clear();
         assertThatThrownBy(this::open).hasMessageContaining("Chaos Mesh: an earlier run left PodChaos/kill-");
@@ -193,6 +192,6 @@ class ChaosMeshTest {
             mesh.heal(new BackoffTime(), told::add);
             assertThat(mesh.left()).isEmpty();
         }
-        assertThat(told).hasSize(2).allMatch(line -> line.startsWith("removed PodChaos/kill-"));
+        assertThat(told).singleElement().asString().startsWith("removed PodChaos/kill-");
     }
 }

@@ -40,7 +40,11 @@ final class FakeExistingCluster implements AutoCloseable {
 
     Provider provider(Scope scope) {
         return new ExistingProvider(
-                this::connect, scope, api -> new Conditions(api, scope), (testbed, reservedFor) -> () -> {});
+                this::connect,
+                scope,
+                api -> new Conditions(api, scope),
+                (testbed, reservedFor) -> () -> {},
+                new BackoffTime());
     }
 
     @Override

@@ -15,6 +15,7 @@ import aeterna.chaos.fault.parts.PreparedFault;
 import aeterna.chaos.journal.Healer;
 import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Observation.Extent;
+import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Target;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The network of single pods in the hands of Chaos Mesh, whose word is not taken; with the printed roles and no others. */
@@ -127,17 +129,61 @@ class MeshTrafficTest {
     @ParameterizedTest
     @EnumSource
     void whatItSaysIsNotBelieved(Way way) throws Exception {
-        for (var behaviour : List.of(
-                Behaviour.LIES, Behaviour.RECOVERS_WHAT_WAS_NEVER_INJECTED, Behaviour.MISSES, Behaviour.HANGS)) {
-            staging.server.chaosMesh.behaviour = behaviour;
-            staging.server.chaosMesh.objects.clear();
-            staging.server.jobs.clear();
-            try (var testbed = open(way)) {
-                var prepared = prepare(way, testbed);
-                prepared.inject(new FakeTime());
-                assertThat(settled(prepared)).as(behaviour.toString()).isEqualTo(Extent.NOTHING);
-            }
+        staging.server.chaosMesh.behaviour = Behaviour.LIES;
+        try (var testbed = open(way)) {
+            var prepared = prepare(way, testbed);
+            prepared.inject(new FakeTime());
+            assertThat(settled(prepared)).isEqualTo(Extent.NOTHING);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ISOLATE, MISSES, that it selected no pod, may target the namespace shop",
+        "ISOLATE, NO_DAEMON, cannot find daemonIP on node node-1, chaos-daemon runs on node-1",
+        "DELAY, NO_NETEM, unable to set tcs, The kernel of node-1 probably has no netem",
+        "DROP, NO_NETEM, unable to set tcs, The kernel of node-1 probably has no netem"
+    })
+    void aFaultThatChaosMeshCannotApplyFailsWithItsCause(Way way, Behaviour behaviour, String cause, String remedy) {
+        staging.server.chaosMesh.behaviour = behaviour;
+        try (var testbed = open(way)) {
+            var prepared = prepare(way, testbed);
+            assertThatThrownBy(() -> prepared.inject(new FakeTime()))
+                    .hasMessageStartingWith("Chaos Mesh did not inject the network fault into shop/web-5f-0")
+                    .hasMessageContaining(cause)
+                    .isInstanceOfSatisfying(
+                            Problem.class,
+                            problem -> assertThat(problem.remedy()).contains(remedy));
+        }
+    }
+
+    @Test
+    void aRollbackFailsWhileChaosMeshStillRetriesTheFault() {
+        staging.server.chaosMesh.behaviour = Behaviour.NO_DAEMON;
+        try (var testbed = open(Way.ISOLATE)) {
+            var prepared = prepare(Way.ISOLATE, testbed);
+            assertThatThrownBy(() -> prepared.inject(new FakeTime())).isInstanceOf(Problem.class);
+            assertThatThrownBy(() -> prepared.planned().undo().forEach(Healer.through(testbed)::heal))
+                    .hasMessageStartingWith("Chaos Mesh did not finish removing NetworkChaos/network-")
+                    .hasMessageContaining("cannot find daemonIP")
+                    .isInstanceOfSatisfying(
+                            Problem.class,
+                            problem -> assertThat(problem.remedy()).contains("kubectl delete pod -n shop web-5f-0"));
+            staging.server.pods.remove(victim.uid());
+            prepared.planned().undo().forEach(Healer.through(testbed)::heal);
+        }
+        assertThat(staging.server.chaosMesh.objects).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aPodOnItsNodesNetworkIsRefused(Way way) {
+        staging.server.hostNetwork.add(victim.name());
+        try (var testbed = open(way)) {
+            var prepared = prepare(way, testbed);
+            assertThatThrownBy(() -> prepared.inject(new FakeTime())).hasMessageContaining("(hostNetwork)");
+        }
+        assertThat(staging.server.chaosMesh.made).isEmpty();
     }
 
     @ParameterizedTest

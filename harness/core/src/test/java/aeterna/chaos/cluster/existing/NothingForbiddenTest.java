@@ -161,7 +161,8 @@ class NothingForbiddenTest {
                 },
                 scope,
                 api -> new Conditions(api, scope),
-                (testbed, reservedFor) -> () -> {});
+                (testbed, reservedFor) -> () -> {},
+                new BackoffTime());
         // The guards hold also where the conditions were not asked for.
         return random.nextInt(20) == 0
                 ? provider.up(null, Progress.none())
