@@ -19,7 +19,7 @@ requirements:
     times: [recoveryTime, recoveryAfterHealing, totalDowntime]
   qdrant-quorum:
     title: Qdrant quorum
-    experiments: [QdrantPeerLossScenario, QdrantQuorumLossScenario]
+    experiments: [QdrantPeerLossScenario, QdrantQuorumLossScenario, QdrantDurabilityScenario]
     times: [recoveryTime, recoveryAfterHealing, leaderElection]
   zone-failure:
     title: Zone failure

@@ -50,6 +50,7 @@ qdrant:
   shards: 3                   # one per peer, to spread the writes
   replicationFactor: 3        # with the default of 1, each failed peer loses a third of the points
   writeConsistencyFactor: 2   # acknowledge on two peers; with 1, a write could exist only on the failed peer
+  wait: true                  # the harness's own upserts wait until they are synced; without it, a power cut loses the latest ones
   dimensions: 32              # vector size; enough to distinguish memories while keeping requests small
   tickPeriodMs: 100           # ms, Qdrant's default; a new leader is elected after 2 to 4 s
   drainSeconds: 3             # s; a terminating peer is removed from the endpoints within 1 to 2 s

@@ -2,6 +2,7 @@
 
 # Values that were added later, with the default for profiles that lack them.
 since:
+  qdrant.wait: true
   postgres.synchronousCommit: "on"
   postgres.smartShutdownTimeout: 0
   postgres.stopDelay: 30

@@ -96,10 +96,11 @@ public class Qdrant
                 context.namespace(),
                 context.known(),
                 new QdrantEndpoint(
-                        ID,
-                        context.http(ANY_PEER),
-                        COLLECTION,
-                        context.profile().number("qdrant.dimensions")),
+                                ID,
+                                context.http(ANY_PEER),
+                                COLLECTION,
+                                context.profile().number("qdrant.dimensions"))
+                        .waiting(context.profile().flag("qdrant.wait")),
                 IntStream.range(0, context.profile().number("qdrant.peers"))
                         .mapToObj(peer -> new QdrantPeer(context.http(FIRST_PEER + peer)))
                         .toList());
@@ -205,6 +206,11 @@ public class Qdrant
     /** A random Ready peer. */
     public Target anyPod() {
         return pods.any("a Qdrant peer", this::followerFloor);
+    }
+
+    /** All Ready peers. */
+    public Target peers() {
+        return pods.every("the Qdrant peers", failureMode -> Optional.empty());
     }
 
     private Optional<Floor> leaderFloor(FailureMode failureMode) {

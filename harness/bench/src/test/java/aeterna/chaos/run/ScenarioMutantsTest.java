@@ -164,6 +164,14 @@ class ScenarioMutantsTest {
                             "redundancyTime",
                             s -> s.store().refuses(between(0, 10)).promoted(after(10)),
                             s -> s.with(usual -> usual.timeout(ofMinutes(5))).unhealthy(after(0)))),
+            // Without wait: the last points before the cut are gone.
+            Map.entry(
+                    "everyPointSurvivesWhenAllPeersLosePower",
+                    new Planted(
+                            "noDataLoss",
+                            s -> s.store().hangs(untilRemoval()),
+                            s -> s.store().stores(0, between(-3, 0)))),
+            Map.entry("everyPointSurvivesWhenAPeerLosesItsVolume", LOSES),
             Map.entry("QdrantQuorumLoss", ACKNOWLEDGES_ALONE),
             Map.entry("isServedThroughout", NOTICED),
             Map.entry(

@@ -155,6 +155,17 @@ public record Profile(
         return value;
     }
 
+    /** The value of a key as a boolean, such as {@code qdrant.wait}. */
+    @API(status = INTERNAL)
+    public boolean flag(String key) {
+        if (!Set.of("true", "false").contains(get(key))) {
+            throw new Problem(
+                    "the profile '" + name + "' sets " + key + " to " + get(key) + ", which is not a boolean",
+                    "Use true or false.");
+        }
+        return Boolean.parseBoolean(get(key));
+    }
+
     /** The value of a key as an integer, such as {@code postgres.instances}. */
     public int number(String key) {
         try {

@@ -10,6 +10,7 @@ import aeterna.chaos.model.Op;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import okhttp3.HttpUrl;
 import okhttp3.Request;
@@ -46,6 +48,7 @@ public class QdrantEndpoint implements Endpoint {
     private final String name;
     private final HttpUrl points;
     private final int dimensions;
+    private final boolean waits;
 
     /**
      * @param name as in reports
@@ -54,21 +57,36 @@ public class QdrantEndpoint implements Endpoint {
      * @param dimensions how long its vectors are
      */
     public QdrantEndpoint(String name, String address, String collection, int dimensions) {
+        this(
+                name,
+                HttpUrl.get(address)
+                        .newBuilder()
+                        .addPathSegment("collections")
+                        .addPathSegment(collection)
+                        .addPathSegment("points")
+                        .build(),
+                dimensions,
+                true);
+    }
+
+    private QdrantEndpoint(String name, HttpUrl points, int dimensions, boolean waits) {
         this.name = name;
+        this.points = points;
         this.dimensions = dimensions;
-        points = HttpUrl.get(address)
-                .newBuilder()
-                .addPathSegment("collections")
-                .addPathSegment(collection)
-                .addPathSegment("points")
-                .build();
+        this.waits = waits;
+    }
+
+    /** A copy whose writes set Qdrant's parameter {@code wait}. Without it, Qdrant acknowledges a write before it is synced or applied. */
+    public QdrantEndpoint waiting(boolean wait) {
+        return new QdrantEndpoint(name, points, dimensions, wait);
     }
 
     /** Ensures that the search target exists. */
     @Override
     public ClientSession open(Op.Connection connection) throws IOException {
         try (var http = new HttpOnce(Op.Connection.NEW)) {
-            var made = http.send(put(LANDMARK, Map.of("key", LANDMARK)), LISTING, QdrantEndpoint::written);
+            var durable = waiting(true);
+            var made = http.send(durable.put(LANDMARK, Map.of("key", LANDMARK)), LISTING, durable::written);
             if (made.outcome() != Op.Outcome.OK) {
                 throw new IOException("cannot create the point that reads search for: " + made.error());
             }
@@ -76,18 +94,18 @@ public class QdrantEndpoint implements Endpoint {
         return new HttpSession(
                 new HttpOnce(connection),
                 key -> put(key, Map.of("key", key, "writer", "aeterna-chaos")),
-                QdrantEndpoint::written,
+                this::written,
                 this::searching,
                 QdrantEndpoint::found);
     }
 
-    /** Only keys that every replica has, because a later read could miss any other. */
+    /** Only keys that every live replica has, because a later read could miss any other. */
     @Override
     public Map<String, Integer> storedKeys(String prefix) throws IOException {
         var filter = Map.of("must", List.of(WRITER, Map.of("key", "key", "match", Map.of("text", prefix))));
         var url = points.newBuilder()
                 .addPathSegment("scroll")
-                .addQueryParameter("consistency", "all")
+                .addQueryParameter("consistency", liveReplicas())
                 .build();
         var keys = new TreeMap<String, Integer>();
         try (var http = new HttpOnce(Op.Connection.NEW)) {
@@ -110,6 +128,21 @@ public class QdrantEndpoint implements Endpoint {
             } while (next.isPresent());
         }
         return keys;
+    }
+
+    /** The read consistency that asks every live replica. Qdrant refuses {@code all} while one is dead, although that one serves no reads. */
+    private String liveReplicas() throws IOException {
+        var replicas = new QdrantPeer(points.resolve("/").toString())
+                .replicas(points.pathSegments().get(1))
+                .all();
+        if (replicas.stream().noneMatch(replica -> replica.state().equals("Dead"))) {
+            return "all";
+        }
+        var byShard = replicas.stream()
+                .collect(Collectors.groupingBy(
+                        QdrantPeer.ShardReplica::shard,
+                        Collectors.summingInt(replica -> replica.state().equals("Dead") ? 0 : 1)));
+        return String.valueOf(Math.max(1, Collections.min(byShard.values())));
     }
 
     @Override
@@ -144,7 +177,11 @@ public class QdrantEndpoint implements Endpoint {
     /** The same collection at another host and port. */
     QdrantEndpoint at(String address) {
         return new QdrantEndpoint(
-                name, points.scheme() + "://" + address, points.pathSegments().get(1), dimensions);
+                        name,
+                        points.scheme() + "://" + address,
+                        points.pathSegments().get(1),
+                        dimensions)
+                .waiting(waits);
     }
 
     private Request searching() {
@@ -155,7 +192,9 @@ public class QdrantEndpoint implements Endpoint {
     Request put(String key, Map<String, Object> payload) {
         var point = Map.of("id", id(key), "vector", vector(key), "payload", payload);
         return new Request.Builder()
-                .url(points.newBuilder().addQueryParameter("wait", "true").build())
+                .url(points.newBuilder()
+                        .addQueryParameter("wait", String.valueOf(waits))
+                        .build())
                 .put(HttpOnce.json(Map.of("points", List.of(point))))
                 .build();
     }
@@ -179,11 +218,12 @@ public class QdrantEndpoint implements Endpoint {
     }
 
     /** What an answer to a write means. A failed one may have reached some of the replicas all the same. */
-    static Reply written(Response response, String body) {
+    Reply written(Response response, String body) {
+        var accepted = waits ? Set.of("completed") : Set.of("completed", "acknowledged");
         var error = HttpOnce.said(response.code(), body);
         return switch (response.code() / 100) {
             case 2 ->
-                "completed".equals(result(body).path("status").asString(""))
+                accepted.contains(result(body).path("status").asString(""))
                         ? Reply.ok(instance(response), 0)
                         : Reply.unknown("not completed: " + error);
             case 4 -> REJECTED.contains(response.code()) ? Reply.fail(error) : Reply.unknown(error);

@@ -41,7 +41,7 @@ record QdrantRegisters(QdrantEndpoint endpoint, HttpUrl points) implements Regis
                 }
                 return request.reads()
                         ? read(http, request.key(), deadline)
-                        : RegisterReply.of(http.send(change(request), deadline, QdrantEndpoint::written));
+                        : RegisterReply.of(http.send(change(request), deadline, endpoint::written));
             }
 
             @Override

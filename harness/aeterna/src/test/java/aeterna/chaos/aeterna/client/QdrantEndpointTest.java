@@ -25,6 +25,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -36,6 +38,8 @@ class QdrantEndpointTest {
     private int refusal;
     private String status = "completed";
     private boolean forgetful;
+    private String thirdReplica = "Active";
+    private String consistency;
     private int pages;
     private HttpServer server;
 
@@ -66,6 +70,8 @@ class QdrantEndpointTest {
                 });
                 reply(exchange, 200, Map.of("result", Map.of("operation_id", 1, "status", status)));
             }
+            case "PUT /collections/memories/points?wait=false" ->
+                reply(exchange, 200, Map.of("result", Map.of("operation_id", 1, "status", "acknowledged")));
             case "POST /collections/memories/points/search" -> {
                 var nearest = points.values().stream()
                         .filter(point -> point.path("vector").equals(body.path("vector")))
@@ -73,7 +79,22 @@ class QdrantEndpointTest {
                         .toList();
                 reply(exchange, 200, Map.of("result", forgetful ? List.of() : nearest));
             }
-            case "POST /collections/memories/points/scroll?consistency=all" -> scroll(exchange, body);
+            case "GET /collections/memories/cluster" ->
+                reply(
+                        exchange,
+                        200,
+                        Map.of(
+                                "result",
+                                Map.of(
+                                        "remote_shards",
+                                        Stream.of("Active", "Active", thirdReplica)
+                                                .map(state -> Map.of("shard_id", 0, "state", state))
+                                                .toList())));
+            case "POST /collections/memories/points/scroll?consistency=all",
+                    "POST /collections/memories/points/scroll?consistency=2" -> {
+                consistency = exchange.getRequestURI().getQuery();
+                scroll(exchange, body);
+            }
             case "POST /collections/memories/points" ->
                 reply(
                         exchange,
@@ -147,6 +168,25 @@ class QdrantEndpointTest {
                 .containsOnlyKeys("run-0", "run-1", "run-2", "run-3", "run-4")
                 .containsValue(1);
         assertThat(pages).isEqualTo(3);
+    }
+
+    @Test
+    void aClientThatDoesNotWaitAcceptsAnAcknowledgementButWaitsForTheSearchTarget() throws Exception {
+        try (var clientSession = entrance().waiting(false).open(Connection.NEW)) {
+            assertThat(clientSession.write("run-1", DEADLINE).outcome()).isEqualTo(Outcome.OK);
+            assertThat(clientSession.read(DEADLINE).outcome()).isEqualTo(Outcome.OK);
+        }
+        assertThat(entrance().storedKeys("run-")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Active, all", "Partial, all", "Dead, 2"})
+    void theReadBackAsksEveryReplicaThatIsNotDead(String state, String asked) throws Exception {
+        thirdReplica = state;
+
+        entrance().storedKeys("run-");
+
+        assertThat(consistency).isEqualTo("consistency=" + asked);
     }
 
     @Test
