@@ -4,7 +4,7 @@
     <modelVersion>4.0.0</modelVersion>
     <groupId>aeterna</groupId>
     <artifactId>aeterna-chaos-parent</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>1.0.0</version>
     <packaging>pom</packaging>
     <description>Chaos and failover testing for Kubernetes: injects faults under load, and checks recovery time and data loss</description>
 
@@ -16,6 +16,7 @@
         <module>harness/aeterna</module>
         <module>harness/cli</module>
         <module>harness/bench</module>
+        <module>src/package</module>
         <module>src/test</module>
     </modules>
 

@@ -5,7 +5,7 @@
     <parent>
         <groupId>aeterna</groupId>
         <artifactId>aeterna-chaos-parent</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>1.0.0</version>
         <relativePath>../../pom.xml</relativePath>
     </parent>
     <artifactId>aeterna-chaos-aeterna</artifactId>

@@ -5,11 +5,11 @@
     <parent>
         <groupId>aeterna</groupId>
         <artifactId>aeterna-chaos-parent</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>1.0.0</version>
         <relativePath>../../pom.xml</relativePath>
     </parent>
     <artifactId>aeterna-chaos-bench</artifactId>
-    <description>Benchmarks, and the simulations that test the judge. Also builds the package</description>
+    <description>Benchmarks, and the simulations that test the judge</description>
 
     <dependencies>
         <!-- First, because its classes are too old for a CDS archive, and loading them opens every earlier jar. -->
@@ -99,55 +99,4 @@
             <scope>test</scope>
         </dependency>
     </dependencies>
-
-    <build>
-        <plugins>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-dependency-plugin</artifactId>
-                <executions>
-                    <execution>
-                        <!-- The ordered class path. The launcher also uses it to check that a package is complete. -->
-                        <id>package</id>
-                        <phase>prepare-package</phase>
-                        <goals>
-                            <goal>build-classpath</goal>
-                        </goals>
-                        <configuration>
-                            <includeScope>runtime</includeScope>
-                            <excludeArtifactIds>aeterna-chaos</excludeArtifactIds>
-                            <prefix>lib</prefix>
-                            <fileSeparator>/</fileSeparator>
-                            <pathSeparator>:</pathSeparator>
-                            <outputFile>${project.build.directory}/package/classpath</outputFile>
-                        </configuration>
-                    </execution>
-                </executions>
-            </plugin>
-            <plugin>
-                <!-- For machines without a checkout. -->
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-assembly-plugin</artifactId>
-                <version>3.7.1</version>
-                <configuration>
-                    <descriptors>
-                        <descriptor>${checkout}/src/package/package.xml</descriptor>
-                    </descriptors>
-                    <appendAssemblyId>false</appendAssemblyId>
-                    <tarLongFileMode>posix</tarLongFileMode>
-                    <finalName>aeterna-chaos-${project.version}</finalName>
-                    <outputDirectory>${checkout}/target</outputDirectory>
-                    <attach>false</attach>
-                </configuration>
-                <executions>
-                    <execution>
-                        <phase>package</phase>
-                        <goals>
-                            <goal>single</goal>
-                        </goals>
-                    </execution>
-                </executions>
-            </plugin>
-        </plugins>
-    </build>
 </project>

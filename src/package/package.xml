@@ -23,7 +23,7 @@
             <fileMode>0644</fileMode>
         </file>
         <file>
-            <source>${project.build.directory}/${project.build.finalName}.jar</source>
+            <source>${checkout}/harness/bench/target/aeterna-chaos-bench-${project.version}.jar</source>
             <destName>aeterna-chaos-${project.version}-bench.jar</destName>
             <outputDirectory>bench</outputDirectory>
             <fileMode>0644</fileMode>
@@ -57,6 +57,9 @@
             <outputDirectory>lib</outputDirectory>
             <scope>runtime</scope>
             <useProjectArtifact>false</useProjectArtifact>
+            <excludes>
+                <exclude>aeterna:aeterna-chaos-bench</exclude>
+            </excludes>
             <fileMode>0644</fileMode>
             <directoryMode>0755</directoryMode>
         </dependencySet>

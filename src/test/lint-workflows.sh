@@ -11,7 +11,7 @@ cd "$repository"
 # actionlint checks inputs and outputs only for an action in the same repository.
 mkdir -p .git .github/workflows
 cp -R "$home/action" .
-for workflow in "$home"/docs/ci/*.yaml "$home"/examples/github-action/.github/workflows/*.yaml; do
+for workflow in "$home"/.github/workflows/*.yaml "$home"/docs/ci/*.yaml "$home"/examples/github-action/.github/workflows/*.yaml; do
   sed 's|YOUR_ORG/aeterna-chaos/action@COMMIT|./action|' "$workflow" >".github/workflows/${workflow##*/}"
 done
 

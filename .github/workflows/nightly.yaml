@@ -1,4 +1,4 @@
-# This repository's workflow for GitHub Actions: copy it into .github/workflows/. docs/ci.md describes the action.
+# Runs Aeterna's scenarios. docs/ci.md describes the action.
 #
 #   nightly   runs the catalogue once
 #   gate      runs on tags. Checks the promises of the group `gate`, and compares its times with .github/chaos-baseline.json if that exists.
@@ -32,14 +32,10 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 240
     steps:
-      - name: Free disk space
-        run: |
-          sudo rm -rf /usr/share/dotnet /usr/local/lib/android /usr/local/.ghcup /opt/hostedtoolcache/CodeQL
-          docker image prune --all --force
-          df -h /
       - uses: actions/checkout@v4
       - uses: ./action
         with:
+          free-disk: true
           select: ${{ inputs.scenario || (env.MODE != 'nightly' && 'gate' || '') }}
           gate: ${{ env.MODE == 'gate' }}
           baseline: ${{ env.MODE == 'gate' && hashFiles('.github/chaos-baseline.json') != '' && '.github/chaos-baseline.json' || '' }}
