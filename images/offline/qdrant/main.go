@@ -120,8 +120,9 @@ func run(ctx context.Context, log *slog.Logger, args []string, env func(string) 
 		return err
 	}
 	between := &http.Server{Addr: net.JoinHostPort(settings.host, strconv.Itoa(settings.p2p)), Handler: self.Handler(), ReadHeaderTimeout: peer.ReadHeaderTimeout}
+	// As in Qdrant, an idle connection is closed after 5 s.
 	public := &http.Server{Addr: net.JoinHostPort(settings.host, strconv.Itoa(settings.http)),
-		Handler: rest.New(self, settings.name, settings.defaults).Handler(), ReadHeaderTimeout: 5 * time.Second, IdleTimeout: 2 * time.Minute}
+		Handler: rest.New(self, settings.name, settings.defaults).Handler(), ReadHeaderTimeout: 5 * time.Second, IdleTimeout: 5 * time.Second}
 	serve := func(server *http.Server) {
 		if err := server.ListenAndServe(); !errors.Is(err, http.ErrServerClosed) {
 			cancel(err)

@@ -51,9 +51,11 @@ public final class HttpOnce implements AutoCloseable {
         redaction = transport.redaction();
         // A pool of size 0 makes every request open a connection.
         var kept = connection == Op.Connection.NEW ? 0 : EndpointTraits.DEFAULT.maxInFlight();
-        http = transport
-                .builder()
-                .connectionPool(new ConnectionPool(kept, 5, TimeUnit.MINUTES))
+        var builder = transport.builder();
+        if (connection == Op.Connection.REUSED && !transport.http2()) {
+            ClosedConnections.replaceIn(builder);
+        }
+        http = builder.connectionPool(new ConnectionPool(kept, 5, TimeUnit.MINUTES))
                 // A system proxy would be measured instead of the stack.
                 .proxy(Proxy.NO_PROXY)
                 .retryOnConnectionFailure(false)
