@@ -23,7 +23,7 @@ public final class ImageArchive {
     /** The configuration of one image, and its layers from the bottom up. */
     public record ImageFiles(Path config, List<LayerFile> layers) {}
 
-    /** @param diffId the digest of the uncompressed layer; the file may be compressed */
+    /** One layer. Its file may be compressed, but {@code diffId} is the digest of the uncompressed content. */
     public record LayerFile(String diffId, Path file) {}
 
     /** Unpacks into an empty directory. The files are numbered, so no name in the archive becomes a path. */
