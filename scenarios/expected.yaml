@@ -101,7 +101,7 @@ QdrantPeerLossScenario.anotherPeerLeadsWhenTheLeadersNodeFreezes:
     any: "BROKEN (recoveryTime or never, redundancyTime or never): each shard has one replica, which is unavailable while its peer is down (4.2); the node may also run a PostgreSQL instance (3.2)"
 QdrantDurabilityScenario.everyPointSurvivesWhenAPeerLosesItsVolume:
   as-documented:
-    any: "BROKEN (recoveryTime or never, redundancyTime or never): each shard has one replica, which is lost with its peer's volume (4.4)"
+    any: "BROKEN (recoveryTime or never, redundancyTime or never, noDataLoss): each shard has one replica, which is lost with its peer's volume (4.4)"
   any:
     any: "BROKEN (redundancyTime or never): a Qdrant peer with an empty volume is refused until an administrator removes its old id (docs/aeterna/findings.md)"
 NetworkPolicyHoldsScenario:
