@@ -52,6 +52,7 @@ class LayersTest {
     private static final Map<String, Set<String>> MAY_KNOW = new TreeMap<>(Map.ofEntries(
             Map.entry("model", Set.of()),
             Map.entry("world.truth", Set.of()),
+            Map.entry("archive", Set.of()),
             Map.entry("time", Set.of("model")),
             Map.entry("yaml", Set.of("model")),
             Map.entry("process", Set.of("model", "time")),
@@ -79,7 +80,7 @@ class LayersTest {
                             "attribution",
                             "check")),
             Map.entry("console", Set.of("model", "time", "format")),
-            Map.entry("image", Set.of("model", "time", "yaml", "process")),
+            Map.entry("image", Set.of("model", "time", "yaml", "process", "archive")),
             Map.entry("doctor", Set.of("model", "time", "yaml", "process", "image"))));
 
     /** What the design keeps apart: these packages do not know each other. */

@@ -44,7 +44,7 @@ final class SignatureListing {
         return new SignatureListing(types, element -> !isMarkedInternal(element)).lines();
     }
 
-    /** The signatures of a release that these types mark as internal, as {@code type} or {@code type: member}. They still compile. */
+    /** The signatures of a release that these types mark as internal, as {@code TYPE} or {@code TYPE: MEMBER}. They still compile. */
     static Set<String> madeInternal(List<String> release, Collection<Class<?>> types) {
         var internal = qualified(new SignatureListing(types, element -> true).lines());
         internal.removeAll(qualified(of(types)));

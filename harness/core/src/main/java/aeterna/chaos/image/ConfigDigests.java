@@ -1,6 +1,6 @@
 package aeterna.chaos.image;
 
-import aeterna.chaos.cluster.ImageArchive;
+import aeterna.chaos.archive.ImageArchive;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.process.Invocation;
 import aeterna.chaos.process.Programs;

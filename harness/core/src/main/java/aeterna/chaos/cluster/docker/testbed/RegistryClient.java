@@ -1,6 +1,6 @@
 package aeterna.chaos.cluster.docker.testbed;
 
-import aeterna.chaos.cluster.ImageArchive;
+import aeterna.chaos.archive.ImageArchive;
 import aeterna.chaos.model.testbed.ImageReference;
 import java.io.BufferedInputStream;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package aeterna.chaos.cluster.docker.testbed;
 
-import aeterna.chaos.cluster.ImageArchive;
+import aeterna.chaos.archive.ImageArchive;
 import aeterna.chaos.cluster.docker.Addresses;
 import aeterna.chaos.cluster.docker.DockerEngine;
 import aeterna.chaos.model.Problem;

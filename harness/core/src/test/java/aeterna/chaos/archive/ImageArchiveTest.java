@@ -1,4 +1,4 @@
-package aeterna.chaos.cluster;
+package aeterna.chaos.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package aeterna.chaos.cluster;
+package aeterna.chaos.archive;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,0 +1,2 @@
+/** Reads the archives in which Docker exports images. */
+package aeterna.chaos.archive;
