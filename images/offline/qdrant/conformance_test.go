@@ -705,6 +705,27 @@ func TestConformanceLostVolume(t *testing.T) {
 	c.holds("firm", numbers(0, 20)...)
 }
 
+func TestConformanceShardWithoutReplicas(t *testing.T) {
+	c := three(t)
+	if c.local[0] == nil {
+		t.Skip("the test removes a peer for good")
+	}
+	c.make("single", 1, 1)
+	c.fill("single", 0, 30)
+	old, _ := c.info(2)
+	c.kill(2)
+	within(t, 20*time.Second, "the removal of the peer", func() bool {
+		c.ask(0, "DELETE", fmt.Sprintf("/cluster/peer/%d?force=true", old.PeerID), nil)
+		info, ok := c.info(0)
+		return ok && len(info.Peers) == 2
+	})
+	var found []struct{}
+	a := c.ask(0, "POST", "/collections/single/points?consistency=all", map[string]any{"ids": numbers(0, 30)})
+	if err := json.Unmarshal(a.Result, &found); a.code != 200 || err != nil || len(found) == 0 || len(found) == 30 {
+		t.Errorf("want the points of the two other shards, got %d points: %d %s", len(found), a.code, a.error())
+	}
+}
+
 // fill2 writes through some of the peers.
 func (c *trio) fill2(collection string, from, to int, through ...int) {
 	c.t.Helper()

@@ -81,6 +81,10 @@ func (p *Peer) Read(ctx context.Context, query Query, consistency Consistency) (
 	c := state.Collections[query.Collection]
 	query.Incarnation = c.Incarnation
 	ask, agree := consistency.needed(len(c.Shards[query.Shard].Replicas))
+	// As in Qdrant, a shard whose only replica was removed with its peer reads as empty.
+	if ask == 0 {
+		return Answer{}, nil
+	}
 	for limit := time.Now().Add(catchUpPatience); len(order) < ask && !p.caughtUp.Load() && time.Now().Before(limit); {
 		pause(ctx, 20*time.Millisecond)
 		if state, order, err = p.readable(query); err != nil {
