@@ -27,24 +27,27 @@ import org.junit.jupiter.api.Test;
  * Hypothesis: every acknowledged point is on disk, and on more than one peer (HA requirements, "Cluster Consensus", 4.2, and "Qdrant
  * Vector Database", 4.4). The profile {@code qdrant-defaults} has the settings that these experiments catch.
  */
-@ChaosScenario(topology = "three-zones", usually = "90s")
+@ChaosScenario(topology = "three-zones", usually = "150s")
 @FromPage({"4.2", "4.4"})
-@Uses(Qdrant.ID)
 class QdrantDurabilityScenario {
-    /** No peer keeps its memory, so a point survives only if it was synced before it was acknowledged. */
+    /**
+     * No peer keeps its memory, so a point survives only if it was synced before it was acknowledged. The peers' nodes may also run
+     * PostgreSQL, so the limits are those of {@link PowerCutScenario}.
+     */
     @Test
     void everyPointSurvivesWhenAllPeersLosePower(AeternaStack stack, Runner runner) {
         assertHeld(runner.run(writing("no acknowledged point is lost in a power cut of all Qdrant peers", stack)
                 .inject(PowerCut.of(stack.qdrant().peers()).holdFor(ofSeconds(5)))
                 .promise(
                         servedAfterHealingWithin(ofMinutes(2)),
-                        redundantAgainWithin(ofMinutes(3)),
+                        redundantAgainWithin(ofMinutes(4)),
                         noAcknowledgedWriteLost())));
     }
 
     /** The peer cannot rejoin without an administrator. Its expectation accepts only that, and still demands service and data. */
     @Test
     @Tag("known-issues")
+    @Uses(Qdrant.ID)
     void everyPointSurvivesWhenAPeerLosesItsVolume(AeternaStack stack, Runner runner) {
         assertHeld(runner.run(writing("no acknowledged point is lost when a Qdrant peer loses its volume", stack)
                 .inject(LoseVolume.of(stack.qdrant().anyPod()))

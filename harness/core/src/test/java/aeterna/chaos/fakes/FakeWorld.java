@@ -111,6 +111,7 @@ public class FakeWorld extends QuietCluster implements Prober, Volumes {
     public void add(String name, String node, Map<String, String> labels, String owner) {
         var address = "10.42." + number(node) + "." + (10 + pods.size());
         pods.put(name, pod(NAMESPACE, name, node, "uid-" + name, address, labels, owner));
+        claims.put("data-" + name, "claim-" + name);
     }
 
     private void place(String name, String node) {

@@ -130,7 +130,7 @@ public class QdrantEndpoint implements Endpoint {
         return keys;
     }
 
-    /** The read consistency that asks every live replica. Qdrant refuses {@code all} while one is dead, although that one serves no reads. */
+    /** The read consistency for every live replica. Qdrant refuses {@code all} while one is dead, although that one serves no reads. */
     private String liveReplicas() throws IOException {
         var replicas = new QdrantPeer(points.resolve("/").toString())
                 .replicas(points.pathSegments().get(1))
