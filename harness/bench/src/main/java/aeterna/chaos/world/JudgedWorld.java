@@ -69,7 +69,7 @@ public record JudgedWorld(World world, GroundTruth truth, Ruling ruling, List<St
 
     /** If it is BROKEN, the same world with a worse defect of the kind that was reported. The seed chooses among them. */
     public Optional<JudgedWorld> worsened() {
-        if (verdict() != Verdict.BROKEN || falseAlarm()) {
+        if (verdict() != Verdict.BROKEN) {
             return Optional.empty();
         }
         var all = new WorseWorlds(world);
@@ -77,15 +77,6 @@ public record JudgedWorld(World world, GroundTruth truth, Ruling ruling, List<St
         return worse.isEmpty()
                 ? Optional.empty()
                 : Optional.of(of(worse.get(new SplittableRandom(world.seed()).nextInt(worse.size()))));
-    }
-
-    /**
-     * Whether background errors came so close together that they broke a sound world. That counts as a wrong verdict, and leaves no defect
-     * to worsen. Both the truth and the judge must clear the world, so a mistake in one of them excuses nothing.
-     */
-    private boolean falseAlarm() {
-        return truth.worldClass() == GroundTruth.WorldClass.SOUND
-                && of(world.withoutBackgroundErrors()).verdict() == Verdict.HELD;
     }
 
     /** The truth and the verdict, with their causes. Worlds with the same summary probably show the same defect. */

@@ -3,8 +3,6 @@ package aeterna.chaos.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.model.Verdict;
-import aeterna.chaos.mutation.Ruling;
-import aeterna.chaos.world.truth.GroundTruth;
 import aeterna.chaos.world.truth.GroundTruth.WorldClass;
 import aeterna.chaos.world.truth.Trait;
 import aeterna.chaos.world.truth.World;
@@ -98,26 +96,6 @@ class GeneratedWorldsTest {
 
         assertThat(judged.truth().worldClass()).isEqualTo(truth);
         assertThat(judged.verdict()).as("%s", judged.reasons()).isEqualTo(verdict);
-    }
-
-    /** With this seed, background errors of 0.5 % hit five of 100 requests, long after the outage. */
-    @Test
-    void aFalseAlarmIsAWrongVerdictAndNoDefectToWorsen() {
-        assertRightVerdict(flapsBeforeHealing(35.4));
-        assertRightVerdict(flapsBeforeHealing(12.7).withoutBackgroundErrors());
-
-        var alarm = reportedBroken(flapsBeforeHealing(12.7), WorldClass.SOUND);
-        assertThat(alarm.wrong()).isTrue();
-        assertThat(alarm.worsened()).isEmpty();
-    }
-
-    @Test
-    void aWorldIsWorsenedUnlessBothTheTruthAndTheJudgeClearIt() {
-        var late = killed(down(0, 25), new Trait.BackgroundErrors(0.005));
-        assertThat(reportedBroken(late, WorldClass.SOUND).worsened()).isPresent();
-        assertThat(reportedBroken(flapsBeforeHealing(12.7), WorldClass.BORDERLINE)
-                        .worsened())
-                .isPresent();
     }
 
     @Test
@@ -229,27 +207,6 @@ class GeneratedWorldsTest {
                 new World.FaultPlan(World.PlanType.KILLS, List.of(new World.PlanStep(0, 0, false))),
                 Stream.concat(Stream.of(new Trait.RecoveryLimit(20, false)), Stream.of(traits))
                         .toList());
-    }
-
-    private static JudgedWorld reportedBroken(World world, WorldClass truth) {
-        return new JudgedWorld(
-                world, new GroundTruth(truth, ""), new Ruling(Verdict.BROKEN, "recoveryTime"), List.of());
-    }
-
-    private static World flapsBeforeHealing(double until) {
-        return new World(
-                15072L,
-                1,
-                new World.WorldClient(World.ClientType.CONCURRENT_CONTAINER, false, 1, 30, 30, 0.003),
-                new World.FaultPlan(
-                        World.PlanType.SCHEDULE,
-                        List.of(new World.PlanStep(0, 43, false), new World.PlanStep(65, 0, false))),
-                List.of(
-                        new Trait.RecoveryLimit(10, true),
-                        new Trait.Disruption(
-                                Trait.Symptom.BLOCKED,
-                                new Trait.ActivePeriod(0, Trait.Anchor.INJECTION, 0, until, 4.8, 4.5)),
-                        new Trait.BackgroundErrors(0.005)));
     }
 
     private static World refilledIn(double seconds) {

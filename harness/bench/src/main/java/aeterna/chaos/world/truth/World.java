@@ -1,7 +1,6 @@
 package aeterna.chaos.world.truth;
 
 import aeterna.chaos.world.truth.Trait.BackgroundErrors;
-import aeterna.chaos.world.truth.Trait.StrayError;
 import aeterna.chaos.world.truth.Trait.WitnessFailure;
 import java.util.List;
 import java.util.Optional;
@@ -118,13 +117,6 @@ public record World(long seed, int replicas, WorldClient client, FaultPlan fault
                 : with(traits.stream()
                         .flatMap(trait -> trait.withoutDefect().stream())
                         .toList());
-    }
-
-    /** The same world without the errors that have nothing to do with the fault. */
-    public World withoutBackgroundErrors() {
-        return with(traits.stream()
-                .filter(trait -> !(trait instanceof BackgroundErrors || trait instanceof StrayError))
-                .toList());
     }
 
     World with(List<Trait> others) {
