@@ -166,6 +166,7 @@ class LayersTest {
                                 named("cluster.docker.."),
                                 named("cluster"),
                                 named("cluster.state"),
+                                named("archive"),
                                 named("model.."),
                                 named("process"),
                                 named("time")))));

@@ -60,6 +60,7 @@ public final class StackWorld implements AutoCloseable {
                     "node-" + (2 * n - 1),
                     named("qdrant", "aeterna-qdrant"),
                     "StatefulSet/aeterna-qdrant");
+            world.addClaim("aeterna-qdrant-" + (n - 1));
         }
         for (var n = 0; n < 2; n++) {
             world.add(

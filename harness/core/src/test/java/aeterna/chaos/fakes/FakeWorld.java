@@ -111,7 +111,11 @@ public class FakeWorld extends QuietCluster implements Prober, Volumes {
     public void add(String name, String node, Map<String, String> labels, String owner) {
         var address = "10.42." + number(node) + "." + (10 + pods.size());
         pods.put(name, pod(NAMESPACE, name, node, "uid-" + name, address, labels, owner));
-        claims.put("data-" + name, "claim-" + name);
+    }
+
+    /** Gives a pod its PersistentVolumeClaim. */
+    public void addClaim(String pod) {
+        claims.put("data-" + pod, "claim-" + pod);
     }
 
     private void place(String name, String node) {
