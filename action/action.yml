@@ -1,5 +1,5 @@
 name: aeterna-chaos
-description: Injects faults into a stack on a disposable Kubernetes cluster, and checks its recovery time and its data. See docs/ci.md.
+description: Injects faults into a stack on a disposable Kubernetes cluster, and checks its recovery time and its data. See docs/guides/github-actions.md.
 
 inputs:
   stack:

@@ -70,7 +70,7 @@ fi
 while read -r argument; do
   case ${argument%%[= ]*} in
     --reports | --resume | --into | --shard | --merge | --name | --gate | --baseline | --against | --budget)
-      refuse "The action sets ${argument%%[= ]*} itself. Remove it from the input arguments, and see docs/ci.md for the other inputs."
+      refuse "The action sets ${argument%%[= ]*} itself. Remove it from the input arguments, and see docs/guides/github-actions.md for the other inputs."
       ;;
   esac
   [ -z "$argument" ] || arguments+=("$argument")

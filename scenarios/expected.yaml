@@ -2,7 +2,7 @@
 # k3s-offline and kind-offline are those providers on locally built node images.
 #
 # Write BROKEN, NOT APPLICABLE, or HELD or BROKEN for a race, then a colon and the reason. The parentheses list the promises that may break,
-# each with an optional ceiling, or the reason code of a NOT APPLICABLE (docs/verdicts.md):
+# each with an optional ceiling, or the reason code of a NOT APPLICABLE (docs/reference/judging.md):
 #
 #   PostgresStandbyLossScenario:
 #     as-documented:

@@ -1,4 +1,4 @@
-# The requirements at the top of each report of the catalogue (docs/reports.md).
+# The requirements at the top of each report of the catalogue (docs/reference/reports.md).
 #
 #   experiments  classes, Class.method or Class.method[case]; default: the whole catalogue
 #   promises     the ids that decide the result; default: every promise and implicit check of those experiments

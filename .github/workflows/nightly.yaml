@@ -1,4 +1,4 @@
-# Runs Aeterna's scenarios. docs/ci.md describes the action.
+# Runs Aeterna's scenarios. docs/guides/github-actions.md describes the action.
 #
 #   nightly   runs the catalogue once
 #   gate      runs on tags. Checks the promises of the group `gate`, and compares its times with .github/chaos-baseline.json if that exists.

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Runs the commands of docs/tutorial.md in a scratch directory, and checks them against the page.
+# Runs the commands of docs/start/tutorial.md in a scratch directory, and checks them against the page.
 #
 # Each `sh` block is a step, and must exit with 0. A comment `<!-- exit N, compare REGEX -->` after it sets another exit code. Every
 # match of REGEX in the `text` block that follows must also occur in the real output; numbers and spacing may differ.
@@ -25,7 +25,7 @@ steps=$(awk -v to="$work/steps/" '
     sub(/^<!-- exit [0-9]+, compare /, ""); sub(/ -->$/, "")
     print > (to step ".regex")
   }
-  END { print step + 0 }' "$home/docs/tutorial.md")
+  END { print step + 0 }' "$home/docs/start/tutorial.md")
 last=${1:-$steps}
 
 fail() {

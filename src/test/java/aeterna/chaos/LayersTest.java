@@ -248,10 +248,10 @@ class LayersTest {
                         })));
     }
 
-    /** The drawing in {@code docs/architecture.md}: a package knows those on lower lines, and none is missing. */
+    /** The drawing in {@code docs/project/architecture.md}: a package knows those on lower lines, and none is missing. */
     @Test
     void theDrawingOfThePackagesIsTrue() throws IOException {
-        var drawing = Files.readAllLines(Path.of("docs/architecture.md")).stream()
+        var drawing = Files.readAllLines(Path.of("docs/project/architecture.md")).stream()
                 .dropWhile(line -> !line.equals("## Packages"))
                 .dropWhile(line -> !line.startsWith("```"))
                 .skip(1)

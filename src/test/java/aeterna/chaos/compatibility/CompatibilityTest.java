@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Every type and member that a scenario could use in a release still compiles. docs/api.md describes the listings. */
+/** Every type and member that a scenario could use in a release still compiles. docs/reference/api.md describes the listings. */
 public class CompatibilityTest {
     private static final Path LISTINGS = Path.of("src/test/released/api");
     private static final String HERE = CompatibilityTest.class.getCanonicalName();

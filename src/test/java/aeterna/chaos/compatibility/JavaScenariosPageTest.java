@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** docs/java-scenarios.md shows the example project as it is, and all of its code compiles. */
+/** docs/guides/java.md shows the example project as it is, and all of its code compiles. */
 class JavaScenariosPageTest {
-    private static final Path PAGE = Path.of("docs/java-scenarios.md");
+    private static final Path PAGE = Path.of("docs/guides/java.md");
     private static final Path SCENARIO = ExampleProject.HOME.resolve("src/test/java/org/example/WebsiteIT.java");
 
     @TempDir

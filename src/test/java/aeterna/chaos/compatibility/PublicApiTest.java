@@ -24,7 +24,7 @@ import org.apiguardian.api.API;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The types with {@code @API} are enough to write a scenario, and they do not expose internal types. See docs/api.md. */
+/** The types with {@code @API} are enough to write a scenario, and they do not expose internal types. See docs/reference/api.md. */
 class PublicApiTest {
     @Test
     void theScenariosUseOnlyThePublicApi() {

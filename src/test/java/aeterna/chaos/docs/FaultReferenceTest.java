@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/faults.md} explains the Java API and the capabilities. Its table of faults is generated. */
+/** {@code docs/reference/faults.md} explains the Java API and the capabilities. Its table of faults is generated. */
 class FaultReferenceTest {
-    private static final ReferencePage PAGE = ReferencePage.read("faults.md");
+    private static final ReferencePage PAGE = ReferencePage.read("reference/faults.md");
 
     @Test
     void theJavaColumnNamesEveryPublicFaultAndOnlyExistingMethods() throws ClassNotFoundException, IOException {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** The table of {@code docs/faults.md}. */
+/** The table of {@code docs/reference/faults.md}. */
 final class FaultTable {
     private FaultTable() {}
 

@@ -10,9 +10,9 @@ import java.util.EnumSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** {@code docs/promise-reference.md} lists every promise, and {@code docs/verdicts.md} every reason code. */
+/** {@code docs/reference/promises.md} lists every promise, and {@code docs/reference/judging.md} every reason code. */
 class PromiseReferenceTest {
-    private static final ReferencePage PAGE = ReferencePage.read("promise-reference.md");
+    private static final ReferencePage PAGE = ReferencePage.read("reference/promises.md");
 
     @Test
     void theCatalogDescribesEveryPromise() throws ReflectiveOperationException {
@@ -30,7 +30,7 @@ class PromiseReferenceTest {
 
     @Test
     void everyReasonCodeIsExplained() {
-        var verdicts = ReferencePage.read("verdicts.md");
+        var verdicts = ReferencePage.read("reference/judging.md");
         var broken = EnumSet.complementOf(EnumSet.of(Reason.NONE));
         broken.removeAll(Reason.ofVoid());
         var unproven = Stream.concat(Reason.ofVoid().stream(), Stream.of(Reason.ENDED_BY_HEALING, Reason.STUCK));

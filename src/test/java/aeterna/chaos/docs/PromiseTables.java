@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The tables of {@code docs/promise-reference.md}. The ids come from calling each method of {@link Promises}. */
+/** The tables of {@code docs/reference/promises.md}. The ids come from calling each method of {@link Promises}. */
 final class PromiseTables {
     private static final Topology TOPOLOGY = new Topology(
             "any",

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** {@code docs/summary-json.md} has one section per object of {@code summary.json}, with exactly its keys and their types. */
+/** {@code docs/reference/summary-json.md} has one section per object of {@code summary.json}, with exactly its keys and their types. */
 class SummaryJsonPageTest {
     private static final String NULLABLE = " or null";
     private static final Map<Type, String> SCALARS = Map.of(
@@ -43,7 +43,7 @@ class SummaryJsonPageTest {
     @BeforeEach
     void readThePage() throws IOException {
         Map<String, String> keys = new HashMap<>();
-        for (var line : Files.readAllLines(Path.of("docs/summary-json.md"))) {
+        for (var line : Files.readAllLines(Path.of("docs/reference/summary-json.md"))) {
             if (line.startsWith("## ")) {
                 keys = sections.computeIfAbsent(line.substring(3), title -> new HashMap<>());
             } else if (line.startsWith("| `")) {

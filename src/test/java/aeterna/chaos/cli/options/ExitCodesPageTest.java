@@ -28,9 +28,9 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** {@code docs/exit-codes.md} matches the constants, the commands and the rules for expected results. */
+/** {@code docs/reference/cli.md} matches the constants, the commands and the rules for expected results. */
 class ExitCodesPageTest {
-    private static final Path PAGE = Path.of("docs/exit-codes.md");
+    private static final Path PAGE = Path.of("docs/reference/cli.md");
 
     /** The page describes these in a sentence, because they return another program's code. */
     private static final Set<String> DELEGATING = Set.of("kubectl", "test");

@@ -12,7 +12,7 @@ public final class AllowanceRules {
             Severity.WARNING,
             "Reviewers cannot tell why the finding is acceptable, so the allowance has no effect.",
             "Add the reason after the rule id: # chaos:allow RULE reason.",
-            "docs/audit.md",
+            "docs/guides/audit.md",
             AllowanceRules::allowedWithoutReason);
 
     private static void allowedWithoutReason(Manifests manifests, Findings findings) {

@@ -3,7 +3,7 @@ package aeterna.chaos.audit;
 import java.util.Optional;
 
 /**
- * One check of manifests. A rule is a constant with a line in a list of rules, a row in {@code docs/audit-rules.md}, and the
+ * One check of manifests. A rule is a constant with a line in a list of rules, a row in {@code docs/reference/audit-rules.md}, and the
  * files {@code bad.yaml} and {@code good.yaml} in {@code harness/audit/src/test/resources/audit/<id>/}.
  *
  * <p>Any value can be missing or have the wrong type, so rules read with {@link aeterna.chaos.yaml.Yaml#at}. An error must be certain:

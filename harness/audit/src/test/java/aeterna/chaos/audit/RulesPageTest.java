@@ -11,9 +11,9 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** docs/audit-rules.md agrees with the code. */
+/** docs/reference/audit-rules.md agrees with the code. */
 class RulesPageTest {
-    private static final Path PAGE = Path.of("docs/audit-rules.md");
+    private static final Path PAGE = Path.of("docs/reference/audit-rules.md");
     private static final Pattern ROW =
             Pattern.compile("(?m)^\\| `([a-z0-9-]+)` \\| (error|warning|info) \\| \\S.* \\|$");
 

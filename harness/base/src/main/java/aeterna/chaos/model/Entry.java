@@ -23,7 +23,7 @@ public sealed interface Entry
                 StepEvent,
                 LedgerEvent,
                 Entry.Timed {
-    /** The current history format. {@code docs/formats.md} describes each version. */
+    /** The current history format. {@code docs/reference/formats.md} describes each version. */
     int FORMAT = 6;
 
     /** The timestamp, or {@link Long#MAX_VALUE} for an entry that was computed after the experiment. */

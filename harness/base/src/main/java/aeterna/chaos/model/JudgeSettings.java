@@ -9,7 +9,7 @@ import java.util.List;
 import org.apiguardian.api.API;
 
 /**
- * The thresholds for observing and judging an experiment; {@code docs/verdicts.md} explains each.
+ * The thresholds for observing and judging an experiment; {@code docs/reference/judging.md} explains each.
  *
  * @param window the shortest interval in which bad requests are counted
  * @param errorBudget the share of a window's requests that may be bad, above 0 and below 1; one bad request is always allowed

@@ -4,7 +4,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import org.apiguardian.api.API;
 
-/** The outcome of a run. {@code docs/verdicts.md} explains how it is decided. */
+/** The outcome of a run. {@code docs/reference/judging.md} explains how it is decided. */
 @API(status = STABLE)
 public enum Verdict {
     /** The fault verifiably happened, and the promise was kept. */

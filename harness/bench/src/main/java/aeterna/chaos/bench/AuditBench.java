@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 /**
  * Measures the audit as a user runs it: through the launcher, with the launcher's JVM options, including startup. Every time target is a
  * ratio of two times from the same round, so that a slow or busy machine affects both. The reference loop takes one second on the machine
- * of {@code docs/measured.md}.
+ * of {@code docs/project/benchmarks.md}.
  *
  * @param launcher the {@code chaos} script
  */

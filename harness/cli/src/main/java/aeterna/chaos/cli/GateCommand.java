@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "The gate fails on an unexpected verdict, a safety violation, a lower pass rate, or a slowdown beyond the"
-                    + " margin. It prints the slowdown that the trials could have missed in each time (docs/gate.md).",
+                    + " margin. It prints the slowdown that the trials could have missed in each time (docs/guides/release-gate.md).",
             "Exit codes: 0 passed, 1 failed, 2 usage or environment error, or your baseline is missing or not"
                     + " comparable, 3 a required experiment is missing or lacks evidence."
         })

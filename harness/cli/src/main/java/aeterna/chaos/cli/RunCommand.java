@@ -32,7 +32,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Runs scenarios or faults. {@code docs/architecture.md} follows a run from this command to its report. */
+/** Runs scenarios or faults. {@code docs/project/architecture.md} follows a run from this command to its report. */
 @Command(
         name = "run",
         description = "Run scenarios or faults against the stack under load, and report the verdicts.",

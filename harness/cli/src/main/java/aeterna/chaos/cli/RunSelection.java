@@ -38,7 +38,7 @@ final class RunSelection {
             names = "--experiments",
             paramLabel = "FILE",
             description =
-                    "Run the experiments in this file (docs/experiments.md) on the built-in stack. With --stack, add"
+                    "Run the experiments in this file (docs/reference/experiments.md) on the built-in stack. With --stack, add"
                             + " them to the stack file's.")
     private Path experiments;
 

@@ -26,7 +26,7 @@ class ShippedRequirementsTest {
                 .hasSize(6)
                 .allSatisfy(requirement ->
                         assertThat(requirement.unknown(names.all())).isEmpty());
-        var reference = Files.readString(Path.of("docs/promise-reference.md"));
+        var reference = Files.readString(Path.of("docs/reference/promises.md"));
         assertThat(Yaml.read(FILE).get("requirements").map().values().stream()
                         .flatMap(entry ->
                                 Stream.concat(entry.listAt("promises").stream(), entry.listAt("times").stream())))

@@ -44,7 +44,7 @@ import java.util.Set;
 import java.util.function.Function;
 import org.apiguardian.api.API;
 
-/** Creates the promises that an experiment can assert. {@code docs/promise-reference.md} says when each is BROKEN or VOID. */
+/** Creates the promises that an experiment can assert. {@code docs/reference/promises.md} says when each is BROKEN or VOID. */
 @API(status = STABLE)
 public final class Promises {
     private Promises() {}
@@ -165,7 +165,7 @@ public final class Promises {
 
     /**
      * No read returns a value that was replaced more than the limit ago; zero allows no stale read. This and the next four promises
-     * judge a client that checks reads or a register; see {@code docs/consistency.md}. An empty name means every such client.
+     * judge a client that checks reads or a register; see {@code docs/concepts/data-checks.md}. An empty name means every such client.
      */
     public static Promise staleReadsAtMost(String client, Duration limit) {
         return new StaleReadsAtMost(client, limit);

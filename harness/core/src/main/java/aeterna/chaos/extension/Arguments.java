@@ -81,7 +81,7 @@ public final class Arguments {
                                 : Nearest.remedy(name, valid));
             }
         }
-        objections.raise(file, "has unknown keys", "See docs/stack-yaml.md.");
+        objections.raise(file, "has unknown keys", "See docs/reference/stack-yaml.md.");
     }
 
     private static Problem missing(Yaml mapping, Key<?> key) {

@@ -126,6 +126,6 @@ public record FaultSelection(List<String> names, boolean all) {
         return new Problem(
                 "the fault " + name + " is not available: it " + reason,
                 "`./chaos list faults` with the same --stack and --context shows the available faults."
-                        + " A stack file can supply targets under 'experiments' (docs/experiments.md).");
+                        + " A stack file can supply targets under 'experiments' (docs/reference/experiments.md).");
     }
 }

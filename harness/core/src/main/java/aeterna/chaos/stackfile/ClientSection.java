@@ -168,7 +168,7 @@ public final class ClientSection {
                 .collect(Collectors.toSet());
         var choice = "Specify one of " + String.join(", ", protocols.names())
                 + ", such as http: \"web:8080/\". For any other protocol, pass its jar with"
-                + " --extension (docs/extending.md), or use a container client (docs/container-clients.md).";
+                + " --extension (docs/guides/extending.md), or use a container client (docs/guides/container-clients.md).";
         var unknown =
                 value.keys().stream().filter(key -> !known.contains(key.text())).findFirst();
         if (unknown.isPresent()

@@ -102,6 +102,6 @@ public record ExperimentsFile(Yaml section) {
     }
 
     private void raise(ValidationErrors objections) {
-        objections.raise(section.file(), "is invalid", "See docs/experiments.md.");
+        objections.raise(section.file(), "is invalid", "See docs/reference/experiments.md.");
     }
 }

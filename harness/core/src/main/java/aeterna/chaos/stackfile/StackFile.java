@@ -60,7 +60,7 @@ public record StackFile(
 
     static final int MAX_BYTES = 256 * 1024;
 
-    public static final String REFERENCE = "See docs/stack-yaml.md.";
+    public static final String REFERENCE = "See docs/reference/stack-yaml.md.";
 
     public StackFile {
         clients = List.copyOf(clients);

@@ -98,7 +98,7 @@ record ReferenceStack(
             throw new Problem(
                     "--against deploys both versions on a testbed, but "
                             + own.file().location() + " has no 'deploy' key",
-                    "Add 'deploy', or compare with a baseline (docs/baselines.md).");
+                    "Add 'deploy', or compare with a baseline (docs/reference/gate.md).");
         });
     }
 

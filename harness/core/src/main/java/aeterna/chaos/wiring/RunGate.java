@@ -114,6 +114,6 @@ public record RunGate(GatePolicy policy, Console console) {
                 + (run.merge().isPresent()
                         ? "resume the shards with --gate, and merge them again"
                         : "repeat the run with --gate --resume " + run.folder().name())
-                + ". If that adds none, see docs/gate.md";
+                + ". If that adds none, see docs/guides/release-gate.md";
     }
 }

@@ -47,7 +47,7 @@ public final class Stacks {
         return builtIn()
                 .orElseThrow(() -> new Problem(
                         "no stack file was specified, and the class path has no built-in stack",
-                        "Specify your stack file with -Dchaos.stack=FILE (docs/custom-stack.md)."));
+                        "Specify your stack file with -Dchaos.stack=FILE (docs/guides/your-application.md)."));
     }
 
     static StackPlan plan(

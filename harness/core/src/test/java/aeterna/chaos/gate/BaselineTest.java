@@ -125,7 +125,7 @@ class BaselineTest {
         assertThat(baseline.scenarios().values())
                 .anyMatch(scenario -> scenario.promises().containsKey("recoveryTime"));
         assertThat(baseline.shipped())
-                .as("after recording it, set the key 'shipped': see docs/baselines.md")
+                .as("after recording it, set the key 'shipped': see docs/reference/gate.md")
                 .isTrue();
         assertThat(Baseline.read(file(baseline.json()))).contains(baseline);
     }

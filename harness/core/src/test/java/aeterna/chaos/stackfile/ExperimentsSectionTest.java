@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ExperimentsSectionTest {
-    private static final Path PAGE = Path.of("docs/experiments.md");
+    private static final Path PAGE = Path.of("docs/reference/experiments.md");
 
     private static final String HEAD = """
         stack: shop

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** For the keys that have no descriptor, the parser, the schema's template and the reference page must agree. */
 public class StackSchemaTest {
     private static final Path SCHEMA = Path.of("docs/stack.schema.json");
-    private static final Path PAGE = Path.of("docs/stack-yaml.md");
+    private static final Path PAGE = Path.of("docs/reference/stack-yaml.md");
 
     private static final String EXPERIMENT = "properties.experiments.additionalProperties.properties";
 
@@ -171,7 +171,7 @@ public class StackSchemaTest {
                         .get("properties")
                         .map())
                 .containsOnlyKeys(TargetSection.KEYS);
-        var guide = Files.readString(Path.of("docs/experiments.md"));
+        var guide = Files.readString(Path.of("docs/reference/experiments.md"));
         assertThat(TargetSection.KEYS)
                 .allMatch(key -> guide.contains("`" + key + ":") || guide.contains("`" + key + "`"));
     }

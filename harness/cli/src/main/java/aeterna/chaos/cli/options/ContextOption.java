@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 
 /** Selects an existing cluster instead of a testbed; used as a picocli mixin. */
 public final class ContextOption {
-    private static final String MANUAL = " (docs/existing-clusters.md).";
+    private static final String MANUAL = " (docs/guides/existing-clusters.md).";
 
     /** Has no default and no property, so that a cluster is never selected by accident. */
     @Option(

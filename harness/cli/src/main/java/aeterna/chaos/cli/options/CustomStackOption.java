@@ -15,7 +15,7 @@ public final class CustomStackOption {
             paramLabel = "FILE",
             defaultValue = "${sys:chaos.stack:-}",
             description = "Use the custom stack that this file describes instead of the built-in stack"
-                    + " (docs/custom-stack.md).")
+                    + " (docs/guides/your-application.md).")
     private String file;
 
     public boolean isGiven() {

@@ -1,6 +1,6 @@
 package aeterna.chaos.cli.options;
 
-/** The exit codes of the commands, which {@code docs/exit-codes.md} describes. */
+/** The exit codes of the commands, which {@code docs/reference/cli.md} describes. */
 public final class ExitCode {
     public static final int OK = 0;
     /** A measurement missed its target. */

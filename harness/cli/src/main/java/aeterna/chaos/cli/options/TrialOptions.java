@@ -69,7 +69,7 @@ public final class TrialOptions {
             paramLabel = "REF",
             description =
                     "Also measure this git revision or stack file, in turns on the same testbed, and fail the gate if"
-                            + " the stack has become slower (docs/gate.md).")
+                            + " the stack has become slower (docs/guides/release-gate.md).")
     private String against;
 
     @Option(

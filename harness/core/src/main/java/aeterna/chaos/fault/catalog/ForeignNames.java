@@ -54,7 +54,7 @@ public final class ForeignNames {
         return faults.isEmpty() || known.contains(wanted)
                 ? Nearest.remedy(name, known)
                 : "Did you mean " + String.join(" or ", faults)
-                        + "? docs/faults.md maps the names of Chaos Mesh and Litmus.";
+                        + "? docs/reference/faults.md maps the names of Chaos Mesh and Litmus.";
     }
 
     private static Stream<String> words(String cell) {

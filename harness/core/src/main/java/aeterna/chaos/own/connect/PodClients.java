@@ -27,7 +27,7 @@ public final class PodClients implements ClientPlacement {
         var image = Optional.ofNullable(context.settings().images().get(Probes.IMAGE))
                 .orElseThrow(() -> new Problem(
                         "no image is specified for the client pods",
-                        "Pass --probe-image with an image that the cluster can pull. See docs/existing-clusters.md."));
+                        "Pass --probe-image with an image that the cluster can pull. See docs/guides/existing-clusters.md."));
         probes = new Probes(
                 context.cluster(),
                 context.settings().testbed().topology(),

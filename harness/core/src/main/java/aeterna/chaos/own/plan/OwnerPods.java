@@ -46,7 +46,7 @@ final class OwnerPods {
             throw new Problem(
                     "cannot run " + fault.name() + ": " + owner + " owns no pod in the namespace " + stack.namespace(),
                     "Check that its pods are running, or select them by label under 'experiments'"
-                            + " (docs/experiments.md).");
+                            + " (docs/reference/experiments.md).");
         }
         // A node fault also hits the pods of other operators.
         var own = TargetHealth.of(stack, stack.controllers(), pods);
