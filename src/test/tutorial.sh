@@ -1,19 +1,29 @@
 #!/bin/bash
-# Runs the commands of docs/start/tutorial.md in a scratch directory, and checks them against the page.
+# Runs the commands of a tutorial in a scratch directory, and checks them against the page.
 #
 # Each `sh` block is a step, and must exit with 0. A comment `<!-- exit N, compare REGEX -->` after it sets another exit code. Every
 # match of REGEX in the `text` block that follows must also occur in the real output; numbers and spacing may differ.
-# The output of step N is saved in target/tutorial/output/N.txt. The testbed is left running.
+# The output of step N is saved in target/tutorial/NAME/output/N.txt, where NAME.md is the page. The testbed is left running.
 #
-# Usage: tutorial.sh [LAST_STEP]. CHAOS names another launcher. Exits with 3 if a run is VOID three times.
+# Usage: tutorial.sh [PAGE [LAST_STEP]]. PAGE is docs/start/tutorial.md, the default, or docs/start/data-loss.md.
+# CHAOS names another launcher. Exits with 3 if a run is VOID three times.
 set -euo pipefail
 unset CDPATH
 home=$(cd "$(dirname "$0")/../.." && pwd)
-work=$home/target/tutorial
+page=${1:-$home/docs/start/tutorial.md}
+
+fail() {
+  echo "tutorial: $1" >&2
+  exit "${2:-1}"
+}
+
+[[ $page == *.md && -f $page ]] || fail "'$page' is not a page; use a path such as docs/start/data-loss.md" 2
+work=$home/target/tutorial/$(basename "$page" .md)
 rm -rf "$work"
 mkdir -p "$work/steps" "$work/output" "$work/scratch"
 printf '#!/bin/bash\nexec %q "$@"\n' "${CHAOS:-$home/chaos}" >"$work/scratch/chaos"
 chmod +x "$work/scratch/chaos"
+ln -s "$home/examples" "$work/scratch/examples"
 
 steps=$(awk -v to="$work/steps/" '
   /^```sh$/ { file = to (++step) ".sh"; next }
@@ -25,13 +35,8 @@ steps=$(awk -v to="$work/steps/" '
     sub(/^<!-- exit [0-9]+, compare /, ""); sub(/ -->$/, "")
     print > (to step ".regex")
   }
-  END { print step + 0 }' "$home/docs/start/tutorial.md")
-last=${1:-$steps}
-
-fail() {
-  echo "tutorial: $1" >&2
-  exit "${2:-1}"
-}
+  END { print step + 0 }' <"$page")
+last=${2:-$steps}
 
 normalize() { sed -E 's/[0-9]+([.][0-9]+)?/N/g; s/[[:space:]]+/ /g'; }
 
