@@ -1,5 +1,5 @@
 #!/bin/sh
-# A container client for Redis that answers get, set, cas and delete. docs/guides/container-clients.md describes the requests and the JSON lines.
+# A container client for Redis that answers get, set, cas and delete. docs/reference/container-protocol.md describes the requests and the JSON lines.
 
 # Prints a typed reply, such as (nil), "7" or (integer) 1. It prints nothing after a timeout.
 call() {

@@ -1,5 +1,5 @@
 #!/bin/sh
-# A container client for the line protocol of store.yaml. docs/guides/container-clients.md describes the requests and the JSON lines.
+# A container client for the line protocol of store.yaml. docs/reference/container-protocol.md describes the requests and the JSON lines.
 
 # Replace this function to speak another protocol.
 call() {

@@ -1,5 +1,5 @@
 #!/bin/sh
-# A container client for PostgreSQL that answers txn. docs/guides/transactions.md describes the request and its JSON line.
+# A container client for PostgreSQL that answers txn. docs/reference/container-protocol.md describes the request and its JSON line.
 
 call() {
   timeout "$CHAOS_DEADLINE" psql --no-psqlrc --quiet --tuples-only --no-align --set ON_ERROR_STOP=1 -h "$CHAOS_HOST" -p "$CHAOS_PORT"

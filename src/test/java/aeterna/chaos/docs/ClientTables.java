@@ -6,18 +6,20 @@ import aeterna.chaos.client.protocol.BuiltInProtocols;
 import aeterna.chaos.client.protocol.ClientHeader;
 import aeterna.chaos.extension.Key;
 import aeterna.chaos.stackfile.ClientSection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The reference tables of protocols and client keys. */
+/** The reference tables of the protocols of all modules, and of their keys. */
 final class ClientTables {
     private ClientTables() {}
 
     static String protocols() {
         return GeneratedDocsTest.table(
                 List.of("key", "address and requests", "features"),
-                BuiltInProtocols.ALL.stream()
+                shipped()
                         .map(protocol -> List.of(
                                 "`" + protocol.name() + "`",
                                 protocol.description(),
@@ -31,8 +33,7 @@ final class ClientTables {
     static String testData() {
         return GeneratedDocsTest.table(
                 List.of("client", "what it writes", "what the harness removes at the end"),
-                ClientSection.protocols().all().stream()
-                        .filter(BuiltInProtocols::shipped)
+                shipped()
                         .filter(protocol -> protocol.features().contains(Feature.WRITES)
                                 || protocol.testData().isPresent())
                         .map(protocol -> {
@@ -41,31 +42,53 @@ final class ClientTables {
                         }));
     }
 
-    static String keys() {
-        var keys = Stream.concat(
-                ClientSection.SHARED_KEYS.stream(),
-                BuiltInProtocols.ALL.stream().flatMap(protocol -> protocol.keys().stream()));
+    static String sharedKeys() {
         return GeneratedDocsTest.table(
-                List.of("key", "protocols", "type", "default", "meaning"),
-                keys.distinct().flatMap(key -> rows("", key, protocolsWith(key))));
+                List.of("key", "type", "default", "meaning"),
+                ClientSection.SHARED_KEYS.stream().flatMap(key -> rows("", key, restriction(key))));
     }
 
-    private static String protocolsWith(Key<?> key) {
-        var names = BuiltInProtocols.ALL.stream()
-                .filter(protocol -> ClientSection.keysOf(protocol).contains(key))
-                .map(ClientProtocol::name)
-                .toList();
-        return names.size() == BuiltInProtocols.ALL.size() ? "all" : String.join(", ", names);
+    /** A table named {@code PROTOCOL-keys} for each protocol with keys, unless an earlier one has the same keys. */
+    static Map<String, String> protocolKeys() {
+        var names = new HashMap<List<Key<?>>, String>();
+        shipped()
+                .filter(protocol -> !protocol.keys().isEmpty())
+                .forEach(protocol -> names.putIfAbsent(protocol.keys(), protocol.name() + "-keys"));
+        return names.keySet().stream()
+                .collect(Collectors.toMap(
+                        names::get,
+                        keys -> GeneratedDocsTest.table(
+                                List.of("key", "type", "default", "meaning"),
+                                keys.stream().flatMap(key -> rows("", key, "")))));
     }
 
-    private static Stream<List<String>> rows(String parent, Key<?> key, String protocols) {
+    private static Stream<ClientProtocol> shipped() {
+        return ClientSection.protocols().all().stream().filter(BuiltInProtocols::shipped);
+    }
+
+    /** Names the protocols that take a shared key, or those that do not if they are fewer. */
+    private static String restriction(Key<?> key) {
+        var names = shipped()
+                .collect(Collectors.partitioningBy(
+                        protocol -> ClientSection.keysOf(protocol).contains(key),
+                        Collectors.mapping(ClientProtocol::name, Collectors.toList())));
+        var with = names.get(true);
+        var without = names.get(false);
+        if (without.isEmpty()) {
+            return "";
+        }
+        return without.size() < with.size()
+                ? " Not for " + GeneratedDocsTest.code(without.stream())
+                : " Only for " + GeneratedDocsTest.code(with.stream());
+    }
+
+    private static Stream<List<String>> rows(String parent, Key<?> key, String restriction) {
         var name = parent + key.name();
         var row = List.of(
                 "`" + name + "`",
-                protocols,
                 key.type().toString(),
                 key.defaultText().map(text -> "`" + text + "`").orElse(key.isRequired() ? "required" : ""),
-                key.description());
+                key.description() + restriction);
         var nested = key.equals(ClientHeader.HEADERS)
                 ? ClientHeader.VALUE.keys().stream().flatMap(inner -> rows(name + ".NAME.", inner, ""))
                 : key.type().keys().stream().flatMap(inner -> rows(name + ".", inner, ""));

@@ -32,7 +32,8 @@ class GeneratedDocsTest {
         tables.put("faults", FaultTable.markdown());
         tables.put("foreign-names", FaultTable.foreignNames());
         tables.put("protocols", ClientTables.protocols());
-        tables.put("client-keys", ClientTables.keys());
+        tables.put("client-keys", ClientTables.sharedKeys());
+        tables.putAll(ClientTables.protocolKeys());
         tables.put("test-data", ClientTables.testData());
         tables.put("api", apiTypes());
         return tables;

@@ -50,7 +50,7 @@ public final class ClientSection {
     static final Key<Duration> EXPIRY = Key.optional(
             "expiry",
             ValueType.duration(),
-            "How long the store keeps a write, if it [deletes data by design](custom-stack.md#data-that-expires). Needs `noDataLoss`.");
+            "How long the store keeps a write, if it deletes data by design. Needs `noDataLoss`.");
 
     private static final List<Key<?>> CREDENTIALS = List.of(
             ClientKeys.SECRET,

@@ -22,7 +22,7 @@ record RegisterSelfTest(RegisterClient client, Timekeeper time) {
     private static final Duration RETRY = Duration.ofMillis(500);
 
     private static final String REMEDY =
-            "Check its credentials and its address. For a container client, see docs/guides/container-clients.md.";
+            "Check its credentials and its address. For a container client, see docs/reference/container-protocol.md.";
 
     /** @throws Problem unless one round of operations on a new key gives the right results */
     void run(KeyWorkload workload) throws InterruptedException {
@@ -51,7 +51,7 @@ record RegisterSelfTest(RegisterClient client, Timekeeper time) {
             throw new Problem(
                     "the client '" + client + "' reports a successful 'get' for an address at which nothing listens",
                     "It must connect only to CHAOS_HOST and CHAOS_PORT, and report errors as 'fail'. See"
-                            + " docs/guides/container-clients.md.");
+                            + " docs/reference/container-protocol.md.");
         }
     }
 

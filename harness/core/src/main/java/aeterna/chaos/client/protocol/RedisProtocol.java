@@ -29,7 +29,7 @@ record RedisProtocol() implements ClientProtocol {
                     .where(
                             name -> name.matches("(?!(?i:true|false)$)[!-~]+"),
                             "Use the name after `sentinel monitor`, such as mymaster."),
-            "The name of the master to [ask Sentinel](drivers.md#redis-sentinel-and-cluster) for. The address is then Sentinel's.");
+            "The name of the master to ask Sentinel for. The address is then Sentinel's.");
     private static final Key<Boolean> CLUSTER = Key.optional(
                     "cluster", ValueType.flag(), "Follow the hash slots of Redis Cluster.")
             .withDefault("false");

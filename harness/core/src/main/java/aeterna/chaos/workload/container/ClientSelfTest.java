@@ -22,7 +22,7 @@ record ClientSelfTest(String name, Timekeeper time) {
     private static final Duration POLL = Duration.ofMillis(10);
     private static final Duration RETRY = Duration.ofMillis(500);
     private static final int BURST = 8;
-    private static final String PROTOCOL = "See docs/guides/container-clients.md.";
+    private static final String PROTOCOL = "See docs/reference/container-protocol.md.";
 
     /** Returns the key of the first operation that succeeded. */
     String operate(ClientProcess process, String verb) throws InterruptedException {

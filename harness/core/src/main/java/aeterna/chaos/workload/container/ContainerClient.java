@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * A client that the user's program implements, as {@code docs/guides/container-clients.md} describes.
+ * A client that the user's program implements, as {@code docs/reference/container-protocol.md} describes.
  *
  * <p>The harness keeps the schedule, the keys and the clock, as it does for its own clients. So a program that handles one request at a
  * time cannot hide an outage by sending less, and the offset of its clock does not matter.

@@ -22,7 +22,7 @@ class OperationLineTest {
 
     @Test
     void theLinesOnThePageAreValid() throws IOException {
-        var lines = Files.readAllLines(Path.of("docs/guides/container-clients.md")).stream()
+        var lines = Files.readAllLines(Path.of("docs/reference/container-protocol.md")).stream()
                 .filter(line -> line.startsWith("{"))
                 .map(line -> OperationLine.parse(line, ProgramOutput::shown));
 

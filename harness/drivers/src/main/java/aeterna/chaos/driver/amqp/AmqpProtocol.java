@@ -66,7 +66,7 @@ public record AmqpProtocol() implements ClientProtocol {
 
     @Override
     public String description() {
-        return "`SERVICE:PORT` or `SERVICE:PORT/VHOST` of RabbitMQ. The client declares a [queue of its own](drivers.md#amqp), publishes"
+        return "`SERVICE:PORT` or `SERVICE:PORT/VHOST` of RabbitMQ. The client declares a queue of its own, publishes"
                 + " to it and consumes it. Without `secret`, it logs in with its client certificate, or else as `guest`.";
     }
 

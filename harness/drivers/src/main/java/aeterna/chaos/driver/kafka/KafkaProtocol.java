@@ -69,7 +69,7 @@ public record KafkaProtocol() implements ClientProtocol {
 
     @Override
     public String description() {
-        return "`SERVICE:PORT`, or `SERVICE:PORT/TOPIC` for an existing topic. See [Kafka](drivers.md#kafka).";
+        return "`SERVICE:PORT`, or `SERVICE:PORT/TOPIC` for an existing topic.";
     }
 
     @Override
