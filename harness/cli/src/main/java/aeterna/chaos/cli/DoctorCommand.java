@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
         name = "doctor",
         description = {
             "Check the prerequisites of this machine or of an existing cluster.",
-            "Also shows which image flavour each component would use. On Debian, as root or with CI=true, installs"
+            "Also shows which images each component would use. On Debian, as root or with CI=true, installs"
                     + " missing packages. With --context, checks the existing cluster instead of this machine."
         })
 @Example(does = "Check this machine")

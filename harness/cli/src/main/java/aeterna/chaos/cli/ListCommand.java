@@ -74,7 +74,7 @@ final class ListCommand implements Runnable {
     @Option(
             names = "--stack",
             paramLabel = "FILE",
-            description = "List a custom stack's default faults. With 'faults', list all that it can aim.")
+            description = "List a custom stack's experiments. With 'faults', list all faults that have a target in it.")
     private Path own;
 
     @Option(

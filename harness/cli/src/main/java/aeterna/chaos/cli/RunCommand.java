@@ -43,7 +43,7 @@ import picocli.CommandLine.Option;
             "Exit code: 0 all verdicts as expected, 1 an unexpected verdict or a regression (--gate), 2 usage or"
                     + " environment error, 3 an experiment was VOID or unproven (--gate) and none was BROKEN."
         })
-@Example(does = "Inject the default faults into your stack", with = "--stack stack.yaml")
+@Example(does = "Test your stack", with = "--stack stack.yaml")
 @Example(does = "Reproduce one experiment", with = "--stack stack.yaml 'kill-pod-abruptly[web]' --seed 42")
 @Example(does = "Repeat each BROKEN experiment with its fix", with = "--stack stack.yaml --try-fix")
 @Example(does = "Fail if recovery is slower than on the branch main", with = "--stack stack.yaml --against main")

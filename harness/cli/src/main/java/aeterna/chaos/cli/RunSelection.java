@@ -30,8 +30,8 @@ final class RunSelection {
             paramLabel = "NAME",
             description =
                     "A scenario (Class, Class.method or 'Class.method[case]'; the suffix Scenario is optional) or a"
-                            + " group, such as smoke. With --faults, --stack or --experiments, a fault. Default: all"
-                            + " scenarios, or the custom stack's default faults.")
+                            + " group, such as smoke. With --faults, --stack or --experiments, a fault or an experiment."
+                            + " Default: all scenarios. With --stack, the file's experiments, or else the default faults.")
     private List<String> names = List.of();
 
     @Option(
@@ -59,9 +59,8 @@ final class RunSelection {
 
     @Option(
             names = "--faults",
-            description =
-                    "Inject the named faults, or all that the stack can aim, in one experiment each (see ./chaos list"
-                            + " faults).")
+            description = "Inject the named faults, or all that have a target in the stack, in one experiment each (see"
+                    + " ./chaos list faults).")
     private boolean faults;
 
     @Mixin

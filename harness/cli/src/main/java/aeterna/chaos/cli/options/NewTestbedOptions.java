@@ -40,7 +40,8 @@ public final class NewTestbedOptions {
             defaultValue = "${sys:chaos.timers:-}",
             description =
                     "Node failure detection timers from kind-config/node-timers.yaml: stock (Kubernetes defaults) or tuned"
-                            + " (default: from the profile, otherwise " + TestbedDefaults.TIMERS + ").")
+                            + " (default: nodeTimers in the stack file, or from the profile, otherwise "
+                            + TestbedDefaults.TIMERS + ").")
     private String timers;
 
     @Option(
@@ -54,7 +55,7 @@ public final class NewTestbedOptions {
             names = "--flavor",
             paramLabel = "COMPONENT=FLAVOR",
             description =
-                    "The image flavour of a component: real (upstream image), offline (locally built image or substitute)"
+                    "The source of a component's images: real (upstream image), offline (locally built image or substitute)"
                             + " or auto. See ./chaos list flavors.")
     private Map<String, String> flavours = Map.of();
 
