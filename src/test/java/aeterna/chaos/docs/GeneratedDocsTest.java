@@ -27,6 +27,8 @@ class GeneratedDocsTest {
 
     private static Map<String, String> tables() throws Exception {
         var tables = new HashMap<String, String>();
+        tables.put("commands", CommandTable.markdown());
+        tables.put("audit-rules", AuditRuleTable.markdown());
         tables.put("promises", PromiseTables.withKey());
         tables.put("other-promises", PromiseTables.withoutKey());
         tables.put("faults", FaultTable.markdown());

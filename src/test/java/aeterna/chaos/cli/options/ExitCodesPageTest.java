@@ -35,9 +35,12 @@ class ExitCodesPageTest {
     /** The page describes these in a sentence, because they return another program's code. */
     private static final Set<String> DELEGATING = Set.of("kubectl", "test");
 
+    /** The table with the codes 1 to 3. A command without a row uses neither 1 nor 3. */
+    private static final String BY_COMMAND = "command | 1";
+
     private static final Pattern CODE_IN_HELP = Pattern.compile("[:,;] ([13]) ");
 
-    /** The rows of the table whose first column has that title: the other cells by the first one. */
+    /** The rows of the table whose heading starts with that title: the other cells by the first one. */
     private static Map<String, List<String>> table(String title) throws IOException {
         var rows = new LinkedHashMap<String, List<String>>();
         Files.readAllLines(PAGE).stream()
@@ -76,23 +79,21 @@ class ExitCodesPageTest {
     }
 
     @Test
-    void listsEveryCommandAndNoOther() throws IOException {
-        var names = new HashSet<>(commands().keySet());
-        // Not registered with the other commands: the launcher or Main handles them, or they come from another jar.
-        names.addAll(List.of("help", "version", "bench"));
-
-        assertThat(table("command")).containsOnlyKeys(names);
+    void listsNoUnknownCommand() throws IOException {
+        assertThat(table(BY_COMMAND).keySet())
+                .isNotEmpty()
+                .isSubsetOf(commands().keySet());
     }
 
     @Test
     void documentsOneAndThreeExactlyForTheCommandsThatUseThem() throws IOException {
-        var rows = table("command");
+        var rows = table(BY_COMMAND);
         var commands = commands();
-        commands.keySet().retainAll(rows.keySet());
         commands.remove("bench");
         for (var command : commands.entrySet()) {
+            var cells = rows.get(command.getKey());
             var documented = IntStream.of(ExitCode.FOUND, ExitCode.UNPROVEN)
-                    .filter(code -> !rows.get(command.getKey()).get(code).equals("–"))
+                    .filter(code -> cells != null && !cells.get(code - 1).equals("–"))
                     .boxed()
                     .toList();
 

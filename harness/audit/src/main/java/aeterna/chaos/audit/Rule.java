@@ -3,8 +3,9 @@ package aeterna.chaos.audit;
 import java.util.Optional;
 
 /**
- * One check of manifests. A rule is a constant with a line in a list of rules, a row in {@code docs/reference/audit-rules.md}, and the
- * files {@code bad.yaml} and {@code good.yaml} in {@code harness/audit/src/test/resources/audit/<id>/}.
+ * One check of manifests. A rule is a constant with a line in a list of rules, and the files {@code bad.yaml} and {@code good.yaml} in
+ * {@code harness/audit/src/test/resources/audit/<id>/}. The first has {@code # <- here} on each line that the rule must report. If another
+ * rule reports the same cause, add the pair to {@code Causes}. {@code GeneratedDocsTest} generates the manual's table of rules.
  *
  * <p>Any value can be missing or have the wrong type, so rules read with {@link aeterna.chaos.yaml.Yaml#at}. An error must be certain:
  * see {@link Findings#unless}. The time must grow linearly: look objects up through {@link Manifests}, and do not scan them in a loop.

@@ -12,7 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
-/** The JSON format. {@code docs/guides/audit.md} describes the fields; fields may be added, but are never changed or removed. */
+/** The JSON format. {@code docs/reference/audit-rules.md} describes the fields; fields may be added, but are never changed or removed. */
 final class AuditJson {
     private static final int FORMAT = 1;
 

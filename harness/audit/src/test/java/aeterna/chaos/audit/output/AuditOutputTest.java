@@ -141,7 +141,7 @@ class AuditOutputTest {
     @Test
     void jsonHasWhatItsPageDescribes() throws IOException {
         var json = JsonMapper.shared().readTree(written(AuditFormat.JSON));
-        var described = Files.readString(Path.of("docs/guides/audit.md"));
+        var described = Files.readString(Path.of("docs/reference/audit-rules.md"));
 
         assertThat(json.path("format").asInt()).isEqualTo(1);
         assertThat(json.propertyNames())

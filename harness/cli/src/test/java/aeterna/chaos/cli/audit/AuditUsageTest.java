@@ -70,7 +70,7 @@ class AuditUsageTest {
 
         assertThat(user.audit(view + " --format json")).isZero();
         assertThat(user.json().at(field).asString()).isNotBlank();
-        assertThat(Files.readString(Path.of("docs/guides/audit.md")))
+        assertThat(Files.readString(Path.of("docs/reference/audit-rules.md")))
                 .contains(user.json().at(field.replaceFirst("/\\w+$", "")).propertyNames().stream()
                         .map(name -> "`" + name + "`")
                         .toList());
