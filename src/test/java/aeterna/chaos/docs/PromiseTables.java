@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /** The tables of {@code docs/reference/promises.md}. The ids come from calling each method of {@link Promises}. */
 final class PromiseTables {
@@ -31,14 +32,14 @@ final class PromiseTables {
                     new Node("b", Node.NodeRole.WORKER, Map.of(), List.of())),
             List.of());
 
-    record Factory(String method, String id) {}
+    record Factory(String method, String id, boolean internal) {}
 
     private PromiseTables() {}
 
     static String withKey() throws ReflectiveOperationException {
         var factories = factories();
         return table(
-                List.of("key and example", "id", "Java method", "meaning", "BROKEN when", "VOID when"),
+                List.of("key and example", "id", "Java method", "meaning", "also VOID when"),
                 PromiseCatalog.WITH_KEY.stream().map(promise -> {
                     var cells = new ArrayList<>(cells(promise.reference(), factories));
                     cells.add(
@@ -54,7 +55,7 @@ final class PromiseTables {
     static String withoutKey() throws ReflectiveOperationException {
         var factories = factories();
         return table(
-                List.of("id", "Java method", "meaning", "BROKEN when", "VOID when"),
+                List.of("id", "Java method", "meaning", "also VOID when"),
                 PromiseCatalog.WITHOUT_KEY.stream().map(promise -> cells(promise, factories)));
     }
 
@@ -64,9 +65,8 @@ final class PromiseTables {
                 .toList();
         return List.of(
                 code(own.stream().map(Factory::id)),
-                code(own.stream().map(Factory::method)),
+                code(own.stream().filter(factory -> !factory.internal()).map(Factory::method)),
                 promise.description(),
-                promise.brokenWhen(),
                 promise.voidWhen());
     }
 
@@ -76,9 +76,11 @@ final class PromiseTables {
             if (method.getReturnType() == Promise.class
                     && !method.isAnnotationPresent(Deprecated.class)
                     && !method.getName().startsWith("custom")) {
+                var api = method.getAnnotation(API.class);
+                var internal = api != null && api.status() == API.Status.INTERNAL;
                 for (var period : LatencyPeriod.values()) {
                     factories.add(
-                            new Factory(method.getName(), create(method, period).id()));
+                            new Factory(method.getName(), create(method, period).id(), internal));
                 }
             }
         }

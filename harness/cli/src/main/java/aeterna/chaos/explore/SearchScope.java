@@ -98,7 +98,8 @@ public record SearchScope(Set<String> only, Set<String> without, Tolerance toler
             }
             if (moves.size() == before && !only.isEmpty()) {
                 throw new Problem(
-                        reasons.get(0), "Remove it from --faults. docs/guides/exploring.md says what each fault needs.");
+                        reasons.get(0),
+                        "Remove it from --faults. docs/reference/explore.md says what each fault needs.");
             }
             leftOut.addAll(reasons);
         }

@@ -50,7 +50,7 @@ record InsideProber(Probes probes) implements Prober {
             throw new Problem(
                     "the probe in " + pod + " cannot test connections: "
                             + answer.reply().error(),
-                    "Rebuild the probe image with this version. See docs/guides/existing-clusters.md.");
+                    "Rebuild the probe image with this version. See docs/reference/existing-clusters.md.");
         }
         return answer.tries();
     }

@@ -64,7 +64,7 @@ final class ProbeStream implements Workload.Running {
         if (!version.reply().error().isEmpty()) {
             throw new Problem(
                     "the image of the probe in " + pod + " is from another version of the harness",
-                    "Rebuild the probe image with this version. See docs/guides/existing-clusters.md.");
+                    "Rebuild the probe image with this version. See docs/reference/existing-clusters.md.");
         }
         process = version.process();
         clock = ProbeClock.read(time, this::shown);

@@ -51,7 +51,7 @@ public final class ExistingClusterOptions {
         if (yes && probeImage.isBlank()) {
             throw new Problem(
                     "the image of the client pods is not specified",
-                    "Add --probe-image with an image that the cluster can pull (docs/guides/existing-clusters.md).");
+                    "Add --probe-image with an image that the cluster can pull (docs/reference/existing-clusters.md).");
         }
     }
 

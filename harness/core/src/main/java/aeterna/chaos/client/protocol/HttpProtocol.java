@@ -96,8 +96,8 @@ record HttpProtocol(boolean secure) implements ClientProtocol {
     @Override
     public Optional<TestData> testData() {
         return Optional.of(new TestData(
-                "With `write`, sends that request, each time with a new id that starts with `chaos-`",
-                "Nothing. Remove the records through your API"));
+                "With `write`, sends that request for each new key. Only `${id}` starts with `chaos-`. `read` may be a POST too",
+                "Nothing"));
     }
 
     @Override

@@ -28,7 +28,7 @@ record WebSocketProtocol() implements StreamProtocol {
 
     @Override
     public Optional<TestData> testData() {
-        return Optional.of(new TestData("Sends the message in `send`, if any", "Nothing"));
+        return Optional.of(new TestData("Sends the messages in `subscribe` and `send`, if any", "Nothing"));
     }
 
     @Override

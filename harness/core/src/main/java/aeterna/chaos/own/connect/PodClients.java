@@ -25,9 +25,10 @@ public final class PodClients implements ClientPlacement {
         objects = StackObjects.of(context);
         requireSupported(file);
         var image = Optional.ofNullable(context.settings().images().get(Probes.IMAGE))
-                .orElseThrow(() -> new Problem(
-                        "no image is specified for the client pods",
-                        "Pass --probe-image with an image that the cluster can pull. See docs/guides/existing-clusters.md."));
+                .orElseThrow(
+                        () -> new Problem(
+                                "no image is specified for the client pods",
+                                "Pass --probe-image with an image that the cluster can pull. See docs/reference/existing-clusters.md."));
         probes = new Probes(
                 context.cluster(),
                 context.settings().testbed().topology(),

@@ -61,7 +61,9 @@ public record AmqpProtocol() implements ClientProtocol {
     @Override
     public Optional<TestData> testData() {
         return Optional.of(new TestData(
-                "Declares queues named `aeterna-chaos.CLIENT.RANDOM`, and publishes only to them", "Those queues"));
+                "Declares durable queues whose names start with `aeterna-chaos.CLIENT.RANDOM`, after any `queuePrefix`, and"
+                        + " publishes only to them",
+                "Those queues"));
     }
 
     @Override

@@ -62,9 +62,9 @@ public record KafkaProtocol() implements ClientProtocol {
     @Override
     public Optional<TestData> testData() {
         return Optional.of(new TestData(
-                "Creates the topic `chaos-CLIENT-HASH` and the group `chaos-CLIENT-RANDOM`. With `writeToTopic`,"
-                        + " writes plain text to every partition of the named topic instead",
-                "The topic and the group that it created. Records in a named topic remain"));
+                "Creates the group `chaos-CLIENT-RANDOM` and the topic `chaos-CLIENT-HASH`. With `writeToTopic`, writes"
+                        + " plain text to every partition of a named topic instead, which can stop its consumers",
+                "Its own group and topic. Records in a named topic remain"));
     }
 
     @Override

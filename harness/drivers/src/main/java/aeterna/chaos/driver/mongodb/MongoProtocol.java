@@ -79,9 +79,10 @@ public record MongoProtocol() implements ClientProtocol {
 
     @Override
     public Optional<TestData> testData() {
-        return Optional.of(new TestData(
-                "Inserts documents into the collection `chaos_write`",
-                "The collection, if this run created it. Otherwise only the documents"));
+        return Optional.of(
+                new TestData(
+                        "Inserts documents into the collection `chaos_write`",
+                        "All documents of `chaos_write` and `chaos_register`, and `chaos_write` itself if this run created it"));
     }
 
     @Override

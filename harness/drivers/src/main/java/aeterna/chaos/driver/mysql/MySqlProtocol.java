@@ -43,8 +43,8 @@ public record MySqlProtocol() implements ClientProtocol {
     public Optional<TestData> testData() {
         return Optional.of(new TestData(
                 "Creates the table `chaos_write`, and inserts rows. With `createDatabase`, also creates the database",
-                "The tables with the comment `aeterna-chaos`, which it created. From any other `chaos_write`, only the rows."
-                        + " The database remains"));
+                "All rows of `chaos_write`, `chaos_register` and `chaos_transaction`. It drops those that it created, which have"
+                        + " the comment `aeterna-chaos`. The database remains"));
     }
 
     @Override
