@@ -6,6 +6,7 @@ import aeterna.chaos.model.Verdict;
 import aeterna.chaos.world.truth.GroundTruth.WorldClass;
 import aeterna.chaos.world.truth.Trait;
 import aeterna.chaos.world.truth.World;
+import aeterna.chaos.world.truth.WorldGenerator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -96,6 +97,15 @@ class GeneratedWorldsTest {
 
         assertThat(judged.truth().worldClass()).isEqualTo(truth);
         assertThat(judged.verdict()).as("%s", judged.reasons()).isEqualTo(verdict);
+    }
+
+    /** In both worlds, background errors cluster by chance long after the outage. */
+    @ParameterizedTest
+    @CsvSource({"15072", "18324"})
+    void aShortOutageIsNoEvidenceForLaterStrayErrors(long seed) {
+        var judged = JudgedWorld.of(WorldGenerator.generate(seed));
+
+        assertThat(judged.verdict()).as("%s", judged.reasons()).isEqualTo(Verdict.HELD);
     }
 
     @Test

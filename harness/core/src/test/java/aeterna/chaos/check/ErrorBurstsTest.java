@@ -1,0 +1,35 @@
+package aeterna.chaos.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ErrorBurstsTest {
+    /** The number of the first request after the fault. */
+    private static final int FAULT = 11;
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 4, 20})
+    void anOutageOfAnyLengthIsNoEvidenceForStrayErrors(int outage) {
+        assertThat(lastRequests(outage, IntStream.of(50, 59, 71, 99))).allMatch(last -> last < FAULT + outage);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 4, 20})
+    void lastingErrorsAreABurstAfterAnOutageOfAnyLength(int outage) {
+        assertThat(lastRequests(outage, IntStream.rangeClosed(2, 8).map(n -> 25 * n)))
+                .endsWith(200);
+    }
+
+    /** The last request of each burst, for an outage of that many requests and some later errors. */
+    private static List<Integer> lastRequests(int outage, IntStream later) {
+        var bad =
+                IntStream.concat(IntStream.range(FAULT, FAULT + outage), later).toArray();
+        return ErrorBursts.in(bad, 0.005, 0.01, number -> number < FAULT + 3).stream()
+                .map(burst -> bad[burst.last()])
+                .toList();
+    }
+}
