@@ -142,7 +142,13 @@ public class QdrantEndpoint implements Endpoint {
                 .collect(Collectors.groupingBy(
                         QdrantPeer.ShardReplica::shard,
                         Collectors.summingInt(replica -> replica.state().equals("Dead") ? 0 : 1)));
-        return String.valueOf(Math.max(1, Collections.min(byShard.values())));
+        var consistency = Math.max(1, Collections.min(byShard.values()));
+        // One consistency applies to all shards. It would skip a live replica of a shard that has more of them.
+        if (consistency < Collections.max(byShard.values())) {
+            throw new IOException("not every live replica can be read while the shards have different numbers of them: "
+                    + new TreeMap<>(byShard));
+        }
+        return String.valueOf(consistency);
     }
 
     @Override

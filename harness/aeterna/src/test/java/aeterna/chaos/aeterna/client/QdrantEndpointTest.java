@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,7 +39,7 @@ class QdrantEndpointTest {
     private int refusal;
     private String status = "completed";
     private boolean forgetful;
-    private String thirdReplica = "Active";
+    private List<String> thirdReplicas = List.of("Active");
     private String consistency;
     private int pages;
     private HttpServer server;
@@ -87,8 +88,11 @@ class QdrantEndpointTest {
                                 "result",
                                 Map.of(
                                         "remote_shards",
-                                        Stream.of("Active", "Active", thirdReplica)
-                                                .map(state -> Map.of("shard_id", 0, "state", state))
+                                        IntStream.range(0, thirdReplicas.size())
+                                                .boxed()
+                                                .flatMap(shard -> Stream.of(
+                                                                "Active", "Active", thirdReplicas.get(shard))
+                                                        .map(state -> Map.of("shard_id", shard, "state", state)))
                                                 .toList())));
             case "POST /collections/memories/points/scroll?consistency=all",
                     "POST /collections/memories/points/scroll?consistency=2" -> {
@@ -182,11 +186,20 @@ class QdrantEndpointTest {
     @ParameterizedTest
     @CsvSource({"Active, all", "Partial, all", "Dead, 2"})
     void theReadBackAsksEveryReplicaThatIsNotDead(String state, String asked) throws Exception {
-        thirdReplica = state;
+        thirdReplicas = List.of(state, state);
 
         entrance().storedKeys("run-");
 
         assertThat(consistency).isEqualTo("consistency=" + asked);
+    }
+
+    @Test
+    void aDeadReplicaOfOneShardHidesNoLiveReplicaOfAnother() {
+        thirdReplicas = List.of("Dead", "Active");
+
+        assertThatThrownBy(() -> entrance().storedKeys("run-"))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("{0=2, 1=3}");
     }
 
     @Test
