@@ -333,6 +333,16 @@ func (c *trio) whole(name string) bool {
 	return true
 }
 
+// readsAllReplicas is false while any peer skips a replica, which the replica states show only after consensus.
+func (c *trio) readsAllReplicas(name string) bool {
+	for peer := range 3 {
+		if c.ask(peer, "POST", "/collections/"+name+"/points/scroll?consistency=all", map[string]any{"limit": 1}).code != 200 {
+			return false
+		}
+	}
+	return true
+}
+
 func (c *trio) put(peer int, collection string, id int, wait bool) answer {
 	return c.ask(peer, "PUT", fmt.Sprintf("/collections/%s/points?wait=%t", collection, wait), map[string]any{"points": []any{
 		map[string]any{"id": id, "vector": []float64{float64(id), 1, 2, 3}, "payload": map[string]any{"number": id}}}})
@@ -550,7 +560,7 @@ func TestConformanceLeaderLoss(t *testing.T) {
 	c.holds("firm", append(append(numbers(0, 10), numbers(100, 110)...), numbers(200, 210)...)...)
 }
 
-// Peers are killed at arbitrary moments while points are written: whatever was acknowledged is there afterwards.
+// Peers are killed one at a time while points are written: whatever was acknowledged is there afterwards.
 func TestConformanceNothingAcknowledgedIsLost(t *testing.T) {
 	c := three(t)
 	c.make("firm", 3, 2)
@@ -582,7 +592,9 @@ func TestConformanceNothingAcknowledgedIsLost(t *testing.T) {
 		c.kill(victim)
 		time.Sleep(time.Duration(200*round) * time.Millisecond)
 		c.start(victim)
-		within(t, 30*time.Second, "every replica active again", func() bool { return len(c.voters()) == 3 && c.whole("firm") })
+		within(t, 30*time.Second, "every replica active again", func() bool {
+			return len(c.voters()) == 3 && c.readsAllReplicas("firm") && c.whole("firm")
+		})
 	}
 	close(stop)
 	writers.Wait()
@@ -592,6 +604,37 @@ func TestConformanceNothingAcknowledgedIsLost(t *testing.T) {
 	t.Logf("%d acknowledged", len(acknowledged))
 	within(t, 20*time.Second, "every replica active", func() bool { return c.whole("firm") })
 	c.holds("firm", acknowledged...)
+}
+
+// Qdrant's defect: a peer skips a replica that has missed a write, and acknowledges later writes before Raft has marked it dead.
+func TestConformanceAPointIsLostWhenAllPeersCrashDuringAnElection(t *testing.T) {
+	c := three(t)
+	c.make("firm", 3, 2)
+	c.fill("firm", 0, 10)
+	first := c.leader()
+	asked, other := (first+1)%3, (first+2)%3
+	began := time.Now()
+	c.kill(first)
+	// Without wait, this write does not stay blocked until the election ends.
+	failedOnReplica, skippedReplica := c.put(asked, "firm", 100, false), c.put(asked, "firm", 100, true)
+	c.kill(asked)
+	c.kill(other)
+	if failedOnReplica.code != 200 || skippedReplica.code != 200 {
+		t.Fatalf("the writes returned %d %s and %d %s", failedOnReplica.code, failedOnReplica.error(), skippedReplica.code, skippedReplica.error())
+	}
+	if took := time.Since(began); took > 1800*time.Millisecond {
+		t.Skipf("the last peer was killed after %s, so the election may have ended", took)
+	}
+	for peer := range 3 {
+		c.start(peer)
+	}
+	within(t, 30*time.Second, "every replica active again", func() bool {
+		return len(c.voters()) == 3 && c.readsAllReplicas("firm") && c.whole("firm")
+	})
+	c.holds("firm", numbers(0, 10)...)
+	if has, lacks := c.get(asked, "firm", 100, "1").code, c.get(first, "firm", 100, "1").code; has != 200 || lacks != 404 {
+		t.Errorf("the peer that acknowledged the point returns %d, and the skipped peer %d; want 200 and 404", has, lacks)
+	}
 }
 
 func TestConformanceFrozenPeer(t *testing.T) {

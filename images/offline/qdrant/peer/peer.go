@@ -1,12 +1,12 @@
 // Package peer is one peer of the cluster: it takes writes and spreads them over the replicas of a shard, reads from as many as
 // asked for, has replicas that missed a write declared dead, and refills them when they are back.
 //
-// As in Qdrant, points do not go through Raft. A write goes from the peer that got it to every replica that may take it; who
-// fails is excluded, and the write acknowledged only when all peers agree on that. Four things are stricter than Qdrant: later writes
-// that leave the excluded replica out wait for that agreement too, for as long as the first one does (Qdrant acknowledges them at
-// once, and loses them if the peer that excluded it dies before the others agree); writes carry a clock, so that replicas which
-// got them in different orders agree; a replica refuses a write from a peer that does not know the latest replica states; and a
-// peer that has just started reads from others until it knows what happened meanwhile.
+// As in Qdrant, points do not go through Raft. A write goes from the peer that received it to every replica that may take it. A
+// replica that fails is excluded, and that write is acknowledged only when Raft has marked the replica dead. Later writes do not wait.
+//
+// Three things are stricter than in Qdrant. Writes carry a clock, so that replicas which received them in different orders agree. A
+// replica refuses a write from a peer that does not know the latest replica states. A peer that has just started reads from other
+// peers until it has caught up.
 package peer
 
 import (
@@ -59,7 +59,7 @@ type Peer struct {
 
 	mutex    sync.Mutex
 	stores   map[place]*shard.Store
-	disabled map[replicaKey]time.Time
+	disabled map[replicaKey]bool
 	received map[consensus.Transfer]time.Time
 }
 
@@ -91,7 +91,7 @@ func New(ctx context.Context, settings Settings) (*Peer, error) {
 	messages := newMessenger(ctx, node, time.Duration(settings.MessageTicks)*settings.TickPeriod, calls.calls.Transport)
 	return &Peer{settings: settings, node: node, ctx: ctx, calls: calls, log: settings.Log,
 		messages: messages, updating: make(chan struct{}, settings.UpdateRateLimit), stores: map[place]*shard.Store{},
-		disabled: map[replicaKey]time.Time{}, received: map[consensus.Transfer]time.Time{}}, nil
+		disabled: map[replicaKey]bool{}, received: map[consensus.Transfer]time.Time{}}, nil
 }
 
 // ID of this peer.

@@ -3,7 +3,6 @@ package peer
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"sync"
 	"time"
@@ -138,16 +137,10 @@ func (p *Peer) attempt(ctx context.Context, collection string, number uint32, up
 	s, where := c.Shards[number], place{collection, c.Incarnation, number}
 	results := make(chan result, len(s.Replicas))
 	asked := 0
-	var leftOut []result
 	for peer, replica := range s.Replicas {
-		if !replica.State.Updatable() {
-			continue
-		}
-		if since, is := p.disabledSince(where, peer, replica); is {
-			// Long enough for those who wait; without a quorum there would be no end to it.
-			if time.Since(since) < deactivationTimeout {
-				leftOut = append(leftOut, result{peer, replica, errors.New("it missed an earlier write")})
-			}
+		// As in Qdrant, a write that skips a disabled replica does not wait until Raft has marked it dead. If this peer is killed
+		// before that, the replica stays active without the write.
+		if !replica.State.Updatable() || p.isDisabled(where, peer, replica) {
 			continue
 		}
 		asked++
@@ -196,8 +189,8 @@ func (p *Peer) attempt(ctx context.Context, collection string, number uint32, up
 		}
 		p.repeatDeactivations(p.ctx, p.View().State)
 	}
-	if missing := append(failed, leftOut...); wait && len(missing) > 0 {
-		if err := p.awaitDeactivation(ctx, where, missing); err != nil {
+	if wait && len(failed) > 0 {
+		if err := p.awaitDeactivation(ctx, where, failed); err != nil {
 			return 0, err
 		}
 		if now, there := p.View().State.Collections[collection]; there && now.Incarnation == c.Incarnation && refilledSince(s, now.Shards[number]) {
@@ -254,26 +247,22 @@ func (p *Peer) disable(where place, peer consensus.PeerID, replica consensus.Rep
 	p.mutex.Lock()
 	defer p.mutex.Unlock()
 	for other, its := range s.Replicas {
-		if _, is := p.disabled[replicaKey{where, other, its.Since}]; other != peer && its.State == consensus.Active && !is {
-			if key := (replicaKey{where, peer, replica.Since}); p.disabled[key].IsZero() {
-				p.disabled[key] = time.Now()
-			}
+		if other != peer && its.State == consensus.Active && !p.disabled[replicaKey{where, other, its.Since}] {
+			p.disabled[replicaKey{where, peer, replica.Since}] = true
 			return
 		}
 	}
 }
 
-func (p *Peer) disabledSince(where place, peer consensus.PeerID, replica consensus.Replica) (time.Time, bool) {
+func (p *Peer) isDisabled(where place, peer consensus.PeerID, replica consensus.Replica) bool {
 	p.mutex.Lock()
 	defer p.mutex.Unlock()
-	since, is := p.disabled[replicaKey{where, peer, replica.Since}]
-	return since, is
+	return p.disabled[replicaKey{where, peer, replica.Since}]
 }
 
 // mayRead says whether a replica may be asked as one that has everything.
 func (p *Peer) mayRead(where place, peer consensus.PeerID, replica consensus.Replica) bool {
-	_, disabled := p.disabledSince(where, peer, replica)
-	return replica.State == consensus.Active && !disabled
+	return replica.State == consensus.Active && !p.isDisabled(where, peer, replica)
 }
 
 // repeatDeactivations proposes what is disabled here as dead to all, until it is, or has become something else.
