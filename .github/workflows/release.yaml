@@ -28,6 +28,8 @@ jobs:
           read -r _ version _ < <(./chaos version)
           [ "$GITHUB_REF_NAME" = "v$version" ] || { echo "::error::The tag must be v$version." && exit 1; }
       - run: ./chaos test
+      - run: src/test/go.sh large
+      - run: src/test/package.sh
       - run: ./chaos package
       - name: Create the draft release
         working-directory: target

@@ -1,4 +1,4 @@
-# Runs the README's test command on every pull request.
+# Runs the README's test command on every pull request, and the slower checks that need no Docker.
 name: test
 on:
   pull_request:
@@ -32,3 +32,5 @@ jobs:
           go-version-file: images/api/go.mod
           cache-dependency-path: images/**/go.sum
       - run: ./chaos test
+      - run: src/test/go.sh large
+      - run: src/test/package.sh

@@ -43,33 +43,6 @@ require_browser() {
   fi
 }
 
-# Checks the Go modules that have tests. Modules that only pin third-party programs are covered by the image build.
-test_go() {
-  if ! command -v go >/dev/null; then
-    say "NOT CHECKED: Go modules, because Go is not installed (./chaos doctor installs it)"
-    return
-  fi
-  # Same flags as the image build, so that both share the compiler cache.
-  local -x CGO_ENABLED=0 GOFLAGS="${GOFLAGS:-} -trimpath"
-  local module unformatted
-  while IFS= read -r -d '' module; do
-    case ${module#./} in
-      images/*go.mod | harness/bench/*go.mod | src/test/*go.mod) ;;
-      *) continue ;;
-    esac
-    module=$home/$(dirname "$module")
-    [[ $module != "$home"/images/* ]] || [ -n "$(find "$module" -name '*_test.go')" ] || continue
-    unformatted=$(gofmt -l "$module")
-    [ -z "$unformatted" ] || problem "not formatted: $unformatted" "Run gofmt -w on it."
-    (cd "$module" && GOOS=linux go vet ./...)
-    if [ "$(uname -s)" = Linux ]; then
-      (cd "$module" && go test ./...)
-    else
-      say "NOT CHECKED: the tests of ${module#"$home"/}, because they need Linux"
-    fi
-  done < <(project_files)
-}
-
 # The resident Barman of the stack, and the tests of the action: format, lint, types and tests. The tools are installed into target/.
 test_python() {
   local usable='import sys, ensurepip; sys.exit(sys.version_info < (3, 11))'
@@ -123,10 +96,23 @@ test_project() {
   require_maven
   require_browser
   test_scripts
-  test_go
-  test_workflows
-  test_python
+  # These checks use the CPU time that Maven leaves. The job has its own process group, so that an early exit ends all of it.
+  local log=$home/target/other-checks.log code=0
+  mkdir -p "$home/target"
+  set -m
+  (
+    "$home/src/test/go.sh" small
+    test_workflows
+    test_python
+  ) >"$log" 2>&1 </dev/null &
+  other_checks=$!
+  set +m
+  trap 'kill -- "-$other_checks" 2>/dev/null || true' EXIT
   "$home/src/test/environments.sh"
-  (cd "$home" && mvn -B verify "$@")
-  exec "$home/src/test/package.sh"
+  (cd "$home" && mvn -B --threads 2 verify "$@")
+  wait "$other_checks" || code=$?
+  trap - EXIT
+  cat "$log"
+  [ "$code" = 0 ] || say "FAILED: a check of the Go modules, the workflows or the Python code. See the output above."
+  return "$code"
 }

@@ -65,6 +65,7 @@ class ScriptsTest {
                 ".ci/full",
                 ".ci/common",
                 "src/test/environments.sh",
+                "src/test/go.sh",
                 "src/test/package.sh",
                 "src/test/project.sh"
             })
@@ -88,6 +89,7 @@ class ScriptsTest {
                 ".ci/full",
                 ".ci/common",
                 "src/test/environments.sh",
+                "src/test/go.sh",
                 "src/test/package.sh",
                 "src/test/project.sh"
             })
