@@ -352,7 +352,8 @@ final class ExperimentFault {
         } catch (Problem invalid) {
             throw place.problem(invalid.getMessage(), invalid.remedy());
         } catch (IllegalArgumentException invalid) {
-            throw place.problem("invalid " + spec.type() + ": " + invalid.getMessage(), "See docs/reference/experiments.md.");
+            throw place.problem(
+                    "invalid " + spec.type() + ": " + invalid.getMessage(), "See docs/reference/experiments.md.");
         }
     }
 

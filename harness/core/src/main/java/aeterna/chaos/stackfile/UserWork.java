@@ -87,7 +87,8 @@ public record UserWork(List<ContainerClientSpec> clients, List<LoadSpec> loads, 
                             "Specify a 'url' that this machine can reach.");
                 });
         if (!places.isEmpty()) {
-            objections.raise(places.get(0).file(), "cannot run in an existing cluster", "See docs/guides/load-and-checks.md.");
+            objections.raise(
+                    places.get(0).file(), "cannot run in an existing cluster", "See docs/guides/load-and-checks.md.");
         }
     }
 

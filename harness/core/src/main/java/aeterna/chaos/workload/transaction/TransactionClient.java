@@ -63,7 +63,9 @@ public record TransactionClient(
             return reply.join();
         } catch (CompletionException broken) {
             throw new Problem(
-                    "a transaction of '" + name + "' failed: " + why(broken), "See docs/guides/transactions.md.", broken);
+                    "a transaction of '" + name + "' failed: " + why(broken),
+                    "See docs/guides/transactions.md.",
+                    broken);
         }
     }
 }
