@@ -15,8 +15,8 @@ final class ErrorBursts {
     /** The odds of an error in a burst, as multiples of the budget's. For a budget of 1 %, the rates go from 2 % to 98 %. */
     private static final List<Integer> ODDS = List.of(2, 6, 20, 60, 5000);
 
-    /** Those of an outage: of one replica in three, or of all. */
-    private static final List<Integer> OUTAGE_ODDS = ODDS.subList(3, 5);
+    /** Those of an outage, in which nearly every request fails. */
+    private static final List<Integer> OUTAGE_ODDS = List.of(ODDS.get(ODDS.size() - 1));
 
     /** Roughly the share of clients in which background errors pass the threshold by chance. */
     private static final double FALSE_ALARMS = 0.002;

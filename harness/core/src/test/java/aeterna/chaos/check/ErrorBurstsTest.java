@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -22,6 +23,12 @@ class ErrorBurstsTest {
     void lastingErrorsAreABurstAfterAnOutageOfAnyLength(int outage) {
         assertThat(lastRequests(outage, IntStream.rangeClosed(2, 8).map(n -> 25 * n)))
                 .endsWith(200);
+    }
+
+    @Test
+    void anEarlierErrorDoesNotShortenABurst() {
+        assertThat(lastRequests(7, IntStream.of(23, 37, 39, 52))).endsWith(52);
+        assertThat(lastRequests(7, IntStream.of(20, 23, 37, 39, 52))).endsWith(52);
     }
 
     /** The last request of each burst, for an outage of that many requests and some later errors. */
