@@ -1,12 +1,7 @@
 package aeterna.chaos.mutation;
 
-import aeterna.chaos.client.ClientSession;
-import aeterna.chaos.client.Endpoint;
-import aeterna.chaos.client.MessageQueue;
-import aeterna.chaos.client.QueueConsumer;
 import aeterna.chaos.client.QueueMessage;
 import aeterna.chaos.client.Reply;
-import aeterna.chaos.model.Op;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -14,15 +9,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** A queue or a log behind the real clients and consumer. It is sound unless it is given a quirk. */
-final class SimulatedQueue implements Endpoint, ClientSession, MessageQueue, QueueConsumer {
-    static final String CLIENT = "jobs";
-
+final class SimulatedQueue extends InMemoryQueue {
     /** What can happen to a send or a poll. */
     enum QueueQuirk {
         DROPS_BACKLOG,
@@ -40,16 +31,14 @@ final class SimulatedQueue implements Endpoint, ClientSession, MessageQueue, Que
     }
 
     private final SimulatedFault fault;
-    private final boolean log;
     private final Map<QueueQuirk, When> quirks = new EnumMap<>(QueueQuirk.class);
     private final Deque<QueueMessage> ready = new ArrayDeque<>();
-    private final Map<String, Integer> stored = new HashMap<>();
     private long offset;
     private boolean draining;
 
     SimulatedQueue(SimulatedFault fault, boolean log) {
+        super(log);
         this.fault = fault;
-        this.log = log;
         // What an earlier experiment left behind must not count.
         ready.addAll(Collections.nCopies(2, new QueueMessage("earlier", 0, QueueMessage.NO_OFFSET, false)));
     }
@@ -116,52 +105,5 @@ final class SimulatedQueue implements Endpoint, ClientSession, MessageQueue, Que
     @Override
     public boolean reachedEnd(Duration within) {
         return ready.isEmpty();
-    }
-
-    @Override
-    public Map<String, Integer> storedKeys(String prefix) {
-        var found = new HashMap<>(stored);
-        found.keySet().removeIf(key -> !key.startsWith(prefix));
-        return found;
-    }
-
-    @Override
-    public boolean retainsMessages() {
-        return log;
-    }
-
-    @Override
-    public QueueConsumer subscribe(Duration within) {
-        return this;
-    }
-
-    @Override
-    public Optional<MessageQueue> queue() {
-        return Optional.of(this);
-    }
-
-    @Override
-    public ClientSession open(Op.Connection connection) {
-        return this;
-    }
-
-    @Override
-    public Reply read(Duration within) {
-        return ping();
-    }
-
-    @Override
-    public Reply ping() {
-        return Reply.ok("", 0);
-    }
-
-    @Override
-    public void close() {
-        // It has no connections.
-    }
-
-    @Override
-    public String toString() {
-        return CLIENT;
     }
 }
