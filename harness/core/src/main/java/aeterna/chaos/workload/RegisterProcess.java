@@ -12,8 +12,6 @@ import aeterna.chaos.model.Recorder;
 import aeterna.chaos.time.Timekeeper;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 /** One process of a consistency workload. It has at most one operation in flight, and records each as a {@link KeyOp}. Thread-safe. */
 final class RegisterProcess {
@@ -84,27 +82,13 @@ final class RegisterProcess {
             inFlight = request;
             sent = context.time().nanos();
         }
-        var unused = send(connector, request).whenComplete((reply, broken) -> {
+        var unused = ClientCalls.send(() -> connector.send(request)).whenComplete((reply, broken) -> {
             if (broken == null) {
                 end(reply);
             } else {
                 fail(broken);
             }
         });
-    }
-
-    /** Turns an exception of the connector into a failed stage. */
-    static CompletableFuture<RegisterReply> send(RegisterConnector connector, RegisterRequest request) {
-        try {
-            return connector.send(request).toCompletableFuture();
-        } catch (RuntimeException broken) {
-            return CompletableFuture.failedFuture(broken);
-        }
-    }
-
-    /** The message of a failed stage. */
-    static String why(Throwable broken) {
-        return String.valueOf((broken instanceof CompletionException ? broken.getCause() : broken).getMessage());
     }
 
     private synchronized void end(RegisterReply reply) {
@@ -129,7 +113,9 @@ final class RegisterProcess {
         if (!stopped) {
             context.recorder()
                     .record(new Entry.Voided(
-                            context.time().nanos(), this + " failed: " + why(broken), Reason.CLIENT_FAILED));
+                            context.time().nanos(),
+                            this + " failed: " + ClientCalls.why(broken),
+                            Reason.CLIENT_FAILED));
         }
         abandon();
     }

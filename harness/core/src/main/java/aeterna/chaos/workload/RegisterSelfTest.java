@@ -13,12 +13,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Shows before the fault that a client's register operations work, and that their results come from the store. */
 record RegisterSelfTest(RegisterClient client, Timekeeper time) {
-    private static final Duration POLL = Duration.ofMillis(10);
     private static final Duration RETRY = Duration.ofMillis(500);
 
     private static final String REMEDY =
@@ -158,15 +156,7 @@ record RegisterSelfTest(RegisterClient client, Timekeeper time) {
     static RegisterReply await(
             RegisterConnector connector, RegisterRequest request, RegisterClient client, Timekeeper time)
             throws InterruptedException {
-        var result = RegisterProcess.send(connector, request);
-        while (!result.isDone()) {
-            time.pause(POLL);
-        }
-        try {
-            return result.join();
-        } catch (CompletionException broken) {
-            throw new Problem("the client '" + client + "' failed: " + RegisterProcess.why(broken), REMEDY, broken);
-        }
+        return ClientCalls.await(() -> connector.send(request), time, "the client '" + client + "'", REMEDY);
     }
 
     private record SelfTestStep(

@@ -11,6 +11,7 @@ import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Transaction.TransactionRole;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.workload.ClientCalls;
 import aeterna.chaos.workload.Workload;
 import aeterna.chaos.workload.process.ClientProcess;
 import java.io.IOException;
@@ -85,7 +86,7 @@ final class RunningTransactions implements Workload.Running {
             process.inFlight = ops;
             process.sent = context.time().nanos();
         }
-        var unused = TransactionClient.send(process.session, context.request(ops))
+        var unused = ClientCalls.send(() -> process.session.run(context.request(ops)))
                 .whenComplete((reply, broken) -> {
                     if (broken == null) {
                         end(process, reply);
@@ -126,7 +127,7 @@ final class RunningTransactions implements Workload.Running {
     /** A broken client observes nothing more, which must not pass for a database that did nothing wrong. */
     private synchronized void fail(TransactionProcess process, Throwable broken) {
         if (!stopped) {
-            var because = "a transaction of '" + context.client().name() + "' failed: " + TransactionClient.why(broken);
+            var because = "a transaction of '" + context.client().name() + "' failed: " + ClientCalls.why(broken);
             context.recorder().record(new Entry.Voided(context.time().nanos(), because, Reason.CLIENT_FAILED));
         }
         stop();

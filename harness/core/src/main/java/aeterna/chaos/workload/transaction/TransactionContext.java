@@ -12,6 +12,7 @@ import aeterna.chaos.model.Transaction;
 import aeterna.chaos.model.Transaction.TransactionRole;
 import aeterna.chaos.model.Transaction.TransactionWorkload;
 import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.workload.ClientCalls;
 import java.util.List;
 
 /** What the transactions of one running workload have in common. */
@@ -33,7 +34,11 @@ record TransactionContext(
 
     /** @throws aeterna.chaos.model.Problem if the client itself is broken */
     TransactionReply await(TransactionSession session, List<MicroOp> ops) throws InterruptedException {
-        return client.await(session, request(ops), time);
+        return ClientCalls.await(
+                () -> session.run(request(ops)),
+                time,
+                "a transaction of '" + client.name() + "'",
+                "See docs/guides/transactions.md.");
     }
 
     /** The history entry of a transaction that ends now. */
