@@ -154,7 +154,8 @@ class ExitCodesPageTest {
                 word == Expectation.Word.HELD ? Expectation.held() : new Expectation(word, "known"),
                 was.sources(),
                 was.ownersEnd(),
-                was.conditions());
+                was.conditions(),
+                List.of());
         var began = new Entry.Began(
                 usual.at(),
                 usual.wallTime(),

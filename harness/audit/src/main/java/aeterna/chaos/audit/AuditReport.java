@@ -51,17 +51,8 @@ public record AuditReport(
     /**
      * Runs the rules.
      *
-     * @param known the reason for allowing a finding, from a source other than the files, such as a profile
-     */
-    public static AuditReport of(
-            List<Rule> rules, AuditInput input, Topology topology, Function<Issue, Optional<String>> known) {
-        return of(rules, input, topology, false, known);
-    }
-
-    /**
-     * Runs the rules on a topology that may be only a default.
-     *
      * @param topologyAssumed if true, findings that depend on the number of nodes or zones are not errors
+     * @param known the reason for allowing a finding, from a source other than the files, such as a profile
      */
     public static AuditReport of(
             List<Rule> rules,

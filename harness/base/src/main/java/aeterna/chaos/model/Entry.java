@@ -80,20 +80,8 @@ public sealed interface Entry
                 String experiment,
                 String fault,
                 Hold hold,
-                List<String> promises,
-                Integer format) {
-            this(at, wallTime, setting, experiment, fault, hold, promises, format, JudgeSettings.DEFAULT);
-        }
-
-        public Began(
-                long at,
-                Instant wallTime,
-                Setting setting,
-                String experiment,
-                String fault,
-                Hold hold,
                 List<String> promises) {
-            this(at, wallTime, setting, experiment, fault, hold, promises, FORMAT);
+            this(at, wallTime, setting, experiment, fault, hold, promises, FORMAT, JudgeSettings.DEFAULT);
         }
     }
 
@@ -115,12 +103,8 @@ public sealed interface Entry
             outOfReach = outOfReach == null ? List.of() : List.copyOf(outOfReach);
         }
 
-        public FloorComputed(long at, Floor floor, List<String> outOfReach) {
-            this(at, floor, outOfReach, false);
-        }
-
         public FloorComputed(long at, Floor floor) {
-            this(at, floor, List.of());
+            this(at, floor, List.of(), false);
         }
     }
 
@@ -349,10 +333,6 @@ public sealed interface Entry
     record Waiting(long at, String component, Wait.Relevance telling, String what, String confirms) implements Fact {
         public Waiting {
             confirms = confirms == null ? "" : confirms;
-        }
-
-        public Waiting(long at, String component, Wait.Relevance telling, String what) {
-            this(at, component, telling, what, "");
         }
 
         @Override

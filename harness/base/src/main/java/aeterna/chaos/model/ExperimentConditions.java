@@ -92,78 +92,32 @@ public record ExperimentConditions(
     }
 
     public ExperimentConditions withComponents(List<String> present, List<String> absent) {
-        return new ExperimentConditions(
-                nodeTimers,
-                laterDetection,
-                laterEviction,
-                substitutes,
-                stackFile,
-                context,
-                probeImage,
-                stopConditions,
-                present,
-                absent,
-                experimentsFile,
-                images,
-                host,
-                adaptations);
+        return with(present, absent, experimentsFile, images, host, adaptations);
     }
 
     public ExperimentConditions withExperiments(String file) {
-        return new ExperimentConditions(
-                nodeTimers,
-                laterDetection,
-                laterEviction,
-                substitutes,
-                stackFile,
-                context,
-                probeImage,
-                stopConditions,
-                deployed,
-                leftOut,
-                file,
-                images,
-                host,
-                adaptations);
+        return with(deployed, leftOut, file, images, host, adaptations);
     }
 
     public ExperimentConditions withImages(Map<String, String> ids) {
-        return new ExperimentConditions(
-                nodeTimers,
-                laterDetection,
-                laterEviction,
-                substitutes,
-                stackFile,
-                context,
-                probeImage,
-                stopConditions,
-                deployed,
-                leftOut,
-                experimentsFile,
-                ids,
-                host,
-                adaptations);
+        return with(deployed, leftOut, experimentsFile, ids, host, adaptations);
     }
 
     public ExperimentConditions withHost(HostSpeed speed) {
-        return new ExperimentConditions(
-                nodeTimers,
-                laterDetection,
-                laterEviction,
-                substitutes,
-                stackFile,
-                context,
-                probeImage,
-                stopConditions,
-                deployed,
-                leftOut,
-                experimentsFile,
-                images,
-                Optional.of(speed),
-                adaptations);
+        return with(deployed, leftOut, experimentsFile, images, Optional.of(speed), adaptations);
     }
 
     public ExperimentConditions withAdaptations(List<String> supplied) {
+        return with(deployed, leftOut, experimentsFile, images, host, supplied);
+    }
+
+    private ExperimentConditions with(
+            List<String> deployed,
+            List<String> leftOut,
+            String experimentsFile,
+            Map<String, String> images,
+            Optional<HostSpeed> host,
+            List<String> adaptations) {
         return new ExperimentConditions(
                 nodeTimers,
                 laterDetection,
@@ -178,6 +132,6 @@ public record ExperimentConditions(
                 experimentsFile,
                 images,
                 host,
-                supplied);
+                adaptations);
     }
 }

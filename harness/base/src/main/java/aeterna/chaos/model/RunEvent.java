@@ -49,11 +49,6 @@ public sealed interface RunEvent extends Entry {
     record CpuWaited(
             long began, long at, Map<String, Duration> pods, Map<String, Duration> daemons, Optional<HostLoad> host)
             implements RunEvent {
-        /** Waits that the host or the node's own tasks may have caused. */
-        public CpuWaited(long began, long at, Map<String, Duration> pods, Map<String, Duration> daemons) {
-            this(began, at, pods, daemons, Optional.empty());
-        }
-
         public CpuWaited {
             pods = Collections.unmodifiableMap(new TreeMap<>(pods));
             daemons = Collections.unmodifiableMap(new TreeMap<>(daemons));

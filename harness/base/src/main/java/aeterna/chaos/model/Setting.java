@@ -66,63 +66,26 @@ public record Setting(
                 expected,
                 sources,
                 "",
-                ExperimentConditions.UNKNOWN);
-    }
-
-    public Setting(
-            String run,
-            String scenario,
-            Trial trial,
-            long seed,
-            String provider,
-            String topology,
-            String profile,
-            SortedMap<String, String> flavours,
-            Expectation expected,
-            List<String> sources,
-            String ownersEnd,
-            ExperimentConditions conditions) {
-        this(
-                run,
-                scenario,
-                trial,
-                seed,
-                provider,
-                topology,
-                profile,
-                flavours,
-                expected,
-                sources,
-                ownersEnd,
-                conditions,
+                ExperimentConditions.UNKNOWN,
                 List.of());
     }
 
     /** A copy with another run name. */
     public Setting in(String otherRun) {
-        return new Setting(
-                otherRun,
-                scenario,
-                trial,
-                seed,
-                provider,
-                topology,
-                profile,
-                flavours,
-                expected,
-                sources,
-                ownersEnd,
-                conditions,
-                options);
+        return copy(otherRun, trial, seed);
     }
 
     /** A copy for another trial. */
     public Setting with(Trial other, long otherSeed) {
+        return copy(run, other, otherSeed);
+    }
+
+    private Setting copy(String run, Trial trial, long seed) {
         return new Setting(
                 run,
                 scenario,
-                other,
-                otherSeed,
+                trial,
+                seed,
                 provider,
                 topology,
                 profile,

@@ -149,7 +149,8 @@ public final class JudgedTrials {
                 expected,
                 List.of(),
                 "",
-                host.map(conditions::withHost).orElse(conditions));
+                host.map(conditions::withHost).orElse(conditions),
+                List.of());
         var entries = new ArrayList<Entry>();
         entries.add(new Entry.Began(
                 0,

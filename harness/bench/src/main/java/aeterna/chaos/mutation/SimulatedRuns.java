@@ -112,7 +112,8 @@ public record SimulatedRuns(Path directory, Supplier<RunLedger> ledger) {
                     List.of(),
                     directory,
                     new PreviousExperiment(),
-                    ledger.get());
+                    ledger.get(),
+                    List.of());
             return new Runner(testbed, time, journal, histories, context, Progress.none())
                     .run(experiment)
                     .history();

@@ -57,28 +57,9 @@ public record ScheduleAttempt(
             int step,
             boolean oldData,
             List<String> proof) {
-        public Violation(
-                String promise, boolean safety, String because, Optional<Duration> after, int step, boolean oldData) {
-            this(promise, safety, because, after, step, oldData, List.of());
-        }
-
-        public Violation(String promise, boolean safety, String because, Optional<Duration> after, int step) {
-            this(promise, safety, because, after, step, false);
-        }
-
         public Violation(String promise, boolean safety, String because, Optional<Duration> after) {
-            this(promise, safety, because, after, 0);
+            this(promise, safety, because, after, 0, false, List.of());
         }
-    }
-
-    public ScheduleAttempt(
-            Verdict verdict,
-            String because,
-            boolean injected,
-            boolean healedEarly,
-            Set<String> held,
-            List<Violation> violations) {
-        this(verdict, because, injected, healedEarly, held, violations, StretchRecord.NONE);
     }
 
     public ScheduleAttempt {

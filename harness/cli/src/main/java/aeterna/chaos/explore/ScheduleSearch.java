@@ -85,7 +85,8 @@ public final class ScheduleSearch {
         } catch (Problem cannotGoOn) {
             stopped = Optional.of(cannotGoOn);
         }
-        return new SearchResult(verdicts, healedEarly, overlaps.size(), findings, clock.since(began), stopped);
+        return new SearchResult(
+                verdicts, healedEarly, overlaps.size(), findings, clock.since(began), stopped, Optional.empty());
     }
 
     private static void requireUninterrupted() {

@@ -30,16 +30,6 @@ public record SearchResult(
         findings = List.copyOf(findings);
     }
 
-    public SearchResult(
-            Map<Verdict, Integer> verdicts,
-            int healedEarly,
-            int overlaps,
-            List<Discovery> findings,
-            Duration took,
-            Optional<Problem> stopped) {
-        this(verdicts, healedEarly, overlaps, findings, took, stopped, Optional.empty());
-    }
-
     SearchResult with(SafetySummary summary) {
         return new SearchResult(verdicts, healedEarly, overlaps, findings, took, stopped, Optional.of(summary));
     }

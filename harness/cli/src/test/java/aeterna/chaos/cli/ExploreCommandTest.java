@@ -108,6 +108,7 @@ class ExploreCommandTest {
                 4,
                 List.of(),
                 Duration.ofHours(1),
+                Optional.empty(),
                 Optional.empty());
 
         assertThat(command.conclude(result, new FindingFiles(Path.of("findings"), List.of())))

@@ -46,7 +46,8 @@ class RunAgainTest {
                 Expectation.held(),
                 List.of(),
                 "",
-                conditions);
+                conditions,
+                List.of());
         var history = new History(List.of(
                 new Entry.Began(0, Instant.EPOCH, setting, "it survives", "a fault", Hold.oneShot(), List.of()),
                 new Entry.Judged(1, Verdict.BROKEN, "late")));

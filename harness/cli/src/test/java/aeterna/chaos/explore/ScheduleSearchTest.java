@@ -39,9 +39,10 @@ class ScheduleSearchTest {
 
     private static final Violation LOSS = new Violation("noDataLoss", true, "7 writes are lost", Optional.empty());
     private static final Violation LATE = new Violation("recoveryTime", false, "41 s", Optional.empty());
-    private static final ScheduleAttempt HELD = new ScheduleAttempt(Verdict.HELD, "", true, false, Set.of(), List.of());
-    private static final ScheduleAttempt VOID =
-            new ScheduleAttempt(Verdict.VOID, "the prober stalled", true, false, Set.of(), List.of());
+    private static final ScheduleAttempt HELD =
+            new ScheduleAttempt(Verdict.HELD, "", true, false, Set.of(), List.of(), StretchRecord.NONE);
+    private static final ScheduleAttempt VOID = new ScheduleAttempt(
+            Verdict.VOID, "the prober stalled", true, false, Set.of(), List.of(), StretchRecord.NONE);
 
     private final FakeTime time = new FakeTime();
     private final List<String> ran = new ArrayList<>();
@@ -49,7 +50,13 @@ class ScheduleSearchTest {
 
     private static ScheduleAttempt broken(Violation... violations) {
         return new ScheduleAttempt(
-                Verdict.BROKEN, "", true, false, Set.of("noDataLoss", "recoveryTime"), List.of(violations));
+                Verdict.BROKEN,
+                "",
+                true,
+                false,
+                Set.of("noDataLoss", "recoveryTime"),
+                List.of(violations),
+                StretchRecord.NONE);
     }
 
     private static boolean overlap(MoveSchedule schedule) {
@@ -198,7 +205,8 @@ class ScheduleSearchTest {
 
     @Test
     void anOutageThatEndsWithItsFaultWithinTheLimitDoesNotReproduceAFinding() {
-        var healedEarly = new ScheduleAttempt(Verdict.VOID, "removed early", true, true, Set.of(), List.of());
+        var healedEarly =
+                new ScheduleAttempt(Verdict.VOID, "removed early", true, true, Set.of(), List.of(), StretchRecord.NONE);
 
         var result = search(
                 untilFound(ofHours(1), 3),
@@ -302,7 +310,8 @@ class ScheduleSearchTest {
 
     @Test
     void aSearchIsHeldOnlyWithEvidence() {
-        var neverStarted = new ScheduleAttempt(Verdict.VOID, "not steady", false, false, Set.of(), List.of());
+        var neverStarted =
+                new ScheduleAttempt(Verdict.VOID, "not steady", false, false, Set.of(), List.of(), StretchRecord.NONE);
         var limits = during(ofMinutes(12));
 
         assertThat(search(limits, () -> SIX, (name, schedule) -> ran.size() % 3 == 0 ? VOID : HELD)
@@ -325,7 +334,7 @@ class ScheduleSearchTest {
 
     @Test
     void aLossOfOldDataIsShrunkAndReplayedOnAStackThatHasSome() {
-        var old = new Violation("noDataLoss", true, "old keys are lost", Optional.empty(), 0, true);
+        var old = new Violation("noDataLoss", true, "old keys are lost", Optional.empty(), 0, true, List.of());
         var hasData = new AtomicBoolean();
         var finding = search(untilFound(ofHours(1), 3), () -> SIX, (name, schedule) -> {
                     var loses = hasData.get() && overlap(schedule);

@@ -22,10 +22,6 @@ public class RedisEndpoint extends CacheEndpoint {
 
     private final int replicas;
 
-    public RedisEndpoint(EndpointSpec client) {
-        this(client, 0);
-    }
-
     /** @param replicas how many replicas must have a write before it counts as acknowledged */
     public RedisEndpoint(EndpointSpec client, int replicas) {
         super(client.name(), client.address(), client.credentials(), client.deadline(), client.tls());

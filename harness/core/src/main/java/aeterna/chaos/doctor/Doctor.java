@@ -45,20 +45,6 @@ public final class Doctor {
     private final Supplier<List<Recipe>> unbuilt;
 
     /**
-     * Assumes that every image has to be built.
-     *
-     * @param ports what testbeds publish on the loopback address
-     */
-    public Doctor(Host host, GoToolchain toolchain, Recipes recipes, SortedSet<Integer> ports) {
-        this(
-                host,
-                toolchain,
-                recipes,
-                ports,
-                () -> recipes.names().stream().map(recipes::get).toList());
-    }
-
-    /**
      * @param ports what testbeds publish on the loopback address
      * @param unbuilt the images that still need building; called only if a build tool is missing
      */

@@ -2,6 +2,7 @@ package aeterna.chaos.history;
 
 import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.JudgeSettings;
 import aeterna.chaos.model.Probed;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,7 +41,8 @@ final class FirstFormat {
                     began.fault(),
                     began.hold(),
                     began.promises(),
-                    2));
+                    2,
+                    JudgeSettings.DEFAULT));
         }
         if (entry instanceof Entry.Observed seen) {
             return Stream.of(fact(seen));

@@ -14,10 +14,6 @@ import java.util.Set;
 
 /** Records the initial endpoints of each Service, and every change. Those that clients name are marked. */
 public record RouteWatch(Cluster cluster, String namespace, Clock clock, Set<String> ofClients) implements Observer {
-    public RouteWatch(Cluster cluster, String namespace, Clock clock) {
-        this(cluster, namespace, clock, Set.of());
-    }
-
     @Override
     public Watch watch(Recorder recorder) {
         Map<String, List<String>> known = new HashMap<>();

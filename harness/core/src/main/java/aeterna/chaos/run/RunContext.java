@@ -41,20 +41,16 @@ public record RunContext(
         diagnoses = List.copyOf(diagnoses);
     }
 
-    /** A run whose result is not explained. */
-    public RunContext(
-            Setting setting,
-            List<Observer> observers,
-            List<Observer> unserved,
-            Callable<List<String>> repair,
-            List<Evidence> evidence,
-            Path folder,
-            PreviousExperiment previous,
-            RunLedger ledger) {
-        this(setting, observers, unserved, repair, evidence, folder, previous, ledger, List.of());
-    }
-
     public RunContext(Setting setting, List<Observer> observers, List<Evidence> evidence, Path folder) {
-        this(setting, observers, List.of(), List::of, evidence, folder, new PreviousExperiment(), new RunLedger());
+        this(
+                setting,
+                observers,
+                List.of(),
+                List::of,
+                evidence,
+                folder,
+                new PreviousExperiment(),
+                new RunLedger(),
+                List.of());
     }
 }

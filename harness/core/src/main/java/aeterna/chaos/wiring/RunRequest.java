@@ -41,19 +41,6 @@ public record RunRequest(
         }
     }
 
-    public RunRequest(
-            Path home,
-            TestbedRequest testbed,
-            ImageMode images,
-            StackRequest stack,
-            TrialRequest trials,
-            ReportRequest report,
-            List<String> faults,
-            List<Duration> planned,
-            Optional<ShardRequest> shard) {
-        this(home, testbed, images, stack, trials, report, faults, planned, shard, List.of());
-    }
-
     /** A request without shards. */
     public RunRequest(
             Path home,
@@ -64,7 +51,7 @@ public record RunRequest(
             ReportRequest report,
             List<String> faults,
             List<Duration> planned) {
-        this(home, testbed, images, stack, trials, report, faults, planned, Optional.empty());
+        this(home, testbed, images, stack, trials, report, faults, planned, Optional.empty(), List.of());
     }
 
     public RunRequest in(ShardRequest part) {

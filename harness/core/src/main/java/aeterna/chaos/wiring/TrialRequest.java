@@ -56,20 +56,6 @@ public record TrialRequest(
         }
     }
 
-    /** Trials that try no fix. */
-    public TrialRequest(
-            OptionalLong seed,
-            int number,
-            boolean repeatVoid,
-            Optional<Duration> healAfter,
-            boolean dryRun,
-            Optional<Duration> budget,
-            Optional<GatePolicy> gate,
-            Optional<Duration> runBudget,
-            Optional<ReferenceRequest> against) {
-        this(seed, number, repeatVoid, healAfter, dryRun, budget, gate, runBudget, against, false);
-    }
-
     /** Trials without a reference, and without a limit for the whole run. */
     public TrialRequest(
             OptionalLong seed,
@@ -79,7 +65,7 @@ public record TrialRequest(
             boolean dryRun,
             Optional<Duration> budget,
             Optional<GatePolicy> gate) {
-        this(seed, number, repeatVoid, healAfter, dryRun, budget, gate, Optional.empty(), Optional.empty());
+        this(seed, number, repeatVoid, healAfter, dryRun, budget, gate, Optional.empty(), Optional.empty(), false);
     }
 
     /** A fixed number of trials, without a gate. */

@@ -7,6 +7,7 @@ import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Injected;
+import aeterna.chaos.model.JudgeSettings;
 import aeterna.chaos.model.RunEvent;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ class StarvedTimeTest {
     }
 
     private static Entry waited(long second, Map<String, Duration> pods, Map<String, Duration> daemons) {
-        return new RunEvent.CpuWaited(second * SECOND, (second + 1) * SECOND, pods, daemons);
+        return new RunEvent.CpuWaited(second * SECOND, (second + 1) * SECOND, pods, daemons, Optional.empty());
     }
 
     private static Duration starved(BlastRadius hit, Entry... after) {
@@ -84,7 +85,15 @@ class StarvedTimeTest {
 
         var now = Histories.began();
         var old = new Entry.Began(
-                0, now.wallTime(), now.setting(), now.experiment(), now.fault(), now.hold(), now.promises(), 2);
+                0,
+                now.wallTime(),
+                now.setting(),
+                now.experiment(),
+                now.fault(),
+                now.hold(),
+                now.promises(),
+                2,
+                JudgeSettings.DEFAULT);
         var stored = new History(List.of(old, Histories.injecting(10 * SECOND), saturated));
         assertThat(StarvedTime.of(stored).between(0, 12 * SECOND)).isEqualTo(Duration.ofSeconds(1));
     }

@@ -305,7 +305,13 @@ class DoctorTest {
     }
 
     private Doctor doctor() {
-        return new Doctor(host(), toolchain(), Recipes.read(root.resolve("recipes")), new TreeSet<>());
+        var recipes = Recipes.read(root.resolve("recipes"));
+        return new Doctor(
+                host(),
+                toolchain(),
+                recipes,
+                new TreeSet<>(),
+                () -> recipes.names().stream().map(recipes::get).toList());
     }
 
     private List<AutoFix> fixes() {

@@ -12,6 +12,7 @@ import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Expectation.Word;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.JudgeSettings;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
@@ -140,7 +141,8 @@ class ExpectationsTest {
                         usual.fault(),
                         usual.hold(),
                         promises,
-                        format),
+                        format,
+                        JudgeSettings.DEFAULT),
                 finding(promises.get(0), Verdict.BROKEN),
                 finding(promises.get(1), writes),
                 new Entry.Judged(9, Verdict.BROKEN, "because")));

@@ -388,7 +388,7 @@ public final class FakeCluster implements Cluster, PodProcesses {
 
     @Override
     public Optional<PodParts> parts(String namespace, String pod) {
-        return Optional.ofNullable(pods.get(pod)).map(found -> new PodParts(found.uid(), Map.of(), Map.of()));
+        return Optional.ofNullable(pods.get(pod)).map(found -> new PodParts(found.uid(), Map.of(), Map.of(), Map.of()));
     }
 
     @Override

@@ -347,7 +347,8 @@ public class FakeWorld extends QuietCluster implements Prober, Volumes {
     @Override
     public Optional<PodParts> parts(String namespace, String pod) {
         return Optional.ofNullable(pods.get(pod))
-                .map(found -> new PodParts(found.uid(), processes.ids(found), Map.of("/data", "data-" + pod)));
+                .map(found ->
+                        new PodParts(found.uid(), processes.ids(found), Map.of("/data", "data-" + pod), Map.of()));
     }
 
     @Override

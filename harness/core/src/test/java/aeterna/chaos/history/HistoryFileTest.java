@@ -87,7 +87,7 @@ class HistoryFileTest {
                 .add(new Entry.PolicyProbed(8, new Probed("postgres-1", 2, List.of("api-1"))))
                 .add(new Entry.RestorePoint(8, "postgres", Instant.parse("2026-01-01T00:00:04Z")))
                 .add(new Entry.Previewed(8, BlastRadius.none()))
-                .add(new Entry.Waiting(8, "postgres", Wait.Relevance.CAUSE, "91 sessions wait for SyncRep"))
+                .add(new Entry.Waiting(8, "postgres", Wait.Relevance.CAUSE, "91 sessions wait for SyncRep", ""))
                 .add(new Entry.RouteSeen(8, "postgres-rw", List.of("postgres-2")))
                 .add(new Entry.LockSeen(8, "postgres-rw", "postgres-2", seconds))
                 .add(new Diagnostic.PodStateSeen(
@@ -147,7 +147,8 @@ class HistoryFileTest {
                         11,
                         KeyOp.KeyOutcome.MISMATCH,
                         "db-0"))
-                .add(new RunEvent.CpuWaited(10, 11, Map.of("uid-1", seconds), Map.of("node-1", seconds)))
+                .add(new RunEvent.CpuWaited(
+                        10, 11, Map.of("uid-1", seconds), Map.of("node-1", seconds), Optional.empty()))
                 .add(new RunEvent.FaultStuck(11, "no new pod is Ready"))
                 .add(new RunEvent.RecoveryOverdue(11))
                 .add(new RunEvent.WorkloadsHit(11, Set.of("shop/edge"), Set.of("shop/web"), false))

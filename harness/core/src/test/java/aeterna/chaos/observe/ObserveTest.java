@@ -22,6 +22,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -59,7 +61,7 @@ class ObserveTest {
     @Test
     void routesAreWrittenDownWhenTheyChange() {
         var entries = new ArrayList<Entry>();
-        try (var watch = new RouteWatch(cluster, "aeterna", time).watch(entries::add)) {
+        try (var watch = new RouteWatch(cluster, "aeterna", time, Set.of()).watch(entries::add)) {
             cluster.endpoints.seen(new EndpointsStatus("db-rw", List.of("db-1")));
             time.pass(Duration.ofMillis(5));
             cluster.endpoints.seen(new EndpointsStatus("db-rw", List.of("db-1")));
@@ -100,8 +102,10 @@ class ObserveTest {
         var testbed = (Testbed) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {Testbed.class}, (proxy, method, arguments) -> {
                     var listener = (CpuWaitListener) arguments[1];
-                    listener.measured(new RunEvent.CpuWaited(0, 1, Map.of(), Map.of()), Duration.ZERO, false);
-                    listener.measured(new RunEvent.CpuWaited(1, 2, Map.of(), Map.of()), Duration.ZERO, true);
+                    listener.measured(
+                            new RunEvent.CpuWaited(0, 1, Map.of(), Map.of(), Optional.empty()), Duration.ZERO, false);
+                    listener.measured(
+                            new RunEvent.CpuWaited(1, 2, Map.of(), Map.of(), Optional.empty()), Duration.ZERO, true);
                     return (Subscription) () -> {};
                 });
         var entries = new ArrayList<Entry>();

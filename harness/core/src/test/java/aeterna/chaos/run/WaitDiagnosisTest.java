@@ -30,7 +30,7 @@ class WaitDiagnosisTest {
 
     private Observer saying(String component, Wait.Relevance telling, String what) {
         return recorder -> {
-            recorder.record(new Entry.Waiting(rig.time.nanos(), component, telling, what));
+            recorder.record(new Entry.Waiting(rig.time.nanos(), component, telling, what, ""));
             return () -> {};
         };
     }

@@ -97,7 +97,8 @@ class ReferenceStackTest {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.empty(),
-                        Optional.of(new ReferenceRequest(source, images))),
+                        Optional.of(new ReferenceRequest(source, images)),
+                        false),
                 ReportRequest.of(new Reports(cache), "", ""),
                 List.of(),
                 List.of());

@@ -70,6 +70,7 @@ class AuditOutputTest {
                 AuditRules.all(),
                 InputReader.read(folder, List.of("my manifests"), InputStream.nullInputStream()),
                 new TopologyFile(Path.of("kind-config")).read("three-zones"),
+                false,
                 issue -> Optional.empty());
     }
 

@@ -30,6 +30,7 @@ class HaPageTest {
                 AuditRules.all(),
                 InputReader.read(Path.of(""), List.of(System.getProperty("chaos.page")), InputStream.nullInputStream()),
                 new TopologyFile(Path.of("kind-config")).read("two-zones"),
+                false,
                 issue -> Optional.empty());
     }
 

@@ -16,12 +16,7 @@ public record Image(String name, Flavour flavour, String reference, String id, S
     public static final String UPSTREAM_PREFIX = "real.";
 
     public Image(String name, Flavour flavour, String reference) {
-        this(name, flavour, reference, "");
-    }
-
-    /** An image whose id is the digest of its configuration, as in Docker's classic image store. */
-    public Image(String name, Flavour flavour, String reference, String id) {
-        this(name, flavour, reference, id, id);
+        this(name, flavour, reference, "", "");
     }
 
     /** Where an image comes from. */

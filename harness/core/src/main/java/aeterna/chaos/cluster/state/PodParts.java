@@ -16,9 +16,4 @@ public record PodParts(
         claims = Map.copyOf(claims);
         sidecars = Map.copyOf(sidecars);
     }
-
-    /** A pod without sidecars. */
-    public PodParts(String uid, Map<String, String> containers, Map<String, String> claims) {
-        this(uid, containers, claims, Map.of());
-    }
 }

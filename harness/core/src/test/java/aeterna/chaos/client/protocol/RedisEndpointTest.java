@@ -34,16 +34,18 @@ class RedisEndpointTest {
     }
 
     private RedisEndpoint as(String user, String password) {
-        return new RedisEndpoint(new EndpointSpec(
-                "cache",
-                "127.0.0.1:" + redis.port(),
-                "",
-                Timeouts.QUESTION,
-                Optional.of(new Credentials(user, password)).filter(any -> !(user + password).isEmpty()),
-                Optional.empty(),
-                Map.of(),
-                "{}",
-                List.of()));
+        return new RedisEndpoint(
+                new EndpointSpec(
+                        "cache",
+                        "127.0.0.1:" + redis.port(),
+                        "",
+                        Timeouts.QUESTION,
+                        Optional.of(new Credentials(user, password)).filter(any -> !(user + password).isEmpty()),
+                        Optional.empty(),
+                        Map.of(),
+                        "{}",
+                        List.of()),
+                0);
     }
 
     @ParameterizedTest

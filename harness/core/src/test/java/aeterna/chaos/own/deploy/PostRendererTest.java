@@ -71,7 +71,7 @@ class PostRendererTest {
 
     @Test
     void theNodesGetTheSubstituteOfAHookUnderBothNames() {
-        var images = Map.of("app:1", new Image("app", Image.Flavour.OFFLINE, "built/app:2", "sha256:a"));
+        var images = Map.of("app:1", new Image("app", Image.Flavour.OFFLINE, "built/app:2", "sha256:a", "sha256:a"));
         var hook = CHART.replace("{name: seed}", "{name: seed, annotations: {helm.sh/hook: pre-install}}");
 
         assertThat(List.of(CHART, hook))

@@ -49,8 +49,9 @@ class DefaultFaultsTest {
         @Override
         public Optional<PodParts> parts(String namespace, String pod) {
             return super.parts(namespace, pod)
-                    .map(parts ->
-                            pod.contains("proxy") ? new PodParts(parts.uid(), parts.containers(), Map.of()) : parts);
+                    .map(parts -> pod.contains("proxy")
+                            ? new PodParts(parts.uid(), parts.containers(), Map.of(), Map.of())
+                            : parts);
         }
     };
     private final Testbed testbed = AddressedTestbed.of(world.testbed());

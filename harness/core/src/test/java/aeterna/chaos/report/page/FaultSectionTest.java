@@ -25,7 +25,7 @@ class FaultSectionTest {
     void theFloorNamesItsTermsAndTheSettingToBlame() {
         var promotion = new Floor.Part("promotion", Duration.ofSeconds(1), Stage.PROMOTE, "");
         assertThat(written(new Entry.FloorComputed(
-                        1, new Floor(List.of(LEASE, promotion)), List.of("served again within 5 s"))))
+                        1, new Floor(List.of(LEASE, promotion)), List.of("served again within 5 s"), false)))
                 .contains("<dd>16 s: primary lease 15 s + promotion 1 s"
                         + " (mostly due to leaseDurationSeconds: 15)"
                         + ". These promises cannot be met with the configured timers: recovery time at most 5 s");

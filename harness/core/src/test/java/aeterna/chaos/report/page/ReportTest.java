@@ -120,7 +120,8 @@ class ReportTest {
                 usual.expected(),
                 usual.sources(),
                 command,
-                ExperimentConditions.UNKNOWN);
+                ExperimentConditions.UNKNOWN,
+                List.of());
         SampleRun.write(reports, List.of(SampleRun.as(there.with(Trial.ONLY, 43), SampleRun.held())));
         ReportFiles.write(Report.read(run));
         assertThat(Files.readString(run.page()))

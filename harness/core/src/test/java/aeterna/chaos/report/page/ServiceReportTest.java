@@ -73,7 +73,8 @@ class ServiceReportTest {
                 Expectation.held(),
                 List.of(),
                 "",
-                conditions);
+                conditions,
+                List.of());
         var second = Duration.ofSeconds(1);
         var client = new Client(
                 "db",

@@ -85,7 +85,7 @@ class TestbedImagesTest {
     }
 
     private static List<Image> app(String id) {
-        return List.of(new Image("app", Image.Flavour.REAL, "app:dev", id));
+        return List.of(new Image("app", Image.Flavour.REAL, "app:dev", id, id));
     }
 
     private TestbedImages deploy(String id, String... installed) {
