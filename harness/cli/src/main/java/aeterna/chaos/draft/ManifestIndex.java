@@ -121,10 +121,6 @@ final class ManifestIndex {
         return List.copyOf(services.values());
     }
 
-    Optional<DraftService> service(String name) {
-        return Optional.ofNullable(services.get(name));
-    }
-
     boolean hasWorkloads() {
         return hasWorkloads;
     }

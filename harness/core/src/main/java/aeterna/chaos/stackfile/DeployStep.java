@@ -6,13 +6,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/** An entry of a {@code deploy} list. */
+/** An entry of a {@code deploy} list. An empty {@code timeout} stands for the value of {@code --steady-within}. */
 public sealed interface DeployStep {
     /** The position of its path, URL or command in the stack file. */
     Yaml place();
-
-    /** How long it may take; empty for the value of {@code --steady-within}. */
-    Optional<Duration> timeout();
 
     /**
      * Manifests to apply.

@@ -53,15 +53,10 @@ public final class TestbedRepair {
     }
 
     /**
-     * Returns the stack once it is steady, on a new testbed if necessary.
+     * Returns the stack once it is steady, on a new testbed if necessary. A steady stack keeps its data if the ledger has keys to check.
      *
      * @throws Problem if every repair failed
      */
-    public ComponentStack repair(ComponentStack stack) {
-        return repair(stack, new RunLedger());
-    }
-
-    /** The same, but a steady stack keeps its data if the ledger has keys to check. */
     public ComponentStack repair(ComponentStack stack, RunLedger ledger) {
         var disturbing = tell.andThen(step -> ledger.disturbed());
         var gone = gone(setup.testbed());
