@@ -175,6 +175,12 @@ func (c *trio) signal(peer int, signal syscall.Signal) {
 	if err := c.local[peer].cmd.Process.Signal(signal); err != nil {
 		c.t.Fatal(err)
 	}
+	// On a busy host, the peer can still answer for some milliseconds after the signal.
+	if signal == syscall.SIGSTOP {
+		if _, err := syscall.Wait4(c.local[peer].cmd.Process.Pid, nil, syscall.WUNTRACED, nil); err != nil {
+			c.t.Fatal(err)
+		}
+	}
 }
 
 type answer struct {
