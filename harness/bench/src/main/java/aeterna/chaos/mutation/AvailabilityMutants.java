@@ -205,6 +205,13 @@ final class AvailabilityMutants {
                                     .refuses(between(0, 125).and(oneIn(5)));
                         }),
                 defect(
+                        "a 4 s outage, and then every 12th request fails until the fault is removed",
+                        late(Reason.ENDED_BY_HEALING),
+                        s -> s.hold(Hold.holdFor(ofSeconds(45)))
+                                .store()
+                                .askedEvery(ofSeconds(1))
+                                .refuses(between(0, 4).or(untilRemoval().and(oneIn(12))))),
+                defect(
                         "every 12th request fails until the fault is removed, at one request a second",
                         late(Reason.ENDED_BY_HEALING),
                         s -> s.hold(Hold.holdFor(ofSeconds(45)))

@@ -99,13 +99,13 @@ class GeneratedWorldsTest {
         assertThat(judged.verdict()).as("%s", judged.reasons()).isEqualTo(verdict);
     }
 
-    /** In both worlds, background errors cluster by chance long after the outage. */
+    /** In these worlds, background errors cluster by chance after the outage. */
     @ParameterizedTest
-    @CsvSource({"15072", "18324"})
-    void aShortOutageIsNoEvidenceForLaterStrayErrors(long seed) {
-        var judged = JudgedWorld.of(WorldGenerator.generate(seed));
+    @CsvSource({"10722", "15072", "18324"})
+    void aLongerOutageDoesNotExcuseTheErrorsAfterIt(long seed) {
+        var worse = JudgedWorld.of(WorldGenerator.generate(seed)).worsened().orElseThrow();
 
-        assertThat(judged.verdict()).as("%s", judged.reasons()).isEqualTo(Verdict.HELD);
+        assertThat(worse.verdict()).as("%s", worse.reasons()).isEqualTo(Verdict.BROKEN);
     }
 
     @Test

@@ -13,16 +13,16 @@ class ErrorBurstsTest {
     private static final int FAULT = 11;
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 4, 20})
-    void anOutageOfAnyLengthIsNoEvidenceForStrayErrors(int outage) {
-        assertThat(lastRequests(outage, IntStream.of(50, 59, 71, 99))).allMatch(last -> last < FAULT + outage);
+    @ValueSource(ints = {1, 2, 4, 10})
+    void sparseErrorsAreABurstAfterAnOutageOfAnyLength(int outage) {
+        assertThat(lastRequests(outage, IntStream.of(23, 35, 47))).endsWith(47);
+        assertThat(lastRequests(outage, IntStream.of(50, 59, 71, 99))).endsWith(99);
     }
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 4, 20})
-    void lastingErrorsAreABurstAfterAnOutageOfAnyLength(int outage) {
-        assertThat(lastRequests(outage, IntStream.rangeClosed(2, 8).map(n -> 25 * n)))
-                .endsWith(200);
+    void strayErrorsAreNoBurstAfterAnOutageOfAnyLength(int outage) {
+        assertThat(lastRequests(outage, IntStream.of(50, 120, 310))).allMatch(last -> last < FAULT + outage);
     }
 
     @Test
