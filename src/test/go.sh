@@ -1,7 +1,7 @@
 #!/bin/bash
 # Checks the format of the Go modules that have tests, and vets and tests them. The image build covers modules that only pin third-party programs.
 #
-# Usage: go.sh small|large. Large modules compile Kubernetes' client or VersityGW, which takes minutes, so only .ci/run tests them.
+# Usage: go.sh small|large. Large modules compile third-party clients and servers for minutes, so ./chaos test only checks their format.
 set -euo pipefail
 unset CDPATH
 cd "$(dirname "$0")/../.."
@@ -19,10 +19,10 @@ while IFS= read -r -d '' file; do
   [[ $module != images/* ]] || [ -n "$(find "$module" -name '*_test.go')" ] || continue
   unformatted=$(gofmt -l "$module")
   [ -z "$unformatted" ] || { echo "go: not formatted: $unformatted. Run gofmt -w on it." >&2 && exit 1; }
-  if grep -qE 'k8s.io/client-go|versitygw' "$file"; then [ "$size" = large ]; else [ "$size" = small ]; fi || continue
+  if grep -qE 'k8s.io/client-go|versitygw|jackc/pgx|etcd.io/raft' "$file"; then [ "$size" = large ]; else [ "$size" = small ]; fi || continue
   (cd "$module" && GOOS=linux go vet ./...)
   if [ "$(uname -s)" = Linux ]; then
-    (cd "$module" && go test ./...)
+    (cd "$module" && go test -vet=off ./...)
   else
     echo "go: NOT CHECKED: the tests of $module, because they need Linux" >&2
   fi

@@ -96,23 +96,27 @@ test_project() {
   require_maven
   require_browser
   test_scripts
+  # The optimizing JIT compiler would take a second CPU from the tests, and hardly speeds up a build of this length.
+  local -x MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}"
+  # The launcher would otherwise start a second Maven in this checkout.
+  fetch_libraries
   # These checks use the CPU time that Maven leaves. The job has its own process group, so that an early exit ends all of it.
   local log=$home/target/other-checks.log code=0
-  mkdir -p "$home/target"
   set -m
   (
+    "$home/src/test/environments.sh"
     "$home/src/test/go.sh" small
     test_workflows
     test_python
   ) >"$log" 2>&1 </dev/null &
   other_checks=$!
   set +m
+  renice -n 10 -g "$other_checks" >/dev/null 2>&1 || true
   trap 'kill -- "-$other_checks" 2>/dev/null || true' EXIT
-  "$home/src/test/environments.sh"
   (cd "$home" && mvn -B --threads 2 verify "$@")
   wait "$other_checks" || code=$?
   trap - EXIT
   cat "$log"
-  [ "$code" = 0 ] || say "FAILED: a check of the Go modules, the workflows or the Python code. See the output above."
+  [ "$code" = 0 ] || say "FAILED: a check of the host settings, the Go modules, the workflows or the Python code. See the output above."
   return "$code"
 }
