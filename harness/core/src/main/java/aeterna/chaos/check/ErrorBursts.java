@@ -37,10 +37,10 @@ final class ErrorBursts {
                         : Math.log(rate / background)
                                 + (bad[i] - bad[i - 1] - 1) * Math.log((1 - rate) / (1 - background));
                 var cost = level == open.length - 1 && expected.test(bad[i]) ? 0 : threshold(bad[i], background);
-                // A single error can begin a burst. An outage must be as much evidence for what follows it, or it would
-                // get the better verdict.
+                // The last error of a burst can begin the next one, as a single error can.
+                // Otherwise an outage would get a better verdict than that single error.
                 if (before.earlier() != null && before.last() == i - 1) {
-                    cost = Math.min(cost, threshold(bad[before.first()], background) - evidence);
+                    cost = Math.min(cost, threshold(bad[i - 1], background) - evidence);
                 }
                 var begun = before.score() - cost;
                 var continued = i == 0 ? begun : open[level].score() + evidence;
