@@ -21,8 +21,7 @@ fail() {
 work=$home/target/tutorial/$(basename "$page" .md)
 rm -rf "$work"
 mkdir -p "$work/steps" "$work/output" "$work/scratch"
-printf '#!/bin/bash\nexec %q "$@"\n' "${CHAOS:-$home/chaos}" >"$work/scratch/chaos"
-chmod +x "$work/scratch/chaos"
+ln -s "${CHAOS:-$home/chaos}" "$work/scratch/chaos"
 ln -s "$home/examples" "$work/scratch/examples"
 
 steps=$(awk -v to="$work/steps/" '
