@@ -212,6 +212,23 @@ final class AvailabilityMutants {
                                 .askedEvery(ofSeconds(1))
                                 .refuses(between(0, 4).or(untilRemoval().and(oneIn(12))))),
                 defect(
+                        "a 20 s outage hides most of the errors of every 12th request",
+                        unproven(Reason.NO_EVIDENCE),
+                        s -> s.hold(Hold.holdFor(ofSeconds(45)))
+                                .store()
+                                .askedEvery(ofSeconds(1))
+                                .refuses(between(0, 20).or(untilRemoval().and(oneIn(12))))),
+                defect(
+                        "an outage until 20 s after the removal hides most of the errors of every 12th request",
+                        unproven(Reason.NO_EVIDENCE),
+                        s -> s.hold(Hold.holdFor(ofSeconds(24)))
+                                .promise(servedAfterHealingWithin(ofSeconds(30)))
+                                .store()
+                                .askedEvery(ofSeconds(1))
+                                .refuses(untilRemoval()
+                                        .or(afterRemoval(0, 20))
+                                        .or(afterRemoval(0, 45).and(oneIn(12))))),
+                defect(
                         "every 12th request fails until the fault is removed, at one request a second",
                         late(Reason.ENDED_BY_HEALING),
                         s -> s.hold(Hold.holdFor(ofSeconds(45)))

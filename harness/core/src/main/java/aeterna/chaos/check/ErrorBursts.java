@@ -16,6 +16,9 @@ final class ErrorBursts {
     /** Roughly the share of clients in which background errors pass the threshold by chance. */
     private static final double FALSE_ALARMS = 0.002;
 
+    /** Errors may continue a burst if that is this many times as likely as background errors. */
+    private static final double SUSPICIOUS = 5;
+
     /** A burst, by the positions of its first and last bad request, with the total score of it and all earlier ones. */
     record Burst(int first, int last, double score, Burst earlier) {}
 
@@ -31,11 +34,7 @@ final class ErrorBursts {
         for (var i = 0; i < bad.length; i++) {
             var before = best;
             for (var level = 0; level < open.length; level++) {
-                var rate = 1 / (1 + (1 - budget) / (budget * ODDS.get(level)));
-                var evidence = i == 0
-                        ? 0
-                        : Math.log(rate / background)
-                                + (bad[i] - bad[i - 1] - 1) * Math.log((1 - rate) / (1 - background));
+                var evidence = i == 0 ? 0 : evidence(bad[i] - bad[i - 1], ODDS.get(level), background, budget);
                 var cost = level == open.length - 1 && expected.test(bad[i]) ? 0 : threshold(bad[i], background);
                 // The last error of a burst can begin the next one, as a single error can.
                 // Otherwise an outage would get a better verdict than that single error.
@@ -53,6 +52,33 @@ final class ErrorBursts {
         return Stream.iterate(best, burst -> burst.earlier() != null, Burst::earlier)
                 .sorted(Comparator.comparingInt(Burst::first))
                 .toList();
+    }
+
+    /**
+     * How many of the errors after a burst may continue it, although they do not pass the threshold.
+     *
+     * @param bad the number of each bad request, counted from the burst's last one
+     */
+    static int continuing(int[] bad, double background, double budget) {
+        var count = 0;
+        for (var odds : ODDS) {
+            var score = 0.0;
+            var best = Math.log(SUSPICIOUS);
+            for (var i = 0; i < bad.length; i++) {
+                score += evidence(bad[i] - (i == 0 ? 0 : bad[i - 1]), odds, background, budget);
+                if (score > best) {
+                    best = score;
+                    count = Math.max(count, i + 1);
+                }
+            }
+        }
+        return count;
+    }
+
+    /** The log-likelihood ratio of an error that many requests after the previous one. */
+    private static double evidence(int distance, int odds, double background, double budget) {
+        var rate = 1 / (1 + (1 - budget) / (budget * odds));
+        return Math.log(rate / background) + (distance - 1) * Math.log((1 - rate) / (1 - background));
     }
 
     /** The longer a client runs, the more coincidences it sees. */

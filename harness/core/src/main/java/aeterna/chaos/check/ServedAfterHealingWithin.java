@@ -84,6 +84,9 @@ record ServedAfterHealingWithin(Duration within) implements OutagePromise {
                 .whenBroken(recovery.pattern(within))
                 .withError(outage.error())
                 .withOutages(List.copyOf(worstOfEach.values()));
+        if (verdict == Verdict.HELD && recovery.mayEndAfter(healed + within.toNanos())) {
+            return finding.voidedBy(Reason.NO_EVIDENCE, ServiceRecovery.TOO_FEW_ERRORS);
+        }
         return stalled
                 ? finding.voidedBy(
                         Reason.PROBER_STALLED,

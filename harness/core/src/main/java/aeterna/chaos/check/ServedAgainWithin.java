@@ -148,7 +148,9 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Out
         if (ending == ServiceRecovery.Ending.REMOVED_EARLY && outage.atLeast().compareTo(ServiceRecovery.OUTAGE) >= 0) {
             return new JudgedOutage(recovery, outage, Verdict.VOID, Reason.ENDED_BY_HEALING);
         }
-        if (ending == ServiceRecovery.Ending.NOT_RECOVERED || (outage.open() && !outage.stalled())) {
+        if (ending == ServiceRecovery.Ending.NOT_RECOVERED
+                || (outage.open() && !outage.stalled())
+                || recovery.mayExceed(within)) {
             return new JudgedOutage(recovery, outage, Verdict.VOID, Reason.NO_EVIDENCE);
         }
         return uncertain || outage.open()
@@ -228,7 +230,10 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Out
                     case PROBER_STALLED -> "the load generator stalled, and the limit is within the measurement error";
                     case ENDED_BY_HEALING ->
                         "the fault was removed before recovery was confirmed. Increase the fault duration, or promise recoveryAfterHealing";
-                    default -> "the observation ended before a full window was within the error budget";
+                    default ->
+                        judged.recovery().ending() == ServiceRecovery.Ending.NOT_RECOVERED
+                                ? "the observation ended before a full window was within the error budget"
+                                : ServiceRecovery.TOO_FEW_ERRORS;
                 });
     }
 

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -41,7 +42,11 @@ public final class ServedTime {
     private final JudgeSettings settings;
     private final long window;
     private final int allowed;
+    private final double background;
     private final List<Unserved> disruptions = new ArrayList<>();
+
+    /** The bad requests outside the disruptions, in order. */
+    private final List<Op> strays;
 
     /** When the budget has made up for all bad requests outside the disruptions. */
     private long repaid;
@@ -64,6 +69,7 @@ public final class ServedTime {
         allowed = settings.allowed(client());
         repaid = began.at();
         var fault = events.isEmpty() ? began.at() : events.get(0).at();
+        background = background(fault);
         var numbers = requests.badBetween(fault, Long.MAX_VALUE);
         var bad = Arrays.stream(numbers).mapToObj(requests::get).toList();
         var settled = client().settled().toNanos();
@@ -71,7 +77,7 @@ public final class ServedTime {
         var next = 0;
         for (var burst : ErrorBursts.in(
                 numbers,
-                background(fault),
+                background,
                 settings.errorBudget(),
                 number -> events.stream()
                         .anyMatch(event -> event.precedes(requests.evident(requests.get(number)), settled)))) {
@@ -101,6 +107,9 @@ public final class ServedTime {
         for (var reads : gaps.values()) {
             next = Math.max(next, addGap(numbers, bad, reads));
         }
+        var disrupted =
+                disruptions.stream().flatMap(each -> each.bad().stream()).collect(Collectors.toSet());
+        strays = bad.stream().filter(op -> !disrupted.contains(op)).toList();
         bad.subList(next, bad.size()).forEach(stray -> repaid = Math.max(repaid, stray.scheduled()) + window / allowed);
         lastOverBudget = IntStream.range(next, bad.size())
                 .filter(from -> overBudget(bad, from))
@@ -179,6 +188,27 @@ public final class ServedTime {
 
     List<Unserved> disruptions() {
         return disruptions;
+    }
+
+    /**
+     * The last of the errors that follow a disruption closely and exceed the budget. They are too few to count, but they may belong to
+     * the disruption, which can hide the errors that would have proven it.
+     *
+     * @param until the next event, which explains the errors after it
+     */
+    OptionalLong lastDoubtfulError(Unserved disruption, long until) {
+        var end = disruption.bad().get(disruption.bad().size() - 1).scheduled();
+        var later = strays.stream()
+                .filter(stray -> stray.scheduled() > end && requests.evident(stray) < until)
+                .toList();
+        var spacing = (double) client().spacing().toNanos();
+        var numbers = later.stream()
+                .mapToInt(stray -> (int) Math.round((stray.scheduled() - end) / spacing))
+                .toArray();
+        var doubtful = later.subList(0, ErrorBursts.continuing(numbers, background, settings.errorBudget()));
+        return IntStream.range(0, doubtful.size()).anyMatch(from -> overBudget(doubtful, from))
+                ? OptionalLong.of(doubtful.get(doubtful.size() - 1).scheduled())
+                : OptionalLong.empty();
     }
 
     /** Since when the client has been served, and not before {@code earliest}. Silence is not service. */

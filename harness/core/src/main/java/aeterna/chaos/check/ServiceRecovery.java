@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
@@ -19,9 +20,18 @@ import java.util.function.Predicate;
  * @param disruptions those of all clients, in order
  * @param outages each client's time until it was served for good, and its unbroken outages
  * @param unbroken the intervals without any service that the recovery consists of, over all clients
+ * @param doubtfulUntil the last error that {@linkplain ServedTime#lastDoubtfulError may belong} to a disruption, but is not counted
  */
 record ServiceRecovery(
-        List<ServedTime.Unserved> disruptions, List<Outage> outages, List<Outage> unbroken, Ending ending) {
+        List<ServedTime.Unserved> disruptions,
+        List<Outage> outages,
+        List<Outage> unbroken,
+        Ending ending,
+        OptionalLong doubtfulUntil) {
+    /** Why a recovery that {@link #mayEndAfter} its limit is VOID. */
+    static final String TOO_FEW_ERRORS =
+            "later errors exceeded the error budget, but were too few to tell from background errors. Increase the client's rate";
+
     /** A shorter gap in service is a burst of errors and not an outage of its own. */
     static final Duration OUTAGE = Duration.ofSeconds(1);
 
@@ -85,7 +95,11 @@ record ServiceRecovery(
                 .toList();
         var outages = new ArrayList<>(unbroken);
         disruptions.forEach(each -> outages.add(since(disruptions.get(0), each.outage())));
-        return new ServiceRecovery(disruptions, outages, unbroken, ending);
+        var doubtfulUntil = clients.stream()
+                .flatMapToLong(served -> disruptions(List.of(served), from, until).stream()
+                        .flatMapToLong(each -> served.lastDoubtfulError(each, until).stream()))
+                .max();
+        return new ServiceRecovery(disruptions, outages, unbroken, ending, doubtfulUntil);
     }
 
     /** The outage, counted from the first disruption. Another client's last success may be a whole interval before that began. */
@@ -109,6 +123,16 @@ record ServiceRecovery(
                 .map(Outage::measured)
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
+    }
+
+    /** Whether errors that are too few to count may have continued it beyond that time. */
+    boolean mayEndAfter(long moment) {
+        return doubtfulUntil.stream().anyMatch(last -> last > moment);
+    }
+
+    /** Whether such errors may have made it longer than the limit. */
+    boolean mayExceed(Duration limit) {
+        return !disruptions.isEmpty() && mayEndAfter(disruptions.get(0).outage().from() + limit.toNanos());
     }
 
     /** The client whose outage began the recovery, if this one was still served then. */

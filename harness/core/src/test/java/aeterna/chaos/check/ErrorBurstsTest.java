@@ -31,6 +31,16 @@ class ErrorBurstsTest {
         assertThat(lastRequests(7, IntStream.of(20, 23, 37, 39, 52))).endsWith(52);
     }
 
+    @Test
+    void onlyErrorsThatFollowCloselyMayContinueABurst() {
+        assertThat(ErrorBursts.continuing(new int[] {7, 19}, 0.005, 0.01)).isEqualTo(2);
+        assertThat(ErrorBursts.continuing(new int[] {1, 13, 25, 400}, 0.005, 0.01))
+                .isEqualTo(3);
+        assertThat(ErrorBursts.continuing(new int[] {50, 100, 150, 200}, 0.005, 0.01))
+                .isEqualTo(4);
+        assertThat(ErrorBursts.continuing(new int[] {70, 140}, 0.005, 0.01)).isZero();
+    }
+
     /** The last request of each burst, for an outage of that many requests and some later errors. */
     private static List<Integer> lastRequests(int outage, IntStream later) {
         var bad =
