@@ -85,11 +85,11 @@ PostgresPrimaryNodeLossScenario:
 PostgresPrimaryHungScenario.aStandbyTakesOverWhenPostgresAloneHangs:
   as-documented:
     any: "BROKEN (recoveryTime or never, redundancyTime or never, promotion, maxPromotions): the instance manager keeps renewing the lease of a hung PostgreSQL (3.5; cloudnative-pg #11265)"
+  any:
+    any: "BROKEN (promotion): the kubelet restarts the hung primary in place, which is faster than a failover (docs/aeterna/findings.md)"
 PostgresPrimaryHungScenario:
   as-documented:
     any: "BROKEN (recoveryTime or never, redundancyTime or never, promotion, maxPromotions): the new primary waits for two standbys, but has only one while the old primary hangs (3.2)"
-  any:
-    any: "BROKEN (promotion): the kubelet restarts the hung primary in place, which is faster than a failover (docs/aeterna/findings.md)"
 PoolerLossScenario:
   as-documented:
     any: "NOT APPLICABLE (not-applicable, unsteady): the HA requirements configure no pooler (3.4)"
