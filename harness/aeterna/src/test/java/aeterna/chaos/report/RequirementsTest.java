@@ -13,6 +13,7 @@ import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Reason;
+import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.report.output.MarkdownSummary;
@@ -269,6 +270,17 @@ class RequirementsTest {
         assertThat(MarkdownSummary.of(
                         report(expecting(under90s(text), trials(text).recovered(40_000)))))
                 .contains("<br>" + escaped + " |", "- " + escaped + " (recoveryTime): " + escaped + "\n");
+    }
+
+    @Test
+    void markdownNamesTheExperimentOfANote() {
+        var entries =
+                new ArrayList<>(all(trials("Db.a").recovered(1_000)).get(0).entries());
+        entries.add(1, new RunEvent.NotTested(0, "old data not checked"));
+        var noted = new History(entries);
+        var other = all(trials("Db.b").recovered(2_000)).get(0);
+
+        assertThat(MarkdownSummary.of(report(List.of(noted, other)))).contains("- old data not checked (Db.a)\n");
     }
 
     @Test

@@ -15,7 +15,10 @@ import aeterna.chaos.report.RequirementTable;
 import aeterna.chaos.report.VerdictConditions;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -136,12 +139,27 @@ public final class MarkdownSummary {
                                 + setting.seed()),
                         VerdictConditions.of(report.histories()).stream(),
                         notes.stream(),
-                        report.histories().stream()
-                                .flatMap(history -> VerdictConditions.notes(history).stream())
-                                .distinct()
-                                .filter(note -> notes.stream().noneMatch(shown -> shown.contains(note))),
+                        otherNotes(report, notes),
                         TrialEvidence.sentence(report.series()).stream())
                 .flatMap(lines -> lines);
+    }
+
+    /** The notes that the table does not show. Each names its experiments, unless it applies to all. */
+    private static Stream<String> otherNotes(Report report, List<String> shown) {
+        var experiments = new LinkedHashMap<String, Set<String>>();
+        for (var history : report.histories()) {
+            for (var note : VerdictConditions.notes(history)) {
+                experiments
+                        .computeIfAbsent(note, any -> new LinkedHashSet<>())
+                        .add(ExperimentResult.name(history.began().setting()));
+            }
+        }
+        var all = report.series().size();
+        return experiments.entrySet().stream()
+                .filter(note -> shown.stream().noneMatch(line -> line.contains(note.getKey())))
+                .map(note -> note.getValue().size() == all
+                        ? note.getKey()
+                        : note.getKey() + " (" + String.join(", ", note.getValue()) + ")");
     }
 
     private void table(RequirementTable table) {
