@@ -93,19 +93,26 @@ func commandOf(pid int) string {
 func (p process) isNetops() bool { return strings.HasPrefix(p.command, marker) }
 
 // stateOf returns the state letter from /proc/PID/stat, or "" if the process is gone.
-func stateOf(pid int) string {
-	line, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
-	if err != nil {
-		return ""
-	}
-	return statField(string(line), 0)
-}
+func stateOf(pid int) string { return statField(statOf(pid), 0) }
 
 // parentOf returns the parent's PID, or 0 if the process is gone.
 func parentOf(pid int) int {
-	line, _ := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
-	parent, _ := strconv.Atoi(statField(string(line), 1))
+	parent, _ := strconv.Atoi(statField(statOf(pid), 1))
 	return parent
+}
+
+// statOf returns the line in /proc/PID/stat, or "" if the process is gone.
+func statOf(pid int) string {
+	line, _ := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
+	return string(line)
+}
+
+// dying reports whether a stat line is that of a process that is gone, is exiting, or has SIGKILL pending.
+func dying(stat string) bool {
+	const exiting, signaled, sigkill = 0x4, 0x400, 1 << 8 // PF_EXITING, PF_SIGNALED and the bit of signal 9
+	flags, _ := strconv.ParseUint(statField(stat, 6), 10, 64)
+	pending, _ := strconv.ParseUint(statField(stat, 28), 10, 64)
+	return stat == "" || flags&(exiting|signaled) != 0 || pending&sigkill != 0
 }
 
 // statField returns a field of /proc/PID/stat, where 0 is the state. It starts after the last parenthesis, because comm

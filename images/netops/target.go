@@ -198,7 +198,11 @@ func runProcesses(args []string, out io.Writer) error {
 			if now.state == "" || now.state == "Z" {
 				continue // it has ended
 			}
-			report.add(p, commOf(p.pid), before[p.pid].suspended(now) || inFrozenCgroup(cgroupRoot, p))
+			suspended := before[p.pid].suspended(now) || inFrozenCgroup(cgroupRoot, p)
+			if !suspended && dying(statOf(p.pid)) {
+				continue // SIGKILL wakes a stopped process, but it never runs its own code again
+			}
+			report.add(p, commOf(p.pid), suspended)
 		}
 		if err := lines.Encode(report); err != nil {
 			return err

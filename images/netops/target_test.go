@@ -56,6 +56,24 @@ func TestOnlyStoppedOrFrozenTasksAreSuspended(t *testing.T) {
 	}
 }
 
+func TestAKilledProcessIsDying(t *testing.T) {
+	stat := func(state, flags, pending string) string {
+		return "7 (a b) " + state + " 1 7 7 0 -1 " + flags + strings.Repeat(" 0", 21) + " " + pending + " 0 0 0"
+	}
+	for line, want := range map[string]bool{
+		stat("R", "4194304", "0"):     false,
+		stat("T", "4194304", "16384"): false, // SIGTERM is pending
+		stat("R", "4194304", "256"):   true,
+		stat("R", "4195328", "0"):     true,
+		stat("R", "4194308", "0"):     true,
+		"":                            true,
+	} {
+		if got := dying(line); got != want {
+			t.Errorf("dying(%q) = %v", line, got)
+		}
+	}
+}
+
 func TestAnExitingProcessHasLeftItsContainer(t *testing.T) {
 	node := "/docker/" + someNode
 	for cgroups, leaving := range map[string]bool{
