@@ -250,7 +250,7 @@ func limitsOf(dir string, cgroups map[string]string) containerLoad {
 // cpuNanosOf is the time that all threads of a process have run in user mode.
 func cpuNanosOf(pid int) uint64 {
 	const userTime, tick = 11, 10 * time.Millisecond
-	line, _ := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
-	ticks, _ := strconv.ParseUint(statField(string(line), userTime), 10, 64)
+	line := statOf(pid)
+	ticks, _ := strconv.ParseUint(statField(line, userTime), 10, 64)
 	return ticks * uint64(tick)
 }
