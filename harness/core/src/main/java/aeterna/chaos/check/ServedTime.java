@@ -81,7 +81,7 @@ public final class ServedTime {
                 settings.errorBudget(),
                 number -> events.stream()
                         .anyMatch(event -> event.precedes(requests.evident(requests.get(number)), settled)))) {
-            if (IntStream.rangeClosed(burst.first(), burst.last()).anyMatch(from -> overBudget(bad, from))) {
+            if (anyOverBudget(bad, burst.first(), burst.last() + 1)) {
                 // A few good responses in between do not end a disruption.
                 if (next > 0
                         && bad.get(burst.first()).scheduled()
@@ -124,6 +124,11 @@ public final class ServedTime {
         var rate = (requests.badBetween(from, fault).length + 1)
                 / (requests.due(from, fault).size() + 2 / budget);
         return Math.max(budget / 2, Math.min(budget, rate));
+    }
+
+    /** Whether a window that begins at one of these indexes is over budget. */
+    private boolean anyOverBudget(List<Op> bad, int from, int to) {
+        return IntStream.range(from, to).anyMatch(first -> overBudget(bad, first));
     }
 
     private boolean overBudget(List<Op> bad, int first) {
@@ -206,7 +211,7 @@ public final class ServedTime {
                 .mapToInt(stray -> (int) Math.round((stray.scheduled() - end) / spacing))
                 .toArray();
         var doubtful = later.subList(0, ErrorBursts.continuing(numbers, background, settings.errorBudget()));
-        return IntStream.range(0, doubtful.size()).anyMatch(from -> overBudget(doubtful, from))
+        return anyOverBudget(doubtful, 0, doubtful.size())
                 ? OptionalLong.of(doubtful.get(doubtful.size() - 1).scheduled())
                 : OptionalLong.empty();
     }
