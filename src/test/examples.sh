@@ -97,6 +97,8 @@ for example in "$@"; do
     rabbitmq-transient-messages | redis-empty-master | patroni-async-failover)
       breaks noDataLoss "examples/known-failures/$example/stack.yaml"
       breaks none "examples/known-failures/$example/fixed.yaml"
+      # The Sentinels can stay in a busy loop, which would starve the next example.
+      [ "$example" != redis-empty-master ] || ./chaos kubectl delete namespace redis
       ;;
     patroni-no-store)
       breaks recoveryTime "examples/known-failures/$example/stack.yaml"
