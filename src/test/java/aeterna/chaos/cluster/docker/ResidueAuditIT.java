@@ -12,6 +12,7 @@ import aeterna.chaos.time.Timekeeper;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.Frame;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** One trace of every kind is planted on the real testbed: each must be found, and an untouched testbed must show none. */
 @OnTestbed
@@ -52,7 +54,7 @@ class ResidueAuditIT {
     }
 
     @Test
-    void everyKindOfTraceIsFoundAndAnUntouchedTestbedHasNone(Testbed testbed) {
+    void everyKindOfTraceIsFoundAndAnUntouchedTestbedHasNone(Testbed testbed, @TempDir Path scratch) throws Exception {
         var residueAudit = new ResidueAudit(testbed);
         assertThat(Timekeeper.system().eventually(CLEAN, Duration.ofMillis(100), residueAudit::look, List::isEmpty))
                 .as("an untouched testbed; now %s", residueAudit.look())
@@ -81,11 +83,13 @@ class ResidueAuditIT {
                 "mkdir -p /var/lib/rancher/k3s/storage/planted; truncate -s 1M /var/lib/rancher/k3s/storage/planted/"
                         + Mark.FILE + "planted",
                 "rm -r /var/lib/rancher/k3s/storage/planted");
+        copyEmptyFileSystem(testbed, scratch.resolve("planted.img"));
         inNode(
                 testbed,
-                "truncate -s 4M /run/planted.img; mkfs.ext4 -q /run/planted.img; mkdir /run/planted; mount -o loop"
-                        + " /run/planted.img /run/planted",
-                "umount /run/planted; rmdir /run/planted; rm /run/planted.img");
+                // A container's /dev lacks the loop devices that were created after its start.
+                "for n in $(seq 0 255); do [ -e /dev/loop$n ] || mknod /dev/loop$n b 7 $n; done; "
+                        + "mkdir /run/planted; mount -o loop /opt/planted.img /run/planted",
+                "umount /run/planted; rmdir /run/planted");
         inNode(
                 testbed,
                 group("freezer") + "mkdir $group/planted; sleep 604 & echo $! >$group/planted/cgroup.procs; "
@@ -131,6 +135,22 @@ class ResidueAuditIT {
         assertThat(Timekeeper.system().eventually(CLEAN, Duration.ofMillis(100), residueAudit::look, List::isEmpty))
                 .as("everything is removed; now %s", residueAudit.look())
                 .isPresent();
+    }
+
+    /** Node images have no mkfs, so the host formats the file. */
+    private void copyEmptyFileSystem(Testbed testbed, Path image) throws Exception {
+        var mkfs = new ProcessBuilder("/sbin/mkfs.ext4", "-q", image.toString(), "4M")
+                .redirectErrorStream(true)
+                .start();
+        var output = new String(mkfs.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(mkfs.waitFor()).as(output).isZero();
+        dockerEngine
+                .client()
+                .copyArchiveToContainerCmd(NodeContainer.name(testbed.name(), "node-1"))
+                .withHostResource(image.toString())
+                .withRemotePath("/opt")
+                .exec();
+        removals.add(() -> run(testbed, "node-1", "rm /opt/" + image.getFileName()));
     }
 
     /** Finds the node's own control group in the host's tree; version 1 has a tree for each controller. */
