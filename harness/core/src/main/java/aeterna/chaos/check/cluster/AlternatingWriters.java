@@ -1,5 +1,6 @@
 package aeterna.chaos.check.cluster;
 
+import aeterna.chaos.check.data.ReplicaGap;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Ledger;
 import aeterna.chaos.model.Op;
@@ -33,8 +34,7 @@ public final class AlternatingWriters {
 
     /** The endpoint in a writer's name, such as {@code db} in {@code db write new}. */
     public static String endpoint(Op write) {
-        var end = write.client().lastIndexOf(" write ");
-        return end < 0 ? write.client() : write.client().substring(0, end);
+        return ReplicaGap.store(write.client());
     }
 
     private static Optional<String> turns(List<Op> writes) {
