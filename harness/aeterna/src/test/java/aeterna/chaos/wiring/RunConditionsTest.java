@@ -66,14 +66,16 @@ class RunConditionsTest {
                                 "")
                         .withComponents(
                                 List.of("postgres", "pooler", "qdrant", "api", "backup"),
-                                List.of("cache", "monitoring", "opal")));
+                                List.of("cache", "monitoring", "opal"))
+                        .withFaultRevision(2));
     }
 
     @Test
     void aCustomStackHasItsFileAndStockTimersAddNothing() {
         assertThat(RunConditions.onTestbed(madeWith("stock"), of(custom(WEBSITE), Set.of("api"), Set.of())))
                 .isEqualTo(new ExperimentConditions(
-                        "stock", Duration.ZERO, Duration.ZERO, List.of(), WEBSITE.toString(), ""));
+                                "stock", Duration.ZERO, Duration.ZERO, List.of(), WEBSITE.toString(), "")
+                        .withFaultRevision(2));
     }
 
     @Test

@@ -24,6 +24,7 @@ import java.util.TreeMap;
  * @param images the ids of the stack's images by reference; empty if unknown, as in an existing cluster
  * @param host the speed of the testbed's machine; empty for an existing cluster, and in histories that lack it
  * @param adaptations what the testbed supplied because manifests need it, such as a StorageClass
+ * @param faultRevision {@link #TESTBED_FAULTS} at the time of the run; 1 for an existing cluster, and in histories that lack it
  */
 public record ExperimentConditions(
         String nodeTimers,
@@ -39,7 +40,14 @@ public record ExperimentConditions(
         String experimentsFile,
         Map<String, String> images,
         Optional<HostSpeed> host,
-        List<String> adaptations) {
+        List<String> adaptations,
+        Integer faultRevision) {
+    /**
+     * The revision of the testbed's faults. Increment it when a correction changes what they measure, so that earlier times are not
+     * compared with later ones. Since revision 2, a node without power or network is silent.
+     */
+    public static final int TESTBED_FAULTS = 2;
+
     /** For histories of formats 1 and 2, which record no conditions. */
     public static final ExperimentConditions UNKNOWN =
             new ExperimentConditions("", Duration.ZERO, Duration.ZERO, List.of(), "", "");
@@ -53,6 +61,7 @@ public record ExperimentConditions(
         experimentsFile = experimentsFile == null ? "" : experimentsFile;
         images = images == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(images));
         adaptations = adaptations == null ? List.of() : List.copyOf(adaptations);
+        faultRevision = faultRevision == null ? 1 : faultRevision;
     }
 
     public ExperimentConditions(
@@ -78,7 +87,8 @@ public record ExperimentConditions(
                 "",
                 Map.of(),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                1);
     }
 
     public ExperimentConditions(
@@ -92,23 +102,27 @@ public record ExperimentConditions(
     }
 
     public ExperimentConditions withComponents(List<String> present, List<String> absent) {
-        return with(present, absent, experimentsFile, images, host, adaptations);
+        return with(present, absent, experimentsFile, images, host, adaptations, faultRevision);
     }
 
     public ExperimentConditions withExperiments(String file) {
-        return with(deployed, leftOut, file, images, host, adaptations);
+        return with(deployed, leftOut, file, images, host, adaptations, faultRevision);
     }
 
     public ExperimentConditions withImages(Map<String, String> ids) {
-        return with(deployed, leftOut, experimentsFile, ids, host, adaptations);
+        return with(deployed, leftOut, experimentsFile, ids, host, adaptations, faultRevision);
     }
 
     public ExperimentConditions withHost(HostSpeed speed) {
-        return with(deployed, leftOut, experimentsFile, images, Optional.of(speed), adaptations);
+        return with(deployed, leftOut, experimentsFile, images, Optional.of(speed), adaptations, faultRevision);
     }
 
     public ExperimentConditions withAdaptations(List<String> supplied) {
-        return with(deployed, leftOut, experimentsFile, images, host, supplied);
+        return with(deployed, leftOut, experimentsFile, images, host, supplied, faultRevision);
+    }
+
+    public ExperimentConditions withFaultRevision(int revision) {
+        return with(deployed, leftOut, experimentsFile, images, host, adaptations, revision);
     }
 
     private ExperimentConditions with(
@@ -117,7 +131,8 @@ public record ExperimentConditions(
             String experimentsFile,
             Map<String, String> images,
             Optional<HostSpeed> host,
-            List<String> adaptations) {
+            List<String> adaptations,
+            int faultRevision) {
         return new ExperimentConditions(
                 nodeTimers,
                 laterDetection,
@@ -132,6 +147,7 @@ public record ExperimentConditions(
                 experimentsFile,
                 images,
                 host,
-                adaptations);
+                adaptations,
+                faultRevision);
     }
 }

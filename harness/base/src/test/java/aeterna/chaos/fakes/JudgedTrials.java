@@ -29,6 +29,7 @@ public final class JudgedTrials {
     private String flavour = "offline";
     private String timers = "tuned";
     private int limit = 30;
+    private int faultRevision = 1;
     private Expectation expected = Expectation.held();
     private String profile = "recommended";
     private List<String> substitutes = List.of();
@@ -57,6 +58,12 @@ public final class JudgedTrials {
     /** The next trials run that build of an image. */
     public JudgedTrials image(String reference, String id) {
         images = Map.of(reference, id);
+        return this;
+    }
+
+    /** The next trials have that revision of the faults. */
+    public JudgedTrials faultRevision(int revision) {
+        faultRevision = revision;
         return this;
     }
 
@@ -136,7 +143,8 @@ public final class JudgedTrials {
     /** One trial with those findings, and the worst of their verdicts. */
     public JudgedTrials trial(Finding... findings) {
         var conditions = new ExperimentConditions(timers, Duration.ZERO, Duration.ZERO, substitutes, stackFile, "")
-                .withImages(images);
+                .withImages(images)
+                .withFaultRevision(faultRevision);
         var setting = new Setting(
                 run,
                 scenario,

@@ -34,6 +34,7 @@ import java.util.stream.Stream;
  * @param substitutes the parts written for this project that ran in place of the originals; no list if unknown
  * @param host the speed of the first run's host, which all later hosts were like; empty if unknown, and for an existing cluster
  * @param shipped whether it is part of this project. Maintainers set this in the committed file; a recorded baseline is the user's
+ * @param faultRevision the {@linkplain ExperimentConditions#faultRevision revision of the faults} in its runs
  */
 public record Baseline(
         List<String> runs,
@@ -45,7 +46,8 @@ public record Baseline(
         SortedMap<String, ScenarioBaseline> scenarios,
         Optional<List<String>> substitutes,
         Optional<HostSpeed> host,
-        boolean shipped) {
+        boolean shipped,
+        int faultRevision) {
     private static final String OWN_BASELINE =
             "a new baseline: run without --gate, then run ./chaos baseline. Use --baseline FILE to keep the old one.";
 
@@ -74,7 +76,8 @@ public record Baseline(
                 scenarios,
                 Optional.empty(),
                 Optional.empty(),
-                false);
+                false,
+                1);
     }
 
     /**
@@ -197,7 +200,17 @@ public record Baseline(
 
     private Baseline on(Optional<HostSpeed> speed) {
         return new Baseline(
-                runs, provider, topology, profile, flavours, nodeTimers, scenarios, substitutes, speed, shipped);
+                runs,
+                provider,
+                topology,
+                profile,
+                flavours,
+                nodeTimers,
+                scenarios,
+                substitutes,
+                speed,
+                shipped,
+                faultRevision);
     }
 
     private static Baseline empty(Setting setting) {
@@ -213,7 +226,8 @@ public record Baseline(
                         .filter(known -> !known.equals(ExperimentConditions.UNKNOWN))
                         .map(ExperimentConditions::substitutes),
                 setting.conditions().host(),
-                false);
+                false,
+                setting.conditions().faultRevision());
     }
 
     /** The experiments of a run that have no judged trial although they should, a line for each with the reason. */
@@ -271,7 +285,8 @@ public record Baseline(
                         .reduce((mine, others) ->
                                 Stream.concat(mine.stream(), others.stream()).toList()),
                 host,
-                false);
+                false,
+                faultRevision);
     }
 
     /** The scenarios with another verdict in the other one, a line for each. */
@@ -348,6 +363,11 @@ public record Baseline(
     }
 
     private void requireSameConditions(Baseline other) {
+        requireSame(
+                "fault revision",
+                Integer.toString(faultRevision),
+                Integer.toString(other.faultRevision),
+                "The two versions of the harness inject different faults. Compare it with ");
         var differing = flavours.keySet().stream()
                 .filter(component -> other.flavours.containsKey(component)
                         && !flavours.get(component).equals(other.flavours.get(component)))

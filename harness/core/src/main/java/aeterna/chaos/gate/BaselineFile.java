@@ -76,6 +76,7 @@ final class BaselineFile {
             tree.putIfAbsent("substitutes", tree.nullNode());
             tree.putIfAbsent("host", tree.nullNode());
             tree.putIfAbsent("shipped", tree.booleanNode(false));
+            tree.putIfAbsent("fault_revision", tree.numberNode(1));
             return MAPPER.treeToValue(tree, Baseline.class);
         } catch (IOException | JacksonException | IllegalArgumentException malformed) {
             throw new Problem(

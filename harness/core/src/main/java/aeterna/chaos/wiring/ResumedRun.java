@@ -104,6 +104,18 @@ record ResumedRun(RunDirectory folder, List<History> histories) {
         }
     }
 
+    /** @throws Problem if an earlier part had another revision of the faults */
+    void requireSameFaults(int revision) {
+        if (setting()
+                .filter(earlier -> earlier.conditions().faultRevision() != revision)
+                .isPresent()) {
+            throw new Problem(
+                    "the run " + folder.name()
+                            + " cannot be resumed, because its version of the harness injected different faults",
+                    "Omit --resume to start a new run.");
+        }
+    }
+
     private Optional<Setting> setting() {
         return histories.stream().map(history -> history.began().setting()).findFirst();
     }

@@ -165,6 +165,7 @@ public final class Session {
                         .experiments()
                         .map(added -> added.file().section().file())
                         .orElse(""));
+        earlier(deployed).requireSameFaults(conditions.faultRevision());
         earlier(deployed).requireSameImages(new ImageIds(conditions.images()));
     }
 

@@ -131,4 +131,17 @@ class BaselineMatchTest {
         assertThatThrownBy(() -> known.and(unknown)).hasMessageContaining("run-0 does not record its host");
         assertThat(unknown.and(known).host()).isEmpty();
     }
+
+    @Test
+    void aBaselineWithoutAFaultRevisionOpensButIsNotComparedWithCorrectedFaults() throws IOException {
+        before.on(2, 2, 60).faultRevision(2);
+        now.on(2, 2, 60).faultRevision(2);
+        var json = recorded(before).json().replaceAll(",\\s*\"fault_revision\" : 2", "");
+        var old = Baseline.read(Files.writeString(folder.resolve("old.json"), json))
+                .orElseThrow();
+
+        assertThat(gateSlowerRun(shipped(before)).exitCode()).isOne();
+        assertRefused(byDefault(old), "fault revision '1', but this run has '2'");
+        assertThatThrownBy(() -> old.and(recorded(now))).hasMessageContaining("fault revision");
+    }
 }

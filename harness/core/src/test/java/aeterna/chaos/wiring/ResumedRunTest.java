@@ -90,4 +90,13 @@ class ResumedRunTest {
                 .hasMessageContaining("first and second");
         assertThat(Baseline.of(first).mismatch(second)).isEmpty();
     }
+
+    @Test
+    void aRunWithOtherFaultsIsNotResumed() {
+        var resumed =
+                new ResumedRun(run, new JudgedTrials("old", "A.a").recovered(1).histories());
+
+        resumed.requireSameFaults(1);
+        assertThatThrownBy(() -> resumed.requireSameFaults(2)).hasMessageContaining("different faults");
+    }
 }

@@ -26,6 +26,7 @@ record ShardConditions(Map<String, String> values, Substitutes substitutes, Imag
         values.put("topology", setting.topology());
         values.put("profile", setting.profile());
         values.put("node timers", setting.conditions().nodeTimers());
+        values.put("fault revision", setting.conditions().faultRevision().toString());
         setting.flavours().forEach((component, flavour) -> values.put("flavour of " + component, flavour));
         return new ShardConditions(values, Substitutes.of(setting), ImageIds.of(setting));
     }

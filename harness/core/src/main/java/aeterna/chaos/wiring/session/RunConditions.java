@@ -25,6 +25,7 @@ public final class RunConditions {
         return new ExperimentConditions(
                         timers.name(), stock.detection(), stock.eviction(), substitutes, stack.file(), "")
                 .withComponents(stack.deployed(), stack.leftOut())
-                .withAdaptations(Adaptations.of(testbed.cluster()).statements());
+                .withAdaptations(Adaptations.of(testbed.cluster()).statements())
+                .withFaultRevision(ExperimentConditions.TESTBED_FAULTS);
     }
 }
