@@ -156,8 +156,9 @@ final class RegistryClient {
     }
 
     private Optional<JsonNode> manifest(String repository, String tag) throws IOException {
-        try (var response =
-                send(request(repository + "/manifests/" + tag).header("Accept", MANIFEST), Set.of(200, 404))) {
+        // A registry that is killed during an upload leaves an empty file in the store. Uploading again replaces it.
+        var expected = repository.equals(STORE) ? Set.of(200, 404, 500) : Set.of(200, 404);
+        try (var response = send(request(repository + "/manifests/" + tag).header("Accept", MANIFEST), expected)) {
             return response.isSuccessful()
                     ? Optional.of(JSON.readTree(response.body().string()))
                     : Optional.empty();
