@@ -3,11 +3,50 @@ package main
 import (
 	"encoding/binary"
 	"errors"
+	"io"
+	"io/fs"
 	"net"
+	"os"
 
 	"github.com/vishvananda/netlink"
 	"golang.org/x/sys/unix"
 )
+
+// runARP makes address resolution on nodes retry for ever. Linux gives up after three requests and then tells every
+// sender "no route to host". A cloud network answers ARP itself, so packets to a lost machine just disappear. The
+// setting changes nothing while all nodes answer, so it has no rollback.
+func runARP(args []string, _ io.Writer) error {
+	containers, err := parseContainers("arp", args, nil)
+	if err != nil {
+		return err
+	}
+	var nodes []attempt
+	for _, container := range containers {
+		nodes = append(nodes, attempt{target: target{Container: container}})
+	}
+	networks, err := openNamespaces(nodes)
+	for _, ns := range networks {
+		// A node that is off has no namespace.
+		if ns.IsOpen() {
+			err = errors.Join(err, inNetns(ns, keepNeighbours), ns.Close())
+		}
+	}
+	return err
+}
+
+// keepNeighbours acts on the calling thread's network namespace. The requests are broadcast, because a node may boot
+// with another MAC address.
+func keepNeighbours() error {
+	set := func(name, value string) error { return os.WriteFile("/proc/sys/net/ipv4/"+name, []byte(value), 0) }
+	// Before Linux 5.16, an isolated node forgets its neighbours, and queues its latest packets instead.
+	if err := set("conf/"+nodeInterface+"/arp_evict_nocarrier", "0"); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	const endless = "1000000000"
+	return errors.Join(
+		set("neigh/"+nodeInterface+"/mcast_solicit", endless),
+		set("neigh/"+nodeInterface+"/mcast_resolicit", endless))
+}
 
 // announce restores traffic as soon as the link is up. While it was down, both sides sent an ARP request once a second,
 // and they would wait for the next one. So the container deletes its failed neighbour entries and sends a gratuitous

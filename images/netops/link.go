@@ -57,7 +57,7 @@ func parseLink(args []string) (linkRequest, error) {
 	flags := flag.NewFlagSet("link", flag.ContinueOnError)
 	flags.Var(&pids, "container-pid", "process id of the container on the host")
 	flags.Var(&pids, "pid", "alias of --container-pid")
-	flags.StringVar(&request.interfaceName, "interface", "eth0", "interface inside the container")
+	flags.StringVar(&request.interfaceName, "interface", nodeInterface, "interface inside the container")
 	if err := parseFlags(flags, args[1:]); err != nil {
 		return request, err
 	}
@@ -80,6 +80,16 @@ func runLink(args []string, out io.Writer) error {
 	if err != nil {
 		return err
 	}
+	// Inject all or nothing, because half a partition is a different experiment. A rollback restores as many links as
+	// it can.
+	return withVethPairs(request.pids, request.interfaceName, request.wanted == down, func(pairs []*vethPair) error {
+		return switchLinks(pairs, request.wanted, out)
+	})
+}
+
+// withVethPairs runs action on the veth pairs of containers. A missing pair is an error, and with needsAll it also
+// prevents the action.
+func withVethPairs(pids []int, interfaceName string, needsAll bool, action func([]*vethPair) error) error {
 	host, err := netlink.NewHandle(unix.NETLINK_ROUTE)
 	if err != nil {
 		return fmt.Errorf("cannot open a netlink socket (is the container privileged?): %w", err)
@@ -88,14 +98,14 @@ func runLink(args []string, out io.Writer) error {
 
 	var pairs []*vethPair
 	var missing error
-	for _, pid := range request.pids {
+	for _, pid := range pids {
 		inside, err := networkNamespaceOf(pid)
 		if err != nil {
 			missing = errors.Join(missing, err)
 			continue
 		}
 		defer inside.Close()
-		found, err := findVethPair(pid, inside, host, request.interfaceName)
+		found, err := findVethPair(pid, inside, host, interfaceName)
 		if err != nil {
 			missing = errors.Join(missing, err)
 			continue
@@ -103,12 +113,10 @@ func runLink(args []string, out io.Writer) error {
 		defer found.close()
 		pairs = append(pairs, found)
 	}
-	// Inject all or nothing, because half a partition is a different experiment. A rollback restores as many links as
-	// it can.
-	if missing != nil && request.wanted == down {
+	if missing != nil && needsAll {
 		return missing
 	}
-	return errors.Join(missing, switchLinks(pairs, request.wanted, out))
+	return errors.Join(missing, action(pairs))
 }
 
 // switchLinks changes all links in a tight loop, to minimize the skew between them. It verifies the results afterwards.

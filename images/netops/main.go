@@ -55,6 +55,8 @@ func commands() []command {
 		{name: "traffic", synopsis: "set --tag T --wanted JSON | clear --tag T --container ID … | list --container ID …", run: runTraffic},
 		{name: "delay", synopsis: "--tag T --container ID [--pod UID] --queue N --latency 50ms [--jitter 5ms]", run: runDelay},
 		{name: "reach", synopsis: "--wanted JSON [--timeout 500ms]", run: runReach},
+		{name: "hold", synopsis: "--wanted JSON [--timeout 500ms]", runContext: runHold},
+		{name: "arp", synopsis: "--container ID [--container ID …]", run: runARP},
 		{name: "connections", synopsis: "--container ID [--container ID …]", run: runConnections},
 		{name: "burn", synopsis: "--tag T --container ID [--cores N] [--mebibytes N]", run: runBurn},
 		{name: "stress", synopsis: "hold|work --tag T --container ID --pod UID --member ID [--threads N --percent N] [--mebibytes N] | look --container ID …", runContext: runStress},

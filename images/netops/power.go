@@ -27,7 +27,7 @@ func runPower(args []string, out io.Writer) error {
 	if len(args) == 0 {
 		return usageError{"power: specify off, freeze or thaw"}
 	}
-	action, known := map[string]func([]*nodeFreezer) error{"off": killNodes, "freeze": freezeAll, "thaw": thawAll}[args[0]]
+	action, known := map[string]func([]*nodeFreezer) error{"off": powerOff, "freeze": freezeAll, "thaw": thawAll}[args[0]]
 	if !known {
 		return usageError{fmt.Sprintf("power: %q is not one of off, freeze, thaw", args[0])}
 	}
@@ -99,6 +99,29 @@ func containerCgroup(cgroup string) string {
 		return cgroup
 	}
 	return cgroup[:at[1]+end]
+}
+
+// powerOff disconnects the nodes first, because the kernel closes the sockets of a killed process and would tell their
+// peers.
+func powerOff(nodes []*nodeFreezer) error {
+	if err := disconnect(nodes); err != nil {
+		return err
+	}
+	return killNodes(nodes)
+}
+
+// disconnect takes the nodes' links down. A node that boots gets a new link, and `link up` restores any other.
+func disconnect(nodes []*nodeFreezer) error {
+	var pids []int
+	for _, m := range nodes {
+		pids = append(pids, m.pid)
+	}
+	return withVethPairs(pids, nodeInterface, true, func(pairs []*vethPair) (failed error) {
+		for _, pair := range pairs {
+			failed = errors.Join(failed, pair.set(down))
+		}
+		return failed
+	})
 }
 
 // killNodes kills each container's init process. The kernel then kills the rest of its PID namespace.

@@ -61,7 +61,7 @@ func runPowerCut(args []string, out io.Writer) error {
 }
 
 // cutPower may fail or be killed at any step. `power thaw` then resumes the nodes whose volumes still work, and kills
-// the others.
+// the others. `link up` reconnects the resumed ones.
 func cutPower(containers []string) (cutReport, error) {
 	deadline := time.Now().Add(cutTimeout)
 	report := cutReport{Volumes: map[string][]string{}}
@@ -103,6 +103,8 @@ func cutPower(containers []string) (cutReport, error) {
 	for _, m := range nodes {
 		failed = errors.Join(failed, m.setFrozen(true))
 	}
+	// A frozen node's kernel would still acknowledge packets.
+	failed = errors.Join(failed, disconnect(nodes))
 	if len(nodes) > 1 {
 		report.SkewNanos = time.Since(start).Nanoseconds()
 	}

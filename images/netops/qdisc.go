@@ -50,7 +50,7 @@ func openEth0(ns netns.NsHandle) (*netlink.Handle, netlink.Link, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	link, err := handle.LinkByName("eth0")
+	link, err := handle.LinkByName(nodeInterface)
 	if err != nil {
 		handle.Close()
 		return nil, nil, err

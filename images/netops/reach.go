@@ -47,25 +47,9 @@ type attemptReport struct {
 // runReach runs all attempts concurrently, so that their timeouts do not add up. It reports them in the order of the
 // request.
 func runReach(args []string, out io.Writer) error {
-	var wanted string
-	var timeout time.Duration
-	flags := flag.NewFlagSet("reach", flag.ContinueOnError)
-	flags.StringVar(&wanted, "wanted", "", "JSON: a list of sources and addresses")
-	flags.DurationVar(&timeout, "timeout", 500*time.Millisecond, "how long to wait for an answer")
-	if err := parseFlags(flags, args); err != nil {
+	attempts, timeout, err := parseAttempts("reach", args)
+	if err != nil {
 		return err
-	}
-	var attempts []attempt
-	if err := json.Unmarshal([]byte(wanted), &attempts); err != nil {
-		return usageError{"reach: --wanted: " + err.Error()}
-	}
-	for _, one := range attempts {
-		if err := one.validate(); err != nil {
-			return usageError{"reach: --wanted: " + err.Error()}
-		}
-	}
-	if timeout <= 0 {
-		return usageError{fmt.Sprintf("reach: --timeout %s must be positive", timeout)}
 	}
 	networks, err := openNamespaces(attempts)
 	if err != nil {
@@ -86,6 +70,30 @@ func runReach(args []string, out io.Writer) error {
 		}
 	}
 	return nil
+}
+
+func parseAttempts(command string, args []string) ([]attempt, time.Duration, error) {
+	var wanted string
+	var timeout time.Duration
+	flags := flag.NewFlagSet(command, flag.ContinueOnError)
+	flags.StringVar(&wanted, "wanted", "", "JSON: a list of sources and addresses")
+	flags.DurationVar(&timeout, "timeout", 500*time.Millisecond, "how long to wait for an answer")
+	if err := parseFlags(flags, args); err != nil {
+		return nil, 0, err
+	}
+	var attempts []attempt
+	if err := json.Unmarshal([]byte(wanted), &attempts); err != nil {
+		return nil, 0, usageError{command + ": --wanted: " + err.Error()}
+	}
+	for _, one := range attempts {
+		if err := one.validate(); err != nil {
+			return nil, 0, usageError{command + ": --wanted: " + err.Error()}
+		}
+	}
+	if timeout <= 0 {
+		return nil, 0, usageError{fmt.Sprintf("%s: --timeout %s must be positive", command, timeout)}
+	}
+	return attempts, timeout, nil
 }
 
 // openNamespaces opens the network namespace of each source. A source without a process gets a closed handle. It scans

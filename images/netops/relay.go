@@ -83,7 +83,8 @@ func relay(in io.Reader, out io.Writer) error {
 
 // relayConnection returns why the connection ended.
 func relayConnection(ctx context.Context, address string, outgoing <-chan []byte, reply func(verb, text string)) error {
-	peer, err := new(net.Dialer).DialContext(ctx, "tcp", address)
+	// Go's default keepalive would tell a client about a dead peer, although the client sends no probes itself.
+	peer, err := (&net.Dialer{KeepAlive: -1}).DialContext(ctx, "tcp", address)
 	if err != nil {
 		return err
 	}

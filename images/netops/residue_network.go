@@ -228,7 +228,7 @@ func checkHostVeth(node *nodeView, report func(kind, what string)) error {
 		return err
 	}
 	defer host.Close()
-	found, err := findVethPair(node.pid, inside, host, "eth0")
+	found, err := findVethPair(node.pid, inside, host, nodeInterface)
 	if err != nil {
 		report("cable", err.Error())
 		return nil

@@ -9,6 +9,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
+// nodeInterface connects a node to the testbed's network.
+const nodeInterface = "eth0"
+
 // vethPair connects a container to the host. Only the host end is switched. While that is down, the container keeps its
 // addresses and routes but has no carrier, like a machine whose cable was pulled.
 type vethPair struct {

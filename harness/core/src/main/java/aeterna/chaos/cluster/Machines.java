@@ -27,10 +27,10 @@ public interface Machines {
     /** Continues frozen nodes. A node whose volumes an interrupted power cut has shut down is switched off instead. */
     void thaw(Collection<String> nodes);
 
-    /** Switches the nodes off without warning; volumes (and the host's page cache) survive. */
+    /** Switches the nodes off without a packet to their peers; volumes (and the host's page cache) survive. */
     Duration powerOff(Collection<String> nodes);
 
-    /** Switches nodes on again, with their old addresses. */
+    /** Switches nodes on again, with their old addresses. A node that still runs is reconnected. */
     void powerOn(Collection<String> nodes);
 
     /** Disconnects the nodes: packets are dropped in both directions, without TCP resets. */

@@ -4,6 +4,7 @@ import aeterna.chaos.cluster.state.Subscription;
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Place;
+import aeterna.chaos.model.Problem;
 import aeterna.chaos.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +18,17 @@ public interface Prober {
     /** As {@link #reach(List)}, but waits that long for each answer. A prober that cannot wait longer reports a timeout earlier. */
     default List<ProbeResult> reach(List<Attempt> attempts, Duration timeout) {
         return reach(attempts);
+    }
+
+    /** Opens a TCP connection for each attempt, and keeps it open. It returns when each has connected or failed. */
+    default HeldConnections hold(List<Attempt> attempts) {
+        throw new Problem("connections cannot be held open in this cluster", "Use a testbed created by `./chaos up`.");
+    }
+
+    /** Connections that send a keepalive probe every second. Only a FIN, a reset or an ICMP error ends one. */
+    interface HeldConnections extends Subscription {
+        /** In the order of the attempts: {@code CONNECTED} while it is open, and otherwise why it failed or ended. */
+        List<Reached> states();
     }
 
     /**
@@ -65,6 +77,8 @@ public interface Prober {
         REFUSED,
         TIMEOUT,
         UNREACHABLE,
+        /** The peer closed or reset a held connection. */
+        CLOSED,
         /** The source pod is gone, or its node is powered off. */
         ABSENT,
         ERROR

@@ -12,6 +12,7 @@ import aeterna.chaos.fault.parts.PodsGoneWitness;
 import aeterna.chaos.fault.parts.PowerCutWitness;
 import aeterna.chaos.fault.parts.PreparedAct;
 import aeterna.chaos.fault.parts.PreparedFault;
+import aeterna.chaos.fault.parts.SilenceWitness;
 import aeterna.chaos.fault.parts.TargetResolver;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.Floor;
@@ -84,7 +85,10 @@ public final class PowerCut implements HeldFault {
         }
         var spared = spared(pods, aimed.pods(), layout);
         var witness = new PowerCutWitness(testbed.disks(), layout.disks(), spared);
-        var off = NodeFault.aim(this, testbed, nodes, new Undo.PowerOn(nodes), witness::cutPower, PowerOffNode::off);
+        var off = SilenceWitness.around(
+                NodeFault.aim(this, testbed, nodes, new Undo.PowerOn(nodes), witness::cutPower, PowerOffNode::off),
+                testbed,
+                nodes);
         // Taken from last to first. The nodes are frozen during the injection, and stay so if it is interrupted.
         var undo = List.of(new Undo.CollectCanaries(nodes), new Undo.PowerOn(nodes), (Undo) new Undo.Thaw(nodes));
         return new PreparedAct(

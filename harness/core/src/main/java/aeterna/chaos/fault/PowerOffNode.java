@@ -7,6 +7,7 @@ import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.parts.BlastRadiusCheck;
 import aeterna.chaos.fault.parts.NodeFault;
 import aeterna.chaos.fault.parts.PreparedFault;
+import aeterna.chaos.fault.parts.SilenceWitness;
 import aeterna.chaos.fault.parts.TargetResolver;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.Floor;
@@ -58,8 +59,9 @@ public final class PowerOffNode implements HeldFault {
     @API(status = INTERNAL)
     public PreparedFault prepare(Testbed testbed, RandomGenerator random) {
         var nodes = TargetResolver.nodes(testbed, target, random);
-        return NodeFault.aim(
+        var off = NodeFault.aim(
                 this, testbed, nodes, new Undo.PowerOn(nodes), testbed.machines()::powerOff, PowerOffNode::off);
+        return SilenceWitness.around(off, testbed, nodes);
     }
 
     /** A node is off if the host kernel lists none of its processes. */

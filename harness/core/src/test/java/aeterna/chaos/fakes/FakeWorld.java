@@ -68,6 +68,10 @@ public class FakeWorld extends QuietCluster implements Prober, Volumes {
     public final List<ProbeRequest> errands = new ArrayList<>();
     public Consumer<Op> sink = op -> {};
     public int subscriptions;
+
+    /** What becomes of a held connection when its node loses power. */
+    public Reached afterPowerOff = Reached.CONNECTED;
+
     public int cpuLimit = 200;
     final FakeClocks clocks = new FakeClocks(this);
 
@@ -373,6 +377,28 @@ public class FakeWorld extends QuietCluster implements Prober, Volumes {
     @Override
     public List<ProbeResult> reach(List<Attempt> attempts) {
         return attempts.stream().map(network::reach).toList();
+    }
+
+    @Override
+    public HeldConnections hold(List<Attempt> attempts) {
+        var open =
+                attempts.stream().filter(one -> network.reach(one).answered()).toList();
+        return new HeldConnections() {
+            @Override
+            public List<Reached> states() {
+                return attempts.stream().map(this::state).toList();
+            }
+
+            private Reached state(Attempt attempt) {
+                if (!open.contains(attempt)) {
+                    return Reached.TIMEOUT;
+                }
+                return network.reach(attempt).answered() ? Reached.CONNECTED : afterPowerOff;
+            }
+
+            @Override
+            public void close() {}
+        };
     }
 
     @Override

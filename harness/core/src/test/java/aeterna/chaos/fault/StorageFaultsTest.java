@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.cluster.Disks.Canary;
 import aeterna.chaos.cluster.Disks.DataMount;
+import aeterna.chaos.cluster.Prober.Reached;
 import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.fakes.FakeWorld;
 import aeterna.chaos.fakes.Rig;
@@ -171,5 +172,27 @@ class StorageFaultsTest {
         world.disks.cutPower(List.of("node-1"));
 
         assertThat(stall.witness().look().seen()).isEqualTo(Extent.REMEDIED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"CLOSED", "UNREACHABLE"})
+    void aPowerFailureThatAPeerIsToldAboutIsVoid(Reached notice) {
+        world.afterPowerOff = notice;
+        var because = "should be half-open, but is " + notice;
+
+        assertVoid(run(PowerOffNode.of(targets.zone("zone-a"))), Reason.FAULT_MISSED, because);
+        assertVoid(run(PowerCut.of(pods("app-1"))), Reason.FAULT_MISSED, because);
+    }
+
+    @Test
+    void theSilenceOfANodeThatWasAlreadyIsolatedIsNotClaimed() throws Exception {
+        var off = prepare(PowerOffNode.of(targets.zone("zone-a")));
+        world.machines().cutOff(List.of("node-2"));
+
+        off.inject(new FakeTime());
+
+        var seen = off.witness().look();
+        assertThat(seen.seen()).isEqualTo(Extent.LANDED);
+        assertThat(seen.what()).contains("node-1 from before the fault is still half-open", "node-2 is not verified");
     }
 }

@@ -32,8 +32,8 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Controls node containers through the netops helper, independently of the node image. A freeze uses the cgroup freezer, a power-off sends
- * SIGKILL to the node's init process, and isolation acts on the host's end of the veth pair. Thread-safe.
+ * Controls node containers through the netops helper, independently of the node image. A freeze uses the cgroup freezer, and isolation acts
+ * on the host's end of the veth pair. A power-off isolates the node, and then sends SIGKILL to its init process. Thread-safe.
  */
 public record DockerMachines(DockerEngine engine, String testbed, Topology topology, VerifiedNodes own, Netops netops)
         implements Machines {
@@ -172,9 +172,15 @@ public record DockerMachines(DockerEngine engine, String testbed, Topology topol
     @Override
     public Duration powerOff(Collection<String> nodes) {
         var running = running(nodes);
+        suppressArpErrors();
         var skew = skew(power("off", running));
         awaitOff(running);
         return skew;
+    }
+
+    /** Keeps every running node from answering "no route to host" for a lost one. A node forgets this setting when it boots. */
+    void suppressArpErrors() {
+        netops.runOn(netops.running().values(), "arp");
     }
 
     /** Waits until the engine has noticed that the containers were killed. */
@@ -198,13 +204,21 @@ public record DockerMachines(DockerEngine engine, String testbed, Topology topol
                 engine.client().startContainerCmd(container.getId()).exec();
                 yieldCpu(List.of(container));
             } catch (NotModifiedException runsAlready) {
-                // Already running.
+                // An interrupted power-off may have disconnected the node without killing it.
+                links("up", names(List.of(container)), own.byName());
             }
         });
+        try {
+            // Other nodes may still be lost.
+            suppressArpErrors();
+        } catch (Problem unchanged) {
+            // A rollback must not depend on this. The next fault repeats it.
+        }
     }
 
     @Override
     public Duration cutOff(Collection<String> nodes) {
+        suppressArpErrors();
         return links("down", names(running(nodes)), own.byName()).skew();
     }
 

@@ -29,7 +29,7 @@ import tools.jackson.databind.JsonNode;
  */
 public final class Netops implements AutoCloseable {
     /** No netops command takes more than a few seconds. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     /** In the container's image. */
     public static final String PROGRAM = "/aeterna-chaos-netops";

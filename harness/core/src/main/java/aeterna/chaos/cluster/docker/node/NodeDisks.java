@@ -59,6 +59,7 @@ public final class NodeDisks implements Disks {
         var workers = machines.workers(nodes);
         var containers = containers(nodes);
         collected.keySet().removeIf(disk -> nodes.contains(disk.node()));
+        machines.suppressArpErrors();
         var report = netops.runOn(containers.keySet(), "powercut", "cut").get(0);
         machines.awaitOff(workers);
         var shutDown = new ArrayList<Disk>();

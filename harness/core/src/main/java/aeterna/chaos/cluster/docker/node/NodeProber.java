@@ -32,6 +32,17 @@ public record NodeProber(Netops netops) implements Prober {
     }
 
     private List<ProbeResult> reach(List<Attempt> attempts, Stream<String> options) {
+        return netops.run(Stream.concat(Stream.of("reach", "--wanted", json(attempts)), options)).stream()
+                .map(NodeProber::contact)
+                .toList();
+    }
+
+    @Override
+    public HeldConnections hold(List<Attempt> attempts) {
+        return NetopsConnections.open(netops, json(attempts), attempts.size());
+    }
+
+    private String json(List<Attempt> attempts) {
         var nodes = netops.nodes();
         var wanted = attempts.stream()
                 .map(attempt -> Map.of(
@@ -44,11 +55,7 @@ public record NodeProber(Netops netops) implements Prober {
                         "name",
                         attempt.name()))
                 .toList();
-        return netops
-                .run(Stream.concat(Stream.of("reach", "--wanted", JSON.writeValueAsString(wanted)), options))
-                .stream()
-                .map(NodeProber::contact)
-                .toList();
+        return JSON.writeValueAsString(wanted);
     }
 
     @Override
