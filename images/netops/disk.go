@@ -134,7 +134,7 @@ func isSeparateFileSystem(dir, nodeRoot string) (bool, error) {
 		return false, err
 	}
 	separate := node.Dev != volume.Dev
-	for _, shared := range []string{"/var/lib/kubelet", "/var/lib/rancher", "/var/log"} {
+	for _, shared := range []string{"/var/lib/kubelet", "/var/lib/rancher", "/var/log", "/shared-volumes"} {
 		if unix.Stat(nodeRoot+shared, &node) == nil && node.Dev == volume.Dev {
 			separate = false
 		}

@@ -1,5 +1,5 @@
 # The default StorageClass. Each volume is a directory on the node where its pod was first scheduled. Volumes cannot move, so a pod
-# waits for its node if that node is down.
+# waits for its node if that node is down. A second instance of the provisioner serves ReadWriteMany claims.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -73,6 +73,14 @@ provisioner: rancher.io/local-path
 volumeBindingMode: WaitForFirstConsumer
 reclaimPolicy: Delete
 ---
+apiVersion: storage.k8s.io/v1
+kind: StorageClass
+metadata:
+  name: aeterna-chaos-shared
+provisioner: rancher.io/local-path-shared
+volumeBindingMode: WaitForFirstConsumer
+reclaimPolicy: Delete
+---
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -88,9 +96,13 @@ data:
         }
       ]
     }
+  # Every node mounts the same Docker volume at this path.
+  shared.json: |
+    {"sharedFileSystemPath": "/shared-volumes"}
   setup: |
     #!/bin/sh
     set -eu
+    case $VOL_DIR in /shared-volumes/*) exec mkdir -p -m 0777 "$VOL_DIR" ;; esac
     # Each volume has its own file system, so that a storage fault affects nothing else. Not every node image can format one.
     if [ ! -e "$VOL_DIR.ext4" ]; then
       rm -f "$VOL_DIR.new"
@@ -104,6 +116,7 @@ data:
   teardown: |
     #!/bin/sh
     set -eu
+    case $VOL_DIR in /shared-volumes/*) exec rm -rf "$VOL_DIR" ;; esac
     nsenter -t 1 -m /netops volume remove "$VOL_DIR"
   # The provisioner fills in the node, the command and the volumes.
   helperPod.yaml: |
@@ -182,6 +195,34 @@ spec:
           image: "${image.local-path}"
           imagePullPolicy: IfNotPresent
           command: [local-path-provisioner, start, --config, /etc/config/config.json]
+          env:
+            - name: POD_NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: SERVICE_ACCOUNT_NAME
+              value: local-path-provisioner
+            - name: CONFIG_MOUNT_PATH
+              value: /etc/config/
+          resources:
+            requests:
+              cpu: 10m
+              memory: 24Mi
+            limits:
+              memory: 128Mi
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: [ALL]
+          volumeMounts:
+            - name: config
+              mountPath: /etc/config
+              readOnly: true
+        - name: shared
+          image: "${image.local-path}"
+          imagePullPolicy: IfNotPresent
+          command: [local-path-provisioner, start, --config, /etc/config/shared.json, --provisioner-name, rancher.io/local-path-shared]
           env:
             - name: POD_NAMESPACE
               valueFrom:

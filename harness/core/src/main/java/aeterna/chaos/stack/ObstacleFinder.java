@@ -229,7 +229,7 @@ final class ObstacleFinder {
                                 pod,
                                 "claim",
                                 "the PersistentVolumeClaim " + claim + " is not bound: " + event.message(),
-                                "The testbed's volumes are ReadWriteOnce file systems. It supplies each StorageClass that"
+                                "The testbed's volumes are file systems. It supplies each StorageClass that"
                                         + " the manifests name but do not define."))
                         .stream())
                 .findFirst();

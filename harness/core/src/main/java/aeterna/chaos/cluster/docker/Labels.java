@@ -31,5 +31,8 @@ public final class Labels {
     /** The role of a relay to pods. It outlasts experiments, and Docker removes it when the process that started it ends. */
     public static final String RELAY = "relay";
 
+    /** The testbed's name, on its {@link SharedStorage}. */
+    public static final String SHARED_BY = "aeterna.chaos/shared-by";
+
     private Labels() {}
 }

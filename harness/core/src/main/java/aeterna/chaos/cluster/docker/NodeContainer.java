@@ -4,8 +4,10 @@ import aeterna.chaos.cluster.TestbedRequest;
 import aeterna.chaos.model.Node;
 import aeterna.chaos.model.PortMapping;
 import com.github.dockerjava.api.command.CreateContainerCmd;
+import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.PortBinding;
+import com.github.dockerjava.api.model.Volume;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -17,8 +19,10 @@ import org.testcontainers.containers.GenericContainer;
  * @param request the testbed's request, with free ports assigned
  * @param labels what every container of the testbed carries
  * @param apiPort where the API server listens in the control plane's container
+ * @param sharedStorage the directory of the {@link SharedStorage} on the Docker host
  */
-public record NodeContainer(TestbedRequest request, Addresses addresses, Map<String, String> labels, int apiPort) {
+public record NodeContainer(
+        TestbedRequest request, Addresses addresses, Map<String, String> labels, int apiPort, String sharedStorage) {
     /**
      * Shortens the control plane's conntrack timeout for unanswered SYNs. The client's host reuses a source port within the default of 120
      * s, and the new connection would go to the same dead pod. Clients time out after 2 s.
@@ -48,6 +52,7 @@ public record NodeContainer(TestbedRequest request, Addresses addresses, Map<Str
                 .withAliases(node.name())
                 .withIpv4Address(addresses.of(node.name()))
                 .getHostConfig()
+                .withBinds(new Bind(sharedStorage, new Volume(SharedStorage.MOUNT)))
                 .withCpuShares(CpuShares.of(node));
         if (node.equals(request.topology().controlPlane())) {
             create.withExposedPorts(published().map(PortBinding::getExposedPort).toList())

@@ -49,7 +49,9 @@ public record Kind(Programs programs, Function<Progress, Path> program, Path sta
 
     @Override
     public List<Runnable> starts(Blueprint.Materials materials, NodeContainer container, Progress progress) {
-        var settings = new KindSettings(container.request(), materials, container.addresses()).text();
+        var settings = new KindSettings(
+                        container.request(), materials, container.addresses(), container.sharedStorage())
+                .text();
         return List.of(() -> {
             create(container, settings, progress);
             mountVolumesAtBoot(container.request(), materials.netops());

@@ -2,6 +2,7 @@ package aeterna.chaos.cluster.kind;
 
 import aeterna.chaos.cluster.TestbedRequest;
 import aeterna.chaos.cluster.docker.Addresses;
+import aeterna.chaos.cluster.docker.SharedStorage;
 import aeterna.chaos.cluster.docker.testbed.ApiServerArguments;
 import aeterna.chaos.cluster.docker.testbed.Blueprint;
 import aeterna.chaos.model.Node;
@@ -15,7 +16,7 @@ import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Generates a testbed's kind configuration. It uses JSON, which is valid YAML, so that labels and names are always quoted. */
-record KindSettings(TestbedRequest request, Blueprint.Materials materials, Addresses addresses) {
+record KindSettings(TestbedRequest request, Blueprint.Materials materials, Addresses addresses, String sharedStorage) {
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
             .build();
@@ -61,6 +62,7 @@ record KindSettings(TestbedRequest request, Blueprint.Materials materials, Addre
         var settings = new HashMap<String, Object>();
         settings.put("image", materials.node().reference());
         settings.put("labels", node.labels());
+        settings.put("extraMounts", List.of(Map.of("hostPath", sharedStorage, "containerPath", SharedStorage.MOUNT)));
         if (node.role() == Node.NodeRole.WORKER) {
             settings.put("role", "worker");
             settings.put("kubeadmConfigPatches", List.of(patch("JoinConfiguration", registration(node))));

@@ -4,10 +4,12 @@ import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.ObjectId;
 import aeterna.chaos.yaml.YamlText;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -17,21 +19,41 @@ import tools.jackson.databind.json.JsonMapper;
  * @param localClasses StorageClasses of the manifests whose provisioner is replaced
  * @param nodeLabels the added labels, by node
  * @param allocatable whether the nodes' allocatable resources are raised
+ * @param sharedClasses the StorageClasses whose ReadWriteMany claims get a shared volume
  */
 public record Adaptations(
         List<String> storageClasses,
         List<String> localClasses,
         List<String> priorityClasses,
         Map<String, Map<String, String>> nodeLabels,
-        boolean allocatable) {
+        boolean allocatable,
+        List<String> sharedClasses) {
     private static final ObjectId RECORD = new ObjectId("v1", "ConfigMap", "kube-system", "aeterna-chaos-adaptations");
+
+    public Adaptations {
+        // The records of earlier releases lack it.
+        sharedClasses = sharedClasses == null ? List.of() : sharedClasses;
+    }
+
+    /** The StorageClasses whose volumes stand in for those of a production cluster. */
+    public List<String> substituteClasses() {
+        return withOwnClasses(storageClasses, localClasses);
+    }
+
+    /** Adds the default class, and the one that kind defines. */
+    static List<String> withOwnClasses(Collection<String> created, Collection<String> replaced) {
+        return Stream.of(List.of("local-path", "standard"), created, replaced)
+                .flatMap(Collection::stream)
+                .distinct()
+                .toList();
+    }
 
     /** Reads a testbed's record. */
     public static Adaptations of(Cluster testbed) {
         return RECORD.read(testbed)
                 .flatMap(stored -> stored.textAt("data", "json"))
                 .map(json -> JsonMapper.shared().readValue(json, Adaptations.class))
-                .orElseGet(() -> new Adaptations(List.of(), List.of(), List.of(), Map.of(), false));
+                .orElseGet(() -> new Adaptations(List.of(), List.of(), List.of(), Map.of(), false, List.of()));
     }
 
     void save(Cluster testbed) {
@@ -45,6 +67,9 @@ public record Adaptations(
         storageClasses.forEach(name -> statements.add("StorageClass " + name + " (node-local volumes)"));
         localClasses.forEach(
                 name -> statements.add("StorageClass " + name + " (node-local volumes in place of its provisioner's)"));
+        if (!sharedClasses.isEmpty()) {
+            statements.add("ReadWriteMany volumes (a directory that all nodes share, and that never fails)");
+        }
         priorityClasses.forEach(name -> statements.add("PriorityClass " + name + " (value 0)"));
         var labelled = new TreeMap<String, List<String>>();
         new TreeMap<>(nodeLabels)

@@ -47,6 +47,26 @@ record MutatingPolicy(String name, String rule, String mutation) {
                 """);
     }
 
+    /**
+     * Sends the ReadWriteMany claims of these classes to the shared provisioner. The annotation overrides {@code storageClassName}, which
+     * is immutable and must stay as the manifests have it.
+     *
+     * @param probe an invalid volume mode that the policy corrects, to show that it is loaded
+     */
+    static MutatingPolicy sharedVolumes(Collection<String> classes, String probe) {
+        return new MutatingPolicy(
+                "aeterna-chaos-shared-volumes",
+                "{apiGroups: [''], apiVersions: [v1], operations: [CREATE], resources: [persistentvolumeclaims]}",
+                """
+                {patchType: ApplyConfiguration, applyConfiguration: {expression: "
+                  object.spec.volumeMode == '%s' ? Object{spec: Object.spec{volumeMode: 'Filesystem'}}
+                  : 'ReadWriteMany' in object.spec.?accessModes.orValue([]) && !has(object.spec.volumeName)
+                    && object.spec.?storageClassName.orValue('') in ['%s']
+                  ? Object{metadata: Object.metadata{annotations: {'volume.beta.kubernetes.io/storage-class': 'aeterna-chaos-shared'}}}
+                  : Object{}"}}
+                """.formatted(probe, String.join("', '", classes)));
+    }
+
     void apply(Cluster cluster) {
         if (cluster.dryRunErrors(manifest()).stream()
                 .anyMatch(refusal -> refusal.field().equals("kind"))) {

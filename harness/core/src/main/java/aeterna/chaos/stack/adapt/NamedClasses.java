@@ -33,6 +33,21 @@ record NamedClasses(List<Yaml> objects) {
         return names;
     }
 
+    /** Whether a claim asks for a volume that several nodes mount. */
+    boolean sharesVolumes() {
+        return objects.stream()
+                .flatMap(Fields::spec)
+                .flatMap(Fields::within)
+                .anyMatch(field -> field.is("ReadWriteMany"));
+    }
+
+    /** Whether the objects bring their own volumes for a class, or a provisioner that the testbed keeps. */
+    boolean provides(String storageClass) {
+        return ofKind("PersistentVolume").anyMatch(volume -> volume.is(storageClass, "spec", "storageClassName"))
+                || (ofKind("StorageClass").map(KubeObjects::name).anyMatch(storageClass::equals)
+                        && !withoutDriver().contains(storageClass));
+    }
+
     /** The PriorityClasses that are used but not defined. Kubernetes reserves the prefix {@code system-}. */
     NavigableSet<String> priority() {
         return undefined(

@@ -37,6 +37,7 @@ public final class TestbedAdapter {
     public boolean concerns(List<Yaml> objects) {
         var classes = new NamedClasses(objects);
         return !classes.storage().isEmpty()
+                || classes.sharesVolumes()
                 || !classes.priority().isEmpty()
                 || !classes.withoutDriver().isEmpty()
                 || NodeSelection.in(objects).stream().anyMatch(NodeSelection::namesLabels)
@@ -51,13 +52,19 @@ public final class TestbedAdapter {
         before.localClasses().stream()
                 .filter(name -> storageClass(name).exists(cluster))
                 .forEach(local::add);
+        var created = lacking(classes.storage(), before.storageClasses(), TestbedAdapter::storageClass);
         var after = new Adaptations(
-                lacking(classes.storage(), before.storageClasses(), TestbedAdapter::storageClass),
+                created,
                 List.copyOf(local),
                 lacking(classes.priority(), before.priorityClasses(), TestbedAdapter::priorityClass),
                 new NodeLabelPlan(ownLabels(before), NodeSelection.in(objects)).added(),
                 // The pods of an earlier stack would otherwise leave no room.
-                !fit(objects) || (before.allocatable() && !fit(runningPods())));
+                !fit(objects) || (before.allocatable() && !fit(runningPods())),
+                classes.sharesVolumes()
+                        ? Adaptations.withOwnClasses(created, local).stream()
+                                .filter(name -> !classes.provides(name))
+                                .toList()
+                        : List.of());
         // In this order, the record covers everything that an interruption can leave.
         if (!after.equals(before)) {
             withdraw(before, after);
@@ -121,6 +128,9 @@ public final class TestbedAdapter {
         if (!before.localClasses().isEmpty() && after.localClasses().isEmpty()) {
             MutatingPolicy.localVolumes(before.localClasses()).delete(cluster);
         }
+        if (!before.sharedClasses().isEmpty() && after.sharedClasses().isEmpty()) {
+            sharedVolumes(before).delete(cluster);
+        }
         if (before.allocatable() && !after.allocatable()) {
             MutatingPolicy.allocatable().delete(cluster);
         }
@@ -138,6 +148,9 @@ public final class TestbedAdapter {
             MutatingPolicy.localVolumes(Stream.concat(wanted.localClasses().stream(), Stream.of(probe(wanted)))
                             .toList())
                     .apply(cluster);
+        }
+        if (!wanted.sharedClasses().isEmpty()) {
+            sharedVolumes(wanted).apply(cluster);
         }
         wanted.storageClasses().forEach(name -> cluster.apply(storageClass(name).manifest() + LOCAL_VOLUMES));
         // The real values are unknown, so no pod may preempt another.
@@ -158,6 +171,12 @@ public final class TestbedAdapter {
                 && !cluster.dryRunErrors(storageClass(probe(wanted)).manifest()).isEmpty()) {
             return Optional.of("the policy for StorageClasses is not loaded");
         }
+        var claim = new ObjectId("v1", "PersistentVolumeClaim", "kube-system", probe(wanted)).manifest()
+                + "spec: {accessModes: [ReadWriteMany], resources: {requests: {storage: 1Mi}}, volumeMode: "
+                + probe(wanted) + "}\n";
+        if (!wanted.sharedClasses().isEmpty() && !cluster.dryRunErrors(claim).isEmpty()) {
+            return Optional.of("the policy for ReadWriteMany claims is not loaded");
+        }
         return wanted.allocatable() ? unraisedNode() : Optional.empty();
     }
 
@@ -169,10 +188,15 @@ public final class TestbedAdapter {
                 .map(any -> "the policy for allocatable resources is not loaded");
     }
 
+    private static MutatingPolicy sharedVolumes(Adaptations wanted) {
+        return MutatingPolicy.sharedVolumes(wanted.sharedClasses(), probe(wanted));
+    }
+
     /** A name that only the policy for exactly these classes matches. */
     private static String probe(Adaptations wanted) {
         return "aeterna-chaos-probe-"
-                + Integer.toHexString(wanted.localClasses().hashCode());
+                + Integer.toHexString(
+                        List.of(wanted.localClasses(), wanted.sharedClasses()).hashCode());
     }
 
     private static ObjectId storageClass(String name) {

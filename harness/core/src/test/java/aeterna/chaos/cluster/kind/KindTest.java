@@ -65,7 +65,7 @@ class KindTest {
         var materials = new Blueprint.Materials(node, node, node, List.of(), List.of(), Path.of("netops"));
         var addresses = new Addresses("172.28.3", EngineAddress.of(programs, Map.of("DOCKER_HOST", "tcp://far:1")));
         new Kind(programs, shown -> Path.of("kind"), state)
-                .starts(materials, new NodeContainer(request, addresses, Map.of(), 6443), progress)
+                .starts(materials, new NodeContainer(request, addresses, Map.of(), 6443, "/volumes/shared"), progress)
                 .forEach(Runnable::run);
     }
 

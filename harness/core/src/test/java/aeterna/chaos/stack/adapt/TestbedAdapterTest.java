@@ -119,7 +119,7 @@ class TestbedAdapterTest {
         cluster.objects.put(
                 "Pod/db-0", "{apiVersion: v1, kind: Pod, spec: {containers: [{resources: {requests: {cpu: 16}}}]}}");
 
-        assertThat(adapt(SMALL)).isEqualTo(new Adaptations(List.of(), List.of(), List.of(), Map.of(), true));
+        assertThat(adapt(SMALL)).isEqualTo(new Adaptations(List.of(), List.of(), List.of(), Map.of(), true, List.of()));
         assertThat(cluster.objects).containsKey(POLICY);
     }
 
@@ -203,5 +203,19 @@ class TestbedAdapterTest {
         cluster.refusals.put("kind: MutatingAdmissionPolicy", new Refusal("kind", "there is no kind"));
 
         assertThatThrownBy(() -> adapt(PRODUCTION)).hasMessageContaining("earlier version");
+    }
+
+    @Test
+    void sharesTheVolumesOfReadWriteManyClaimsUnlessTheStackProvidesThem() {
+        var claim =
+                "{apiVersion: v1, kind: PersistentVolumeClaim, spec: {accessModes: [ReadWriteMany], storageClassName: efs}}";
+        var volume = "{apiVersion: v1, kind: PersistentVolume, spec: {storageClassName: standard}}";
+        var policy = "MutatingAdmissionPolicy/aeterna-chaos-shared-volumes";
+
+        assertThat(adapt(claim, volume).sharedClasses()).containsExactly("local-path", "efs");
+        assertThat(cluster.objects).containsKey(policy);
+
+        assertThat(adapt(PRODUCTION).sharedClasses()).isEmpty();
+        assertThat(cluster.objects).doesNotContainKey(policy);
     }
 }

@@ -10,6 +10,7 @@ import aeterna.chaos.cluster.docker.DockerEngine;
 import aeterna.chaos.cluster.docker.Identity;
 import aeterna.chaos.cluster.docker.Labels;
 import aeterna.chaos.cluster.docker.RequestLabel;
+import aeterna.chaos.cluster.docker.SharedStorage;
 import aeterna.chaos.cluster.docker.VerifiedNodes;
 import aeterna.chaos.cluster.docker.node.ContainerResidue;
 import aeterna.chaos.cluster.docker.node.DockerMachines;
@@ -287,6 +288,7 @@ public final class DockerProvider implements Provider {
             insist(time, () -> found.parallelStream().forEach(container -> engine.remove(container.getId())));
             containers += found.size();
         }
+        new SharedStorage(engine, testbed).remove();
         var networks = engine.networks(testbed);
         networks.forEach(network -> DockerEngine.ask(
                 "remove the network " + network.getName(),

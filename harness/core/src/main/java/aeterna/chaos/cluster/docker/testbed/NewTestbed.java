@@ -9,6 +9,7 @@ import aeterna.chaos.cluster.docker.KindNodes;
 import aeterna.chaos.cluster.docker.Labels;
 import aeterna.chaos.cluster.docker.NodeContainer;
 import aeterna.chaos.cluster.docker.RequestLabel;
+import aeterna.chaos.cluster.docker.SharedStorage;
 import aeterna.chaos.cluster.docker.VerifiedNodes;
 import aeterna.chaos.cluster.state.NodeStatus;
 import aeterna.chaos.model.Problem;
@@ -214,7 +215,8 @@ public final class NewTestbed {
         var labels = RequestLabel.labels(request, parts.digest());
         var addresses = createNetwork(labels);
         var distribution = parts.distribution();
-        var container = new NodeContainer(request, addresses, labels, distribution.apiPort());
+        var container = new NodeContainer(
+                request, addresses, labels, distribution.apiPort(), new SharedStorage(engine, request.name()).create());
         var step = progress.begin("testbed " + request.name() + ": starting the control plane", USUAL_SERVER);
         try {
             startingNodes.run();
