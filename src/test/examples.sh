@@ -35,7 +35,7 @@ for each in experiments:
 END
 }
 
-[ $# -gt 0 ] || set -- container-client experiments changes tls-grpc http-api operator consistency transactions redis \
+[ $# -gt 0 ] || set -- container-client experiments changes tls-grpc http-api operator consistency transactions redis hung-pool volumes \
   galera-crash mongodb-rollback \
   kafka-acks-one nats-power-cut etcd-disk-stall redis-empty-master patroni-async-failover patroni-no-store rabbitmq-transient-messages
 for example in "$@"; do
@@ -89,6 +89,15 @@ for example in "$@"; do
       breaks isolation.db,transfers.db examples/transactions/mariadb.yaml repeatable-read
       breaks none examples/transactions/container.yaml serializable
       breaks transfers.db examples/transactions/container.yaml lost-updates
+      ;;
+    hung-pool)
+      breaks recoveryAfterHealing src/test/hung-pool/stack.yaml
+      grep -q '"half-open-connections"' "$reports/latest/summary.json"
+      breaks none src/test/hung-pool/fixed.yaml
+      ;;
+    volumes)
+      ./chaos run --name "$testbed" --topology "${CHAOS_TOPOLOGY:-}" --reports "$reports" --stack src/test/volumes/stack.yaml </dev/null || [ $? -eq 3 ]
+      grep -q '"immovable-volume"' "$reports/latest/summary.json"
       ;;
     galera-crash | mongodb-rollback | kafka-acks-one | nats-power-cut | etcd-disk-stall)
       breaks noDataLoss "examples/known-failures/$example/stack.yaml" --images offline

@@ -12,6 +12,8 @@ import aeterna.chaos.aeterna.Api;
 import aeterna.chaos.aeterna.Pooler;
 import aeterna.chaos.fault.KillPod;
 import aeterna.chaos.fault.OneShotFault;
+import aeterna.chaos.fault.PowerOffNode;
+import aeterna.chaos.fault.Targets;
 import aeterna.chaos.junit.ChaosScenario;
 import aeterna.chaos.junit.FromPage;
 import aeterna.chaos.junit.Uses;
@@ -42,6 +44,20 @@ class PoolerLossScenario {
         var deleted = KillPod.of(stack.pooler().anyPod()).gracefully();
         assertHeld(runner.run(
                 theOtherPoolerServes("the database stays reachable after a pooler is deleted", stack, deleted)));
+    }
+
+    /** The node may also run the primary, so a promotion is allowed. */
+    @Test
+    void theOtherPoolerServesWithQueriesInFlight(AeternaStack stack, Targets targets, Runner runner) {
+        var fault = PowerOffNode.of(targets.nodeOf(stack.pooler().anyPod())).withRequestsInFlight();
+        assertHeld(runner.run(Experiment.that(
+                        "the database is reachable again after a pooler's node loses power with queries in flight")
+                .steadyWhen(stack.everythingReady())
+                .under(
+                        AckedWrites.through(stack.pooler()),
+                        AckedWrites.to(stack.api()).withReads())
+                .inject(fault.untilServed(ofSeconds(45)))
+                .promise(servedAgainWithin(ofSeconds(30)), noAcknowledgedWriteLost())));
     }
 
     private static Experiment theOtherPoolerServes(String hypothesis, AeternaStack stack, OneShotFault fault) {

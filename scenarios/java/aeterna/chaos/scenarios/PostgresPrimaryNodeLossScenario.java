@@ -44,6 +44,13 @@ class PostgresPrimaryNodeLossScenario {
     }
 
     @Test
+    void aStandbyTakesOverWithQueriesInFlight(AeternaStack stack, Targets targets, Runner runner) {
+        var fault = PowerOffNode.of(targets.nodeOf(stack.postgres().primary())).withRequestsInFlight();
+        assertHeld(runner.run(aStandbyTakesOver(
+                "writes resume after the primary's node loses power with queries in flight", stack, fault)));
+    }
+
+    @Test
     void aStandbyTakesOverWhenTheNodeFreezes(AeternaStack stack, Targets targets, Runner runner) {
         var fault = FreezeNode.of(targets.nodeOf(stack.postgres().primary()));
         assertHeld(runner.run(aStandbyTakesOver("writes resume while the primary's node is frozen", stack, fault)));

@@ -39,4 +39,14 @@ public sealed interface Diagnostic extends Entry {
      * @param last when such a line was last written
      */
     record LogLine(long first, long last, int count, String text) {}
+
+    /**
+     * The connections that a pod still had, after the experiment, to a pod that had lost them with its node.
+     *
+     * @param pod {@code namespace/name}, as is {@code peer}
+     * @param address the peer's address and port before the fault
+     * @param intact the pod's other connections to that port
+     */
+    record HalfOpenConnections(long at, String pod, String peer, String address, int count, int intact)
+            implements Diagnostic {}
 }

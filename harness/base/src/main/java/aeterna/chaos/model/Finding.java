@@ -212,7 +212,11 @@ public record Finding(
     /** Whether the promise was missed, even if the miss is excused. */
     @API(status = INTERNAL)
     public boolean missed() {
-        return verdict == Verdict.BROKEN || excused || reason == Reason.CPU_STARVED || overLimit();
+        return verdict == Verdict.BROKEN
+                || excused
+                || reason == Reason.CPU_STARVED
+                || reason == Reason.IMMOVABLE_VOLUME
+                || overLimit();
     }
 
     /** Turns a miss into a VOID that still counts in the {@code Series}, so a retry cannot replace it. */

@@ -43,6 +43,10 @@ public record PodState(PodStep step, String container, String message, Optional<
      */
     public record Exit(String container, int code, String reason) {}
 
+    /** The scheduler's words for a node that cannot reach a pod's volume, as a regular expression. */
+    public static final String VOLUME_ELSEWHERE =
+            "volume node affinity|PersistentVolume's node affinity|volume zone|\\[VolumeBinding]";
+
     /** A state without details. */
     public static PodState of(PodStep step) {
         return new PodState(step, "", "", Optional.empty());

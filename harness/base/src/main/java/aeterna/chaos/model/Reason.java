@@ -75,6 +75,8 @@ public enum Reason {
     PROBER_STALLED,
     /** The limit was missed by less than the measured wait for a CPU. */
     CPU_STARVED,
+    /** The promise was missed only while a drained pod waited for a volume that the testbed cannot move. */
+    IMMOVABLE_VOLUME,
     /** A watch was interrupted, so the absence of an event is not proven. */
     WATCH_GAP,
     /** Acknowledged writes could not be read back. */

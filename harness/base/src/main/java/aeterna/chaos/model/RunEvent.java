@@ -113,6 +113,17 @@ public sealed interface RunEvent extends Entry {
         }
     }
 
+    /**
+     * From now on, these drained pods wait only because the testbed cannot move their volumes within a zone.
+     *
+     * @param pods their uids; empty when the wait ends, or while another pod is unschedulable for a different reason
+     */
+    record WaitingForVolumes(long at, Set<String> pods) implements RunEvent {
+        public WaitingForVolumes {
+            pods = sorted(pods);
+        }
+    }
+
     /** What a HELD verdict does not cover, recorded with the findings. */
     record NotTested(long at, String what) implements RunEvent {}
 

@@ -60,6 +60,8 @@ class ScenarioMutantsTest {
             new Planted("recoveryTime", s -> s.store().refuses(When.cycling(15, 4)));
     private static final Planted NO_FAILOVER =
             new Planted("recoveryTime", s -> s.store().hangs(untilRemoval()));
+    private static final Planted HUNG_POOL =
+            new Planted("recoveryTime", s -> s.store().hangs(after(0)));
     private static final Planted LOSES =
             new Planted("noDataLoss", s -> s.store().stores(0, between(0, 1)));
     private static final Planted NOTICED =
@@ -132,6 +134,8 @@ class ScenarioMutantsTest {
             Map.entry("NodeDrain", UNDRAINABLE),
             Map.entry("OpalServerLoss", LOSES),
             Map.entry("PoolerLoss", FLAPS),
+            Map.entry("theOtherPoolerServesWithQueriesInFlight", HUNG_POOL),
+            Map.entry("aStandbyTakesOverWithQueriesInFlight", HUNG_POOL),
             Map.entry("nothingIsAcknowledgedThatNoStandbyHas", ACKNOWLEDGES_ALONE),
             Map.entry("PostgresPartitioned", PROMOTES),
             Map.entry("PostgresPrimaryHung", RESTARTS_IN_PLACE),

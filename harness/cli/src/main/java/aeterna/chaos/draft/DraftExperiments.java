@@ -27,6 +27,9 @@ final class DraftExperiments {
     /** Shows that an outage outlasts the usual limit, without waiting for a recovery that cannot happen. */
     private static final Duration SHORT_FAULT = Duration.ofSeconds(45);
 
+    /** For a node's boot, a database's crash recovery and its callers' reconnects. */
+    private static final Duration BOOT = Duration.ofSeconds(60);
+
     /** Waits end after five minutes unless the file sets a timeout. */
     private static final Duration WITHOUT_TIMEOUT = Duration.ofMinutes(4);
 
@@ -42,10 +45,16 @@ final class DraftExperiments {
     /**
      * Chooses the experiments.
      *
+     * @param databases those that an application among the targets may call
      * @param testbed false for an existing cluster, which allows few faults
      * @param timers those of a testbed whose stack file names none
      */
-    DraftExperiments(List<DraftTarget> targets, List<Yaml> objects, boolean testbed, NodeTimers timers) {
+    DraftExperiments(
+            List<DraftTarget> targets,
+            List<DraftTarget> databases,
+            List<Yaml> objects,
+            boolean testbed,
+            NodeTimers timers) {
         this.targets = targets;
         this.testbed = testbed;
         limits = new DraftLimits(objects, timers);
@@ -54,7 +63,7 @@ final class DraftExperiments {
         if (!testbed) {
             targets.stream().filter(target -> !target.is("DaemonSet")).forEach(this::podKill);
         } else if (!targets.isEmpty()) {
-            choose();
+            choose(databases);
         }
     }
 
@@ -68,11 +77,12 @@ final class DraftExperiments {
                 .toList());
     }
 
-    private void choose() {
+    private void choose(List<DraftTarget> databases) {
         var first = targets.get(0);
         var others = targets.subList(1, targets.size());
         podKill(first);
         nodeFailure(first);
+        databases.stream().findFirst().ifPresent(this::inFlight);
         others.forEach(this::podKill);
         targets.stream()
                 .filter(target -> target.is("Deployment") && target.keys().startsWith("workload"))
@@ -105,7 +115,11 @@ final class DraftExperiments {
     private void nodeFailure(DraftTarget target) {
         if (isStuck(target)) {
             var notes = List.of(
-                    "Expect BROKEN: only one pod serves " + target.name() + ", and it cannot leave a failed node.",
+                    target.single()
+                            ? "Expect BROKEN: only one pod serves " + target.name()
+                                    + ", and it cannot leave a failed node."
+                            : "Expect BROKEN: a ReadWriteOnce claim keeps all pods of " + target.name()
+                                    + " on one node.",
                     "If that is acceptable, promise recoveryAfterHealing instead of recoveryTime.");
             add("node-failure", "power-off-node", target, Hold.holdFor(SHORT_FAULT), USUAL_LIMIT, notes);
             return;
@@ -119,6 +133,20 @@ final class DraftExperiments {
         add("node-failure", "power-off-node", target, DeclaredExperiments.USUAL_HOLD, limit, notes);
     }
 
+    private void inFlight(DraftTarget database) {
+        var notes =
+                List.of("Finds connection pools that hang. It needs a client whose requests make the application query "
+                        + database.name() + ".");
+        var fault = "power-off-node: {" + database.keys() + ", inFlight: true}";
+        var failover = limits.after(FailureMode.SILENT, database);
+        var hold = failover.isPresent() ? DeclaredExperiments.USUAL_HOLD : Hold.holdFor(USUAL_LIMIT);
+        var own = Collections.max(List.of(limit, failover.orElse(BOOT.plus(DraftLimits.probeDelay(database)))));
+        total = total.plus(ExperimentTime.of(hold, own, JudgeSettings.DEFAULT));
+        write("in-flight", fault, database, hold, notes);
+        lines.add("    promises: {" + (failover.isPresent() ? "recoveryTime" : "recoveryAfterHealing") + ": "
+                + text(own) + "}");
+    }
+
     /** The first two are added whatever they take. */
     private void add(String kind, String fault, DraftTarget target, Hold hold, Duration own, List<String> notes) {
         var time = ExperimentTime.of(hold, own, JudgeSettings.DEFAULT);
@@ -126,6 +154,13 @@ final class DraftExperiments {
             return;
         }
         total = total.plus(time);
+        write(kind, fault + ": {" + target.keys() + "}", target, hold, notes);
+        if (!own.equals(limit)) {
+            lines.add("    promises: {recoveryTime: " + text(own) + "}");
+        }
+    }
+
+    private void write(String kind, String fault, DraftTarget target, Hold hold, List<String> notes) {
         notes.forEach(note -> lines.add("  # " + note));
         // Charts start all their names alike, so a long name loses its first words.
         var name = target.name();
@@ -133,11 +168,8 @@ final class DraftExperiments {
             name = name.substring(name.indexOf('-') + 1);
         }
         lines.add("  " + StackDraft.unique(kind + "-" + name, names) + ":");
-        lines.add("    fault: {" + fault + ": {" + target.keys() + "}"
-                + (hold.kind() == Hold.Kind.FIXED ? ", duration: " + text(hold.minimum()) : "") + "}");
-        if (!own.equals(limit)) {
-            lines.add("    promises: {recoveryTime: " + text(own) + "}");
-        }
+        lines.add("    fault: {" + fault + (hold.kind() == Hold.Kind.FIXED ? ", duration: " + text(hold.minimum()) : "")
+                + "}");
     }
 
     private static String text(Duration time) {

@@ -63,11 +63,20 @@ final class DraftLimits {
 
     /** Kubernetes does not replace a StatefulSet's pod on an unreachable node, and a testbed's volumes are node-local. */
     private static boolean staysOnItsNode(DraftTarget target) {
-        return target.single()
-                && (target.is("StatefulSet")
-                        || target.owner().flatMap(PodTemplates::spec).stream()
-                                .flatMap(pod -> pod.listAt("volumes").stream())
-                                .anyMatch(volume -> volume.has("persistentVolumeClaim")));
+        return (target.single() && target.is("StatefulSet"))
+                || target.owner().flatMap(PodTemplates::spec).stream()
+                        .flatMap(pod -> pod.listAt("volumes").stream())
+                        .flatMap(volume -> volume.textAt("persistentVolumeClaim", "claimName").stream())
+                        .anyMatch(claim -> isOnOneNode(claim, target));
+    }
+
+    /** Several pods are assumed to share a claim that the manifests lack. */
+    private static boolean isOnOneNode(String claim, DraftTarget target) {
+        return target.service()
+                .flatMap(service -> service.manifests().object("PersistentVolumeClaim", claim))
+                .map(found -> found.listAt("spec", "accessModes").stream()
+                        .noneMatch(mode -> mode.is("ReadWriteMany") || mode.is("ReadOnlyMany")))
+                .orElse(target.single());
     }
 
     private static long margin(DraftTarget target) {

@@ -56,6 +56,11 @@ record DraftedClient(
                 .writes(Arguments.among(settings(), draft.protocol().keys()));
     }
 
+    /** A database whose login is unknown gets a TCP client. */
+    boolean reachesDatabase() {
+        return has(Feature.RAW) ? draft.match() == ClientDraft.PortMatch.STORE_NAME : writes() && !has(Feature.QUEUE);
+    }
+
     /** Whether it only reads the metrics of its pods. */
     boolean pollsMetrics() {
         return draft.protocol().name().matches("https?")

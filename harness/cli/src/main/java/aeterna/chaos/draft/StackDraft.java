@@ -17,6 +17,7 @@ import aeterna.chaos.yaml.YamlText;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -109,7 +110,11 @@ public record StackDraft(
         var clients = clients(selection, clientLines);
         var leaders = leaders(selection, clients);
         var experiments = new DraftExperiments(
-                DraftTarget.of(clients.values(), leaders, namespace), everything, deploy.isPresent(), timers);
+                DraftTarget.of(clients.values(), leaders, namespace),
+                DraftTarget.of(databases(selection, clients), leaders, namespace),
+                everything,
+                deploy.isPresent(),
+                timers);
 
         var lines = new ArrayList<String>();
         var hosts = new DraftHosts(manifests, namespaces, namespace).outside();
@@ -150,6 +155,16 @@ public record StackDraft(
         return lines.stream()
                 .map(line -> line.replaceAll("\\R|\\p{Cntrl}", " ") + "\n")
                 .collect(Collectors.joining());
+    }
+
+    /** The clients of databases, enabled or not; none unless an application has a client. Caches come last. */
+    private static List<DraftedClient> databases(DraftSelection selection, Map<String, DraftedClient> enabled) {
+        var application = enabled.values().stream()
+                .anyMatch(client -> !client.reachesDatabase() && client.has(Feature.HEADERS) && !client.pollsMetrics());
+        return selection.clients().stream()
+                .filter(client -> application && client.reachesDatabase())
+                .sorted(Comparator.comparing(client -> !client.has(Feature.DURABLE)))
+                .toList();
     }
 
     /** The leaders with valid names: those that a label identifies, and one behind each other client that can find one. */

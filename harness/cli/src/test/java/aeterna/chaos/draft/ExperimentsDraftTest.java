@@ -112,4 +112,25 @@ class ExperimentsDraftTest {
 
         assertThat(top(served("Deployment", "web", 2, ""), claim)).contains("the StorageClass gp3");
     }
+
+    @Test
+    void anApplicationWithADatabaseIsHitWithRequestsInFlight() throws IOException {
+        var web = served("Deployment", "web", 2, "");
+        var database = pods("StatefulSet", "db", 1, "") + "---\n" + service("db", "app: db", "port: 5432");
+
+        assertThat(draft(web, database).experiments().get(2).fault().parameters())
+                .containsEntry("inFlight", "true");
+        assertThat(text(web, database)).contains("{workload: db, inFlight: true}", "{recoveryAfterHealing: 60s}");
+        assertThat(text(web) + text(database)).doesNotContain("inFlight");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, ReadWriteOnce, true", "2, ReadWriteOnce, true", "1, ReadWriteMany, false"})
+    void onlyAReadWriteOnceClaimKeepsPodsOnTheirNode(int replicas, String mode, boolean stuck) {
+        var web = served("Deployment", "web", replicas, "")
+                .replace("containers:", "volumes: [{persistentVolumeClaim: {claimName: data}}], containers:");
+        var claim = "{kind: PersistentVolumeClaim, metadata: {name: data}, spec: {accessModes: [" + mode + "]}}";
+
+        assertThat(text(web, claim).contains("Expect BROKEN")).isEqualTo(stuck);
+    }
 }

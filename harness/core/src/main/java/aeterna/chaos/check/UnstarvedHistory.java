@@ -170,7 +170,7 @@ public final class UnstarvedHistory {
                 got.draining());
     }
 
-    private static Op answered(Op op, long at) {
+    static Op answered(Op op, long at) {
         return new Op(
                 op.client(),
                 op.kind(),

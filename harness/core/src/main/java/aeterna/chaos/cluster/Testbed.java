@@ -154,6 +154,11 @@ public interface Testbed extends AutoCloseable {
         return List.of();
     }
 
+    /** The TCP connections of the pods on these nodes; none without node access. */
+    default List<PodSocket> sockets(Collection<String> nodes) {
+        return List.of();
+    }
+
     /** The volumes of its pods; refused without {@link Capability#VOLUMES}. */
     default Volumes volumes() {
         throw unsupported("access to pod volumes");

@@ -37,6 +37,14 @@ public final class PowerOffNode implements HeldFault {
         return new PowerOffNode(target);
     }
 
+    /**
+     * Lets the nodes' pods receive requests without answering them, for four seconds before the power fails. A caller without a socket
+     * timeout or TCP keepalive then waits for ever. The run is VOID if no request was in flight.
+     */
+    public HeldFault withRequestsInFlight() {
+        return new RequestsInFlight(this);
+    }
+
     @Override
     @API(status = INTERNAL)
     public Set<Capability> requires() {

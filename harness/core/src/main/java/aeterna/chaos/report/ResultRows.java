@@ -114,6 +114,8 @@ record ResultRows(Series series, History history, Explanation explanation, Optio
         return Optional.ofNullable(
                 switch (reason) {
                     case CPU_STARVED, PROBER_STALLED -> "Stop other programs, or use a host with more free CPUs.";
+                    case IMMOVABLE_VOLUME ->
+                        "If production volumes are node-local too, the miss is real. Otherwise, time a restart with kill-pod-gracefully.";
                     case UNSTEADY -> "The stack must be healthy before the fault. Check it with ./chaos status.";
                     case TESTBED_LOST -> "Check the testbed with ./chaos status.";
                     case FAULT_MISSED, WATCH_GAP -> "This says nothing about the stack. Run the experiment again.";

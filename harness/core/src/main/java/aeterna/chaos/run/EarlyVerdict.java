@@ -88,7 +88,9 @@ final class EarlyVerdict {
             }
             if (!CpuStarvation.of(history).mayExcuse(finding, promise::judge)) {
                 missed.put(promise, now - measured.toNanos());
-                progress.report("already BROKEN: " + finding.statement());
+                if (history.first(RunEvent.WaitingForVolumes.class).isEmpty()) {
+                    progress.report("already BROKEN: " + finding.statement());
+                }
                 return;
             }
         }

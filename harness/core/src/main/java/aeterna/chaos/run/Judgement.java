@@ -2,6 +2,7 @@ package aeterna.chaos.run;
 
 import aeterna.chaos.check.ClientReach;
 import aeterna.chaos.check.ClientReach.UnreachedTargets;
+import aeterna.chaos.check.ImmovableVolumes;
 import aeterna.chaos.check.ImplicitChecks;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -82,7 +84,10 @@ record Judgement(Verdict verdict, Reason reason, String because, List<Finding> f
     }
 
     private static Finding weigh(Promise promise, Finding finding, CpuStarvation starvation) {
-        return promise.safety() ? finding : starvation.weigh(finding, other -> judge(promise, other));
+        Function<History, Finding> checker = other -> judge(promise, other);
+        return promise.safety()
+                ? finding
+                : starvation.weigh(ImmovableVolumes.weigh(finding, starvation.history(), checker), checker);
     }
 
     /** In an experiment that proves nothing, a safety violation still stands, and any other miss stays on record. */

@@ -63,6 +63,10 @@ public class FakeWorld extends QuietCluster implements Prober, Volumes {
     private static final int WORKERS = 6;
 
     public Sabotage sabotage = Sabotage.NONE;
+
+    /** What waits in the receive queue of a server. */
+    public int unreadBytes = 1;
+
     public Set<Capability> capabilities = EnumSet.allOf(Capability.class);
     public final Map<String, Eviction> refusals = new HashMap<>();
     public final List<ProbeRequest> errands = new ArrayList<>();

@@ -6,6 +6,7 @@ import aeterna.chaos.cluster.Disks;
 import aeterna.chaos.cluster.Machines;
 import aeterna.chaos.cluster.NodeResidue;
 import aeterna.chaos.cluster.PodProcesses;
+import aeterna.chaos.cluster.PodSocket;
 import aeterna.chaos.cluster.Prober;
 import aeterna.chaos.cluster.Strain;
 import aeterna.chaos.cluster.Testbed;
@@ -14,6 +15,7 @@ import aeterna.chaos.cluster.Volumes;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.model.testbed.Capability;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 
@@ -104,4 +106,9 @@ record WorldTestbed(FakeWorld world) implements Testbed {
 
     @Override
     public void close() {}
+
+    @Override
+    public List<PodSocket> sockets(Collection<String> nodes) {
+        return List.of(new PodSocket("uid", "10.42.1.2:5432", "10.42.2.2:40000", true, world.unreadBytes));
+    }
 }

@@ -62,6 +62,7 @@ class FaultContractTest {
                     "power-off with standbys behind",
                     aims -> new PowerOffWithStandbysBehind(
                             pods("aeterna/app-1"), pods("aeterna/app-3"), Duration.ofSeconds(2), new FakeTime())),
+            new Case("in flight", FaultContractTest::inFlight),
             new Case("isolated pod", aims -> IsolatePod.of(aims.pod())),
             new Case("late pod", aims -> DegradePod.latency(aims.pod())),
             new Case("lossy pod", aims -> DegradePod.packetLoss(aims.pod())),
@@ -277,6 +278,20 @@ class FaultContractTest {
         for (var sabotage : List.of(Sabotage.NOTHING, Sabotage.ELSEWHERE, Sabotage.PARTLY)) {
             assertVoid(run(one, sabotage));
         }
+    }
+
+    private static Fault inFlight(SampleTargets aims) {
+        return PowerOffNode.of(aims.pod()).withRequestsInFlight();
+    }
+
+    @Test
+    void aPowerFailureThatHitsNoRequestInFlightIsVoid() {
+        world.unreadBytes = 0;
+
+        var result = run(new Case("idle", FaultContractTest::inFlight), Sabotage.NONE);
+
+        assertVoid(result);
+        assertThat(result.because()).contains("no request from another node was in flight");
     }
 
     @Test

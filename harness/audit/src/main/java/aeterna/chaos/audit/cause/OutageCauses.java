@@ -43,6 +43,7 @@ final class OutageCauses {
                         .flatMap(workload -> stores.everyReplicaNeeded(failure, workload).stream())
                         .findFirst(),
                 () -> stores.reported(failure.span(), failure.client().name()),
+                () -> each((hop, workload) -> new HungConnections(facts, failure, hop, workload).cause()),
                 this::needlesslyUnready,
                 () -> each(this::restarts),
                 () -> each((hop, workload) -> stores.lostQuorum(failure, workload)),

@@ -9,6 +9,7 @@ import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.Node;
+import aeterna.chaos.model.PodState;
 import aeterna.chaos.model.PodState.PodStep;
 import aeterna.chaos.model.Zone;
 import aeterna.chaos.yaml.Yaml;
@@ -30,7 +31,7 @@ record Scheduling(Facts facts, PodSet workload) {
         ANTI_AFFINITY("anti-affinity rules"),
         AFFINITY("pod affinity rules"),
         SPREAD("topology spread constraints"),
-        VOLUME_NODE("volume node affinity|PersistentVolume's node affinity|volume zone|\\[VolumeBinding]"),
+        VOLUME_NODE(PodState.VOLUME_ELSEWHERE),
         VOLUME_IN_USE("ReadWriteOncePod"),
         RESOURCES("Insufficient|Too many pods"),
         PORTS("free ports"),
@@ -86,8 +87,8 @@ record Scheduling(Facts facts, PodSet workload) {
                                         workload,
                                         claims(),
                                         refused + "its volume is on a node that is not available.")
-                                .advising(
-                                        "Use storage that can move to another node, or let the application replicate its data.");
+                                .advising("Let the application replicate its data. A cloud disk moves only"
+                                        + " within its zone, and takes minutes to leave a failed node.");
                     case VOLUME_IN_USE ->
                         FoundCause.of(
                                 "volume-in-use",
@@ -209,7 +210,8 @@ record Scheduling(Facts facts, PodSet workload) {
                             shared.map(claim -> claim.atOrSelf("spec", "accessModes")),
                             all + ", because they share the ReadWriteOnce claim "
                                     + KubeObjects.displayName(shared.get()) + ".")
-                    .advising("Give each pod its own volume, or use ReadWriteMany storage."));
+                    .advising("Use ReadWriteMany storage. Give each pod its own volume"
+                            + " only if the application replicates its data."));
         }
         var attracted = affinity("podAffinity")
                 .filter(any -> workload.podSpec("affinity", "podAffinity").isPresent());

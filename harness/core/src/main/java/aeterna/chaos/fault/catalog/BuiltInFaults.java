@@ -134,6 +134,9 @@ final class BuiltInFaults {
     private static final Key<Boolean> SAFETY_ONLY = Key.optional(
                     "safetyOnly", ValueType.flag(), "Judge only the safety promises, and no time limit.")
             .withDefault("false");
+    private static final Key<Boolean> IN_FLIGHT = Key.optional(
+                    "inFlight", ValueType.flag(), "The pods first receive requests without answering them.")
+            .withDefault("false");
     private static final Key<String> LEADER_SIDE = leaderKey("minority", "majority");
     private static final Key<String> LEADER_PLACE = leaderKey("side", "bridge");
 
@@ -193,14 +196,16 @@ final class BuiltInFaults {
                             FaultForm.NODES,
                             "Powers off a node without a shutdown.",
                             NO_PROCESS,
-                            args -> PowerOffNode.of(args.target()))
+                            BuiltInFaults::powerOff,
+                            IN_FLIGHT)
                     .explored(Effect.STOPS),
             fault(
                             "power-off-zone",
                             FaultForm.ZONES,
                             "Powers off every node of a zone.",
                             NO_PROCESS,
-                            args -> PowerOffNode.of(args.target()))
+                            BuiltInFaults::powerOff,
+                            IN_FLIGHT)
                     .explored(Effect.STOPS),
             fault(
                             "power-cut",
@@ -581,6 +586,11 @@ final class BuiltInFaults {
 
     private static boolean betweenPods(FaultArguments args) {
         return args.spec.targets().get(0).level() == TargetLevel.POD;
+    }
+
+    private static Fault powerOff(FaultArguments args) {
+        var fault = PowerOffNode.of(args.target());
+        return args.get(IN_FLIGHT) ? fault.withRequestsInFlight() : fault;
     }
 
     private static Fault partition(FaultArguments args) {

@@ -6,11 +6,14 @@ import aeterna.chaos.model.Observer;
 import aeterna.chaos.observe.ClusterEvidence;
 import aeterna.chaos.observe.CpuWaitWatch;
 import aeterna.chaos.observe.EventWatch;
+import aeterna.chaos.observe.HalfOpenWatch;
 import aeterna.chaos.observe.LeaderWatch;
 import aeterna.chaos.observe.PodWatch;
 import aeterna.chaos.observe.RouteWatch;
 import aeterna.chaos.observe.TerminationLogs;
+import aeterna.chaos.observe.VolumeWaitWatch;
 import aeterna.chaos.stack.ComponentStack;
+import aeterna.chaos.stack.adapt.Adaptations;
 import aeterna.chaos.time.Timekeeper;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +41,9 @@ public record StackObservers(List<Observer> observers, List<Evidence> evidence) 
         if (testbed.disposable()) {
             // Elsewhere this machine runs neither the stack nor its clients: its CPU load is irrelevant.
             observers.add(new CpuWaitWatch(testbed, time));
+            observers.add(new HalfOpenWatch(testbed, time));
+            observers.add(new VolumeWaitWatch(
+                    cluster, stack.namespace(), () -> Adaptations.of(cluster).substituteClasses(), time));
         }
         observers.addAll(stack.observers(time));
         return new StackObservers(observers, evidence);

@@ -51,7 +51,7 @@ public final class VolumeRules {
             "volume-shared",
             Severity.ERROR,
             "Only the pods on one node can start, so the failure of that node takes down the whole service.",
-            "Use a StatefulSet with volumeClaimTemplates, or a ReadWriteMany volume.",
+            "Use a ReadWriteMany volume. Use a StatefulSet with volumeClaimTemplates only if the application replicates its data.",
             "https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes",
             WorkloadCheck.of(VolumeRules::sharedRwoVolume));
 

@@ -7,6 +7,7 @@ import aeterna.chaos.cluster.Disks;
 import aeterna.chaos.cluster.Machines;
 import aeterna.chaos.cluster.NodeResidue;
 import aeterna.chaos.cluster.PodProcesses;
+import aeterna.chaos.cluster.PodSocket;
 import aeterna.chaos.cluster.Prober;
 import aeterna.chaos.cluster.Strain;
 import aeterna.chaos.cluster.Testbed;
@@ -98,6 +99,11 @@ record DockerTestbed(
     @Override
     public Clocks clocks() {
         return new PodClocks(netops);
+    }
+
+    @Override
+    public List<PodSocket> sockets(Collection<String> nodes) {
+        return NodeConnections.sockets(netops, nodes);
     }
 
     @Override

@@ -1,0 +1,11 @@
+# HikariCP and the PostgreSQL driver with their defaults. BROKEN: all ten connections wait for the dead pod for ever.
+stack: pool-defaults
+deploy: [defaults.yaml, app.yaml]
+clients:
+  user: {http: "web:8080/", every: 200ms}
+promises: {recoveryTime: 30s, redundancyTime: 2m}
+observation: {errorBudget: 5%, quiet: 10s, timeout: 130s}
+experiments:
+  in-flight:
+    fault: {power-off-node: {workload: database, inFlight: true}, duration: 10s}
+    promises: {recoveryAfterHealing: 2m}
