@@ -29,10 +29,10 @@ import org.junit.jupiter.api.Test;
  */
 @ChaosScenario(topology = "three-zones", usually = "45s")
 @FromPage("3.4")
-@Uses({Pooler.ID, Api.ID})
 class PoolerLossScenario {
     @Test
     @Tag("smoke")
+    @Uses({Pooler.ID, Api.ID})
     void theOtherPoolerServesWhenOneDies(AeternaStack stack, Runner runner) {
         var dying = KillPod.of(stack.pooler().anyPod()).abruptly();
         assertHeld(
@@ -40,6 +40,7 @@ class PoolerLossScenario {
     }
 
     @Test
+    @Uses({Pooler.ID, Api.ID})
     void theOtherPoolerServesWhenOneIsDeleted(AeternaStack stack, Runner runner) {
         var deleted = KillPod.of(stack.pooler().anyPod()).gracefully();
         assertHeld(runner.run(

@@ -50,15 +50,15 @@ class PlannedScenariosTest {
     @Test
     void aRunUsesWhatAnyOfItsScenariosDeclares() {
         assertThat(used(
-                        "scenarios.PoolerLossScenario",
+                        "scenarios.CachePrimaryLossScenario",
                         "scenarios.OpalServerLossScenario",
                         "junit.PlannedScenariosTest"))
-                .contains(Set.of("pooler", "api", "opal", "postgres"));
+                .contains(Set.of("cache", "api", "qdrant", "opal", "postgres"));
     }
 
     @Test
     void oneExperimentThatDeclaresNothingGetsTheWholeStack() {
-        assertThat(used("scenarios.PoolerLossScenario", "scenarios.PostgresStandbyLossScenario"))
+        assertThat(used("scenarios.CachePrimaryLossScenario", "scenarios.PostgresStandbyLossScenario"))
                 .isEmpty();
         assertThat(used("junit.EveryFault")).isEmpty();
     }
