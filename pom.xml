@@ -17,6 +17,7 @@
         <module>harness/cli</module>
         <module>harness/bench</module>
         <module>src/package</module>
+        <module>src/package/relocations</module>
         <module>src/test</module>
     </modules>
 

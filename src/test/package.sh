@@ -1,5 +1,5 @@
 #!/bin/bash
-# Tests the published outputs outside this checkout: the package, and the artifact in a Maven project. Needs neither Docker nor a testbed.
+# Tests the published outputs outside this checkout: the package, and the artifact in Maven projects. Needs neither Docker nor a testbed.
 set -euo pipefail
 unset CDPATH
 home=$(cd "$(dirname "$0")/../.." && pwd -P)
@@ -107,5 +107,13 @@ cd "$scratch/example"
 # JUnit must find the scenario, and the scenario must resolve everything except a testbed.
 says 1 "PoolerLossIT.theOtherPoolerServes" mvn -B -s "$scratch/settings.xml" -Dmaven.repo.local="$scratch/repository" verify \
   -Dchaos.dryRun=true -Dchaos.testbed=not-there
+
+# Each release's example compiles unchanged against this version. The debug output has its class path.
+for released in "$home"/src/test/released/*/maven-project; do
+  copy=$scratch/$(basename "$(dirname "$released")")
+  cp -R "$released" "$copy"
+  MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" says 0 "/aeterna-chaos-core-$number.jar" \
+    mvn -B -X -s "$scratch/settings.xml" -Dmaven.repo.local="$scratch/repository" -f "$copy" test-compile
+done
 
 echo "package: the archive and the artifact work outside of the checkout, $((SECONDS - began)) s"

@@ -50,7 +50,9 @@ class ReleasedScenariosTest extends ScenarioContract {
                     "-parameters",
                     "-proc:none",
                     "-nowarn");
-            var sources = files.getJavaFileObjectsFromPaths(below(SOURCES, ".java"));
+            var programs = new ArrayList<>(below(SOURCES.resolve("scenarios"), ".java"));
+            programs.addAll(below(SOURCES.resolve("program"), ".java"));
+            var sources = files.getJavaFileObjectsFromPaths(programs);
             assertThat(compiler.getTask(said, files, null, options, null, sources)
                             .call())
                     .as(() -> "released programs compile:\n" + said)

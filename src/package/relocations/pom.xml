@@ -1,0 +1,22 @@
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+    <modelVersion>4.0.0</modelVersion>
+    <groupId>aeterna</groupId>
+    <artifactId>aeterna-chaos-relocations</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <packaging>pom</packaging>
+    <description>Redirects projects that depend on 0.1.0-SNAPSHOT to the current version</description>
+
+    <modules>
+        <module>base.xml</module>
+        <module>audit.xml</module>
+        <module>core.xml</module>
+        <module>drivers.xml</module>
+        <module>aeterna.xml</module>
+        <module>cli.xml</module>
+        <module>bench.xml</module>
+    </modules>
+
+    <properties>
+        <current.version>1.0.0</current.version>
+    </properties>
+</project>
