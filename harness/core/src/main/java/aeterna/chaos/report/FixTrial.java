@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  */
 public record FixTrial(RunDirectory folder, History broken, FixStage stage, String because, Optional<History> repeat) {
     private static final String FILE = "fix.json";
+    private static final int FORMAT = 1;
 
     /** How far the trial came. */
     public enum FixStage {
@@ -37,7 +38,7 @@ public record FixTrial(RunDirectory folder, History broken, FixStage stage, Stri
     }
 
     /** The contents of {@code fix.json}. */
-    record FixFile(Trial trial, FixStage stage, String because) {}
+    record FixFile(Integer format, Trial trial, FixStage stage, String because) {}
 
     /** A trial that has not begun; empty if no attempt of that series of the report was BROKEN. */
     public static Optional<FixTrial> planned(Report report, Series series) {
@@ -56,7 +57,7 @@ public record FixTrial(RunDirectory folder, History broken, FixStage stage, Stri
         }
         return planned(report, series).flatMap(planned -> {
             try {
-                return RecordFile.read(planned.file(), FixFile.class).map(file -> planned.as(file, series));
+                return RecordFile.read(planned.file(), FixFile.class, FORMAT).map(file -> planned.as(file, series));
             } catch (Problem damaged) {
                 return Optional.of(planned.ended(FixStage.NOT_REPEATED, damaged.getMessage()));
             }
@@ -141,6 +142,6 @@ public record FixTrial(RunDirectory folder, History broken, FixStage stage, Stri
     }
 
     public void write() {
-        RecordFile.write(file(), new FixFile(broken.began().setting().trial(), stage, because));
+        RecordFile.write(file(), new FixFile(FORMAT, broken.began().setting().trial(), stage, because));
     }
 }

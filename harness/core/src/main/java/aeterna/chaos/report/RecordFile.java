@@ -12,6 +12,20 @@ import java.util.Optional;
 public final class RecordFile {
     private RecordFile() {}
 
+    /** The key that every format has. A file without it has format 1. */
+    record FormatKey(Optional<Integer> format) {}
+
+    /** Reads a file of at most that format. Empty if there is no such file. */
+    static <T extends Record> Optional<T> read(Path file, Class<T> type, int newest) {
+        int format = read(file, FormatKey.class).flatMap(FormatKey::format).orElse(1);
+        if (format > newest) {
+            throw new Problem(
+                    file + " has format " + format + ", but this version reads formats up to " + newest,
+                    "Use the version of aeterna-chaos that wrote it.");
+        }
+        return read(file, type);
+    }
+
     /** Empty if there is no such file. */
     public static <T extends Record> Optional<T> read(Path file, Class<T> type) {
         if (!Files.exists(file)) {

@@ -15,11 +15,17 @@ import java.util.TreeMap;
  * @param reference the version that the run was measured against; empty for none
  * @param pending the experiments that needed more trials, by name
  */
-public record RoundsFile(Optional<MeasuredReference> reference, Map<String, PendingTrials> pending) {
+public record RoundsFile(Integer format, Optional<MeasuredReference> reference, Map<String, PendingTrials> pending) {
     private static final String NAME = "rounds.json";
+    private static final int FORMAT = 1;
 
     public RoundsFile {
+        format = format == null ? 1 : format;
         pending = Collections.unmodifiableMap(new TreeMap<>(pending));
+    }
+
+    public RoundsFile(Optional<MeasuredReference> reference, Map<String, PendingTrials> pending) {
+        this(FORMAT, reference, pending);
     }
 
     /**
@@ -34,7 +40,7 @@ public record RoundsFile(Optional<MeasuredReference> reference, Map<String, Pend
 
     /** A run without the file has no reference, and nothing pending. */
     public static RoundsFile read(RunDirectory run) {
-        return RecordFile.read(run.path().resolve(NAME), RoundsFile.class)
+        return RecordFile.read(run.path().resolve(NAME), RoundsFile.class, FORMAT)
                 .orElseGet(() -> new RoundsFile(Optional.empty(), Map.of()));
     }
 

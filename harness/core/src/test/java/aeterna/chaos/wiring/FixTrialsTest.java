@@ -226,4 +226,18 @@ class FixTrialsTest {
             assertThat(stored().get(0).because()).contains("fix.json");
         }
     }
+
+    @Test
+    void readsAFileWithoutAFormatAndRejectsANewerOne() throws IOException {
+        experiment("a", 40, recovered("a", 2), REPLICAS);
+        var file = tryAll().get(0).folder().path().resolve("fix.json");
+        var written = Files.readString(file);
+        assertThat(written).contains("\"format\":1,");
+
+        Files.writeString(file, written.replace("\"format\":1,", ""));
+        assertThat(stored().get(0).decided()).isTrue();
+
+        Files.writeString(file, "{\"format\":2,\"trial\":7}");
+        assertThat(stored().get(0).because()).contains("has format 2");
+    }
 }

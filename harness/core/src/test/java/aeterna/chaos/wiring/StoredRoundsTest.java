@@ -13,7 +13,9 @@ import aeterna.chaos.report.Reports;
 import aeterna.chaos.report.RoundsFile;
 import aeterna.chaos.report.RunDirectory;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -85,5 +87,19 @@ class StoredRoundsTest {
         assertThatThrownBy(() -> resumed.reference(Optional.empty())).hasMessageContaining("against c0ffee");
         assertThatThrownBy(() -> resumed.reference(Optional.of(new RoundsFile.MeasuredReference("main", "moved"))))
                 .hasMessageContaining("against c0ffee");
+    }
+
+    @Test
+    void readsAFileWithoutAFormatAndRejectsANewerOne() throws IOException {
+        new RoundsFile(MAIN, Map.of()).write(run);
+        var file = run.path().resolve("rounds.json");
+        var written = Files.readString(file);
+        assertThat(written).contains("\"format\":1,");
+
+        Files.writeString(file, written.replace("\"format\":1,", ""));
+        assertThat(RoundsFile.read(run)).isEqualTo(new RoundsFile(MAIN, Map.of()));
+
+        Files.writeString(file, "{\"format\":2,\"pending\":7}");
+        assertThatThrownBy(() -> RoundsFile.read(run)).hasMessageContaining("has format 2");
     }
 }
