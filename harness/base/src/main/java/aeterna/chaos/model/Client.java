@@ -18,6 +18,9 @@ import java.util.Optional;
  * @param caveat a limit on what its results show, such as {@code proves connections only}; usually empty
  * @param operation what each request does, such as {@code GET /} or {@code INSERT}, without secrets; the name by default
  * @param expiry the time to live of its writes; empty if they do not expire
+ * @param origin its endpoint and place
+ * @param label its name in messages, such as {@code client api (writes, new connections)}
+ * @param reportsDisconnects whether it reports each {@link Disconnect}. If not, their absence proves nothing
  */
 public record Client(
         String name,
@@ -31,7 +34,10 @@ public record Client(
         Duration latencyLimit,
         String caveat,
         String operation,
-        Optional<Duration> expiry) {
+        Optional<Duration> expiry,
+        ClientOrigin origin,
+        String label,
+        Boolean reportsDisconnects) {
     private static final Duration SETTLED = Duration.ofSeconds(2);
     /** Shorter delays are ordinary scheduling jitter. */
     private static final Duration JITTER = Duration.ofMillis(50);
@@ -50,8 +56,12 @@ public record Client(
         latencyLimit = latencyLimit == null ? deadline : latencyLimit;
         caveat = caveat == null ? "" : caveat;
         operation = operation == null || operation.isEmpty() ? name : operation;
+        origin = origin == null ? OlderHistories.origin(name) : origin;
+        label = label == null ? OlderHistories.label(name) : label;
+        reportsDisconnects = Boolean.TRUE.equals(reportsDisconnects);
     }
 
+    /** A client as older histories store it: its origin and label follow from its name. */
     public Client(
             String name,
             Op.Kind kind,
@@ -76,7 +86,10 @@ public record Client(
                 latencyLimit,
                 caveat,
                 operation,
-                Optional.empty());
+                Optional.empty(),
+                null,
+                null,
+                false);
     }
 
     public Client(
@@ -106,6 +119,27 @@ public record Client(
         this(name, kind, connection, spacing, deadline, cap, "");
     }
 
+    /** A client with the usual name and label. */
+    public static Client of(
+            ClientOrigin origin, Op.Kind kind, Op.Connection connection, Duration spacing, Duration deadline, int cap) {
+        return new Client(
+                origin.clientName(kind, connection),
+                kind,
+                connection,
+                spacing,
+                deadline,
+                cap,
+                "",
+                "",
+                deadline,
+                "",
+                "",
+                Optional.empty(),
+                origin,
+                origin.clientLabel(kind, connection),
+                false);
+    }
+
     public Client in(String otherProcess) {
         return new Client(
                 name,
@@ -119,7 +153,10 @@ public record Client(
                 latencyLimit,
                 caveat,
                 operation,
-                expiry);
+                expiry,
+                origin,
+                label,
+                reportsDisconnects);
     }
 
     public Client expiring(Optional<Duration> after) {
@@ -135,7 +172,10 @@ public record Client(
                 latencyLimit,
                 caveat,
                 operation,
-                after);
+                after,
+                origin,
+                label,
+                reportsDisconnects);
     }
 
     /** Whether the store may have deleted by {@code now} what this client wrote at {@code written}. */
@@ -143,14 +183,9 @@ public record Client(
         return expiry.filter(ttl -> now - written >= ttl.toNanos()).isPresent();
     }
 
-    /** The name that the user gave the client with that name, such as {@code api} for {@code api write new}. */
-    public static String endpoint(String name) {
-        return name.replaceFirst(" (read|write) (new|reused)\\b", "");
-    }
-
-    /** The client with that name in words, such as {@code client api (writes, new connections)}. */
-    public static String label(String name) {
-        return "client " + name.replaceFirst("^(.*) (read|write) (new|reused)\\b(.*)", "$1$4 ($2s, $3 connections)");
+    /** Whether it writes through that endpoint from that place. */
+    public boolean writesFrom(ClientOrigin other) {
+        return kind == Op.Kind.WRITE && origin.equals(other);
     }
 
     /** True if promises cover this client. */

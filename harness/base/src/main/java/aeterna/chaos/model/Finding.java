@@ -26,6 +26,8 @@ import org.apiguardian.api.API;
  * @param transactionProof the transactions that prove an isolation violation
  * @param remarks further facts
  * @param standalone whether {@code because} is clear without the promise's label
+ * @param label the promise's {@linkplain Promise#label() display name}
+ * @param safety whether the promise is about {@linkplain Promise#safety() safety}
  */
 @API(status = STABLE)
 public record Finding(
@@ -42,7 +44,9 @@ public record Finding(
         @API(status = INTERNAL) Boolean excused,
         @API(status = INTERNAL) Optional<TransactionProof> transactionProof,
         @API(status = INTERNAL) List<Remark> remarks,
-        @API(status = INTERNAL) Boolean standalone)
+        @API(status = INTERNAL) Boolean standalone,
+        String label,
+        @API(status = INTERNAL) Boolean safety)
         implements Entry {
     public Finding {
         outages = List.copyOf(outages);
@@ -54,6 +58,8 @@ public record Finding(
         remarks = remarks == null ? List.of() : List.copyOf(remarks);
         // Earlier releases stated the limit in the reason of every outage.
         standalone = standalone == null ? !outages.isEmpty() : standalone;
+        label = label == null ? PromiseLabels.of(promise) : label;
+        safety = safety == null ? OlderHistories.safety(id, reason) : safety;
     }
 
     /** A finding without remarks. */
@@ -85,7 +91,9 @@ public record Finding(
                 excused,
                 transactionProof,
                 List.of(),
-                false);
+                false,
+                null,
+                null);
     }
 
     @API(status = INTERNAL)
@@ -125,11 +133,6 @@ public record Finding(
             String because,
             List<Outage> outages) {
         this(promise, verdict, limit, measured, error, because, outages, null, Reason.defaultFor(verdict));
-    }
-
-    /** The promise's {@linkplain Promise#label() display name}. */
-    public String label() {
-        return PromiseLabels.of(promise);
     }
 
     /** The reason as a sentence that is clear by itself. */
@@ -200,7 +203,14 @@ public record Finding(
                 because,
                 List.of(),
                 promise.id(),
-                Reason.defaultFor(verdict));
+                Reason.defaultFor(verdict),
+                List.of(),
+                false,
+                Optional.empty(),
+                List.of(),
+                false,
+                promise.label(),
+                promise.safety());
         return finding.overLimit() ? finding.whenBroken(Reason.LATE) : finding;
     }
 

@@ -48,6 +48,8 @@ final class FindingCopy {
                 copy.excused,
                 copy.transactionProof,
                 copy.remarks,
-                copy.standalone);
+                copy.standalone,
+                original.label(),
+                original.safety());
     }
 }

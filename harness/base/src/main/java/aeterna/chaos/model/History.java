@@ -4,6 +4,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -54,6 +56,39 @@ public record History(List<Entry> entries) {
     /** All clients, including those inside zones. */
     public List<Client> clients() {
         return all(Entry.ClientBegan.class).map(Entry.ClientBegan::client).toList();
+    }
+
+    /** The origin of the client that an entry names. The entries of a consumer and of a pod's old keys name the origin itself. */
+    public Function<String, ClientOrigin> origins() {
+        var origins = new ConcurrentHashMap<String, ClientOrigin>();
+        for (var client : clients()) {
+            origins.put(client.name(), client.origin());
+            origins.putIfAbsent(client.origin().toString(), client.origin());
+        }
+        return name -> origins.computeIfAbsent(name, OlderHistories::origin);
+    }
+
+    /** The endpoint of the client that an entry names. */
+    public Function<String, String> endpoints() {
+        return origins().andThen(ClientOrigin::endpoint);
+    }
+
+    /** The label of the client with that name. */
+    public String clientLabel(String name) {
+        return clients().stream()
+                .filter(client -> client.name().equals(name))
+                .map(Client::label)
+                .findFirst()
+                .orElseGet(() -> OlderHistories.label(name));
+    }
+
+    /** The label of the promise with that stored text. */
+    public String promiseLabel(String text) {
+        return all(Finding.class)
+                .filter(finding -> finding.promise().equals(text))
+                .map(Finding::label)
+                .findFirst()
+                .orElseGet(() -> PromiseLabels.of(text));
     }
 
     /** When a client was stopped early; empty if it ran to the end. */

@@ -1,7 +1,9 @@
 package aeterna.chaos.model;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
+import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
@@ -19,6 +21,7 @@ import org.apiguardian.api.API;
  * @param instance which instance acknowledged it, such as a pod's name; empty if unknown
  * @param timeline that instance's timeline; 0 if unknown, {@link #SOLE_LEADER} for a store without timelines
  * @param readResult what a read of an acknowledged key returned
+ * @param disconnect how the held connection ended, if this failure reports that
  */
 @API(status = STABLE)
 public record Op(
@@ -33,15 +36,47 @@ public record Op(
         String error,
         String instance,
         int timeline,
-        ReadResult readResult)
+        ReadResult readResult,
+        @API(status = INTERNAL) Optional<Disconnect> disconnect)
         implements Entry {
     /** The timeline of a store that has none, and in which one instance at a time may acknowledge writes, such as Redis. */
     public static final int SOLE_LEADER = -1;
 
+    @API(status = INTERNAL)
     public Op {
         // A history that is read from a file would otherwise hold one copy of the name for each request.
         client = client == null ? null : client.intern();
         readResult = readResult == null ? ReadResult.UNCHECKED : readResult;
+    }
+
+    /** A request that reports no disconnect. */
+    public Op(
+            String client,
+            Kind kind,
+            Connection connection,
+            long scheduled,
+            long sent,
+            long ended,
+            Outcome outcome,
+            String key,
+            String error,
+            String instance,
+            int timeline,
+            ReadResult readResult) {
+        this(
+                client,
+                kind,
+                connection,
+                scheduled,
+                sent,
+                ended,
+                outcome,
+                key,
+                error,
+                instance,
+                timeline,
+                readResult,
+                Optional.empty());
     }
 
     /** A request that is not a checked read. */

@@ -5,6 +5,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.apiguardian.api.API;
 
 /** An assertion about a run, created by {@code check.Promises}. Histories store its {@code toString}; reports show its label. */
@@ -17,12 +18,30 @@ public interface Promise {
 
     /** Its name in progress lines and reports, such as {@code recovery time at most 30 s}. It may change between releases. */
     default String label() {
-        return PromiseLabels.of(toString());
+        return toString();
     }
 
     /** Whether a violation is a fact, such as a lost write: it is BROKEN even if the rest of the experiment proves nothing. */
     default boolean safety() {
         return false;
+    }
+
+    /** Whether it limits the clients' outages. Its measured time then only grows, so a miss is certain before the run ends. */
+    @API(status = INTERNAL)
+    default boolean limitsOutages() {
+        return false;
+    }
+
+    /** False if it watches pods or alerts, and so proves something even if no request reaches the fault's target. */
+    @API(status = INTERNAL)
+    default boolean needsRequests() {
+        return true;
+    }
+
+    /** When its measured time began, if that is one recovery which CPU starvation can delay. Empty if each outage counts by itself. */
+    @API(status = INTERNAL)
+    default OptionalLong recoveryBegan(History history) {
+        return OptionalLong.empty();
     }
 
     /** Why that client cannot show whether the promise is kept within the timeout, and the fix; empty if it can. */

@@ -3,8 +3,8 @@ package aeterna.chaos.model;
 import java.util.Map;
 
 /**
- * The display names of promises. A released promise keeps its stored text, because that text is a key in {@code summary.json}, a label
- * of metrics, and what expectations of format 2 match.
+ * The labels of stored texts, for older histories and for promises without a finding. A released promise keeps its text, because
+ * that is a key in {@code summary.json}, a label of metrics, and what expectations of format 2 match.
  */
 public final class PromiseLabels {
     private static final String TIME = "([\\d.]+ (?:s|min))";

@@ -3,6 +3,7 @@ package aeterna.chaos.bench;
 import aeterna.chaos.check.Promises;
 import aeterna.chaos.client.KeyLookup;
 import aeterna.chaos.model.Client;
+import aeterna.chaos.model.ClientOrigin;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.LedgerEvent;
 import aeterna.chaos.model.Op;
@@ -138,8 +139,8 @@ public final class LedgerBench {
     private History experiment(Runnable fault) throws IOException {
         written = 0;
         realBegan = Optional.empty();
-        var client =
-                new Client("store write new", Op.Kind.WRITE, Op.Connection.NEW, SPACING, Duration.ofSeconds(2), 64);
+        var client = Client.of(
+                ClientOrigin.of("store"), Op.Kind.WRITE, Op.Connection.NEW, SPACING, Duration.ofSeconds(2), 64);
         Connector writer = (key, deadline) -> {
             own = LedgerKeys.prefixOf(key);
             first = first.isEmpty() ? own : first;

@@ -20,6 +20,16 @@ public record Mutant(String name, Ruling right, Function<SimulatedRuns, Ruling> 
         return defect(name, Ruling.HELD, script);
     }
 
+    /** Its ruling under every naming scheme, or the first wrong one. */
+    public Ruling underEveryNaming(SimulatedRuns runs) {
+        var rulings =
+                Stream.of(ClientNaming.values()).map(runs::with).map(judged).toList();
+        return rulings.stream()
+                .filter(ruling -> !ruling.equals(right))
+                .findFirst()
+                .orElse(rulings.get(0));
+    }
+
     /** Every planted defect and control. */
     public static List<Mutant> all() {
         return Stream.of(

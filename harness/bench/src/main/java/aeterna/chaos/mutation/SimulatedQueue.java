@@ -2,6 +2,8 @@ package aeterna.chaos.mutation;
 
 import aeterna.chaos.client.QueueMessage;
 import aeterna.chaos.client.Reply;
+import aeterna.chaos.model.ClientOrigin;
+import aeterna.chaos.model.Op;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -31,14 +33,16 @@ final class SimulatedQueue extends InMemoryQueue {
     }
 
     private final SimulatedFault fault;
+    private final ClientNaming naming;
     private final Map<QueueQuirk, When> quirks = new EnumMap<>(QueueQuirk.class);
     private final Deque<QueueMessage> ready = new ArrayDeque<>();
     private long offset;
     private boolean draining;
 
-    SimulatedQueue(SimulatedFault fault, boolean log) {
+    SimulatedQueue(SimulatedFault fault, boolean log, ClientNaming naming) {
         super(log);
         this.fault = fault;
+        this.naming = naming;
         // What an earlier experiment left behind must not count.
         ready.addAll(Collections.nCopies(2, new QueueMessage("earlier", 0, QueueMessage.NO_OFFSET, false)));
     }
@@ -105,5 +109,10 @@ final class SimulatedQueue extends InMemoryQueue {
     @Override
     public boolean reachedEnd(Duration within) {
         return ready.isEmpty();
+    }
+
+    @Override
+    public ClientOrigin clientOrigin() {
+        return naming.origin(toString(), Op.Connection.NEW);
     }
 }

@@ -28,10 +28,18 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Runs simulations through the real {@link Runner}. Unless stated otherwise, only evidence is written to the directory. */
-public record SimulatedRuns(Path directory, Supplier<RunLedger> ledger) {
+public record SimulatedRuns(Path directory, Supplier<RunLedger> ledger, ClientNaming naming) {
+    public SimulatedRuns(Path directory, Supplier<RunLedger> ledger) {
+        this(directory, ledger, ClientNaming.TESTBED);
+    }
+
     /** Each attempt has its own ledger. */
     public SimulatedRuns(Path directory) {
         this(directory, RunLedger::new);
+    }
+
+    public SimulatedRuns with(ClientNaming other) {
+        return new SimulatedRuns(directory, ledger, other);
     }
 
     /** One trial, repeated as {@code ./chaos run --into} would repeat it. */
@@ -54,7 +62,7 @@ public record SimulatedRuns(Path directory, Supplier<RunLedger> ledger) {
 
     private History once(Consumer<Simulation> script, Trial trial, int attempt, Expectation expected) {
         var time = new SimulatedTime();
-        var simulation = new Simulation(time, attempt);
+        var simulation = new Simulation(time, attempt, naming);
         script.accept(simulation);
         return run(simulation.testbed(), simulation.experiment(), time, trial, expected);
     }

@@ -17,7 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -34,6 +33,7 @@ public final class SimulatedStore {
     private static final Duration PROMPT = Duration.ofMillis(3);
 
     private final String name;
+    private final ClientNaming naming;
     private final SimulatedFault fault;
     private final Timekeeper time;
     private final RandomGenerator random = new SplittableRandom(1);
@@ -54,8 +54,9 @@ public final class SimulatedStore {
     private Duration latencyLimit = deadline;
     private SimulatedContainerClient container;
 
-    SimulatedStore(String name, SimulatedFault fault, Timekeeper time) {
+    SimulatedStore(String name, ClientNaming naming, SimulatedFault fault, Timekeeper time) {
         this.name = name;
+        this.naming = naming;
         this.fault = fault;
         this.time = time;
     }
@@ -146,7 +147,10 @@ public final class SimulatedStore {
     /** Replaces its clients with one that holds a connection open, and loses it then. */
     public SimulatedStore disconnects(Disconnect kind, When when) {
         streams = true;
-        return answers(when, Connector.Answer.fail(kind.error("simulated")));
+        return answers(
+                when,
+                new Connector.Answer(
+                        Op.Outcome.FAIL, "simulated", "", 0, Op.ReadResult.UNCHECKED, "", Optional.of(kind)));
     }
 
     /** Replaces its clients with a container client that writes. */
@@ -180,8 +184,9 @@ public final class SimulatedStore {
     }
 
     private Workload client(Op.Kind kind, Op.Connection connection) {
+        var origin = naming.origin(name, connection);
         var client = new Client(
-                (name + " " + kind + " " + connection).toLowerCase(Locale.ROOT),
+                naming.clientName(origin, kind, connection),
                 kind,
                 connection,
                 spacing,
@@ -191,7 +196,11 @@ public final class SimulatedStore {
                 "",
                 latencyLimit,
                 "",
-                streams ? Disconnect.OPERATION + "/" : "");
+                "",
+                Optional.empty(),
+                origin,
+                origin.clientLabel(kind, connection),
+                streams);
         var sent = new AtomicLong();
         Connector connector =
                 (key, within) -> send(key, fault.moment(sent.getAndIncrement(), connection, kind, random.nextDouble()));

@@ -49,6 +49,7 @@ import java.util.stream.Stream;
 public final class Simulation {
     private final SimulatedTime time;
     private final int attempt;
+    private final ClientNaming naming;
     private final SimulatedFault fault;
     private final Map<String, SimulatedStore> stores = new LinkedHashMap<>();
     private When unhealthy = moment -> false;
@@ -60,9 +61,10 @@ public final class Simulation {
     private final List<LongFunction<Entry>> atStart = new ArrayList<>();
     private final List<Workload> others = new ArrayList<>();
 
-    Simulation(SimulatedTime time, int attempt) {
+    Simulation(SimulatedTime time, int attempt, ClientNaming naming) {
         this.time = time;
         this.attempt = attempt;
+        this.naming = naming;
         fault = new SimulatedFault(time);
         store();
         pod(-1, "db-1", "first", 0, true);
@@ -83,7 +85,7 @@ public final class Simulation {
 
     /** The store of that name, with clients of its own. */
     public SimulatedStore store(String name) {
-        return stores.computeIfAbsent(name, unknown -> new SimulatedStore(name, fault, time));
+        return stores.computeIfAbsent(name, unknown -> new SimulatedStore(name, naming, fault, time));
     }
 
     public Simulation hold(Hold other) {
@@ -178,7 +180,7 @@ public final class Simulation {
 
     /** Adds the writers and the consumer of a queue, or of a log. */
     SimulatedQueue queue(boolean log) {
-        var queue = new SimulatedQueue(fault, log);
+        var queue = new SimulatedQueue(fault, log, naming);
         others.add(AckedWrites.to(queue));
         return queue;
     }

@@ -11,7 +11,7 @@ class EarlierMessagesTest {
     @Test
     void aLogsEarlierMessagesAreReadWithoutADrain() throws Exception {
         var time = new SimulatedTime();
-        var log = new SimulatedQueue(new SimulatedFault(time), true)
+        var log = new SimulatedQueue(new SimulatedFault(time), true, ClientNaming.TESTBED)
                 .with(SimulatedQueue.QueueQuirk.CANNOT_DRAIN, When.ALWAYS);
         log.write("old-1", Duration.ofSeconds(1));
 

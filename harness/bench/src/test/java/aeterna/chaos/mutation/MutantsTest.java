@@ -18,10 +18,12 @@ class MutantsTest {
         return Mutant.all().stream().map(mutant -> Named.of(mutant.name(), mutant));
     }
 
+    /** The benchmark runs every naming scheme. This one fails a checker that parses names, or judges each pod by itself. */
     @ParameterizedTest
     @MethodSource("mutants")
     void getsTheRightVerdictAndCause(Mutant mutant, @TempDir Path directory) {
-        assertThat(mutant.judged().apply(new SimulatedRuns(directory))).isEqualTo(mutant.right());
+        assertThat(mutant.judged().apply(new SimulatedRuns(directory).with(ClientNaming.OPAQUE)))
+                .isEqualTo(mutant.right());
     }
 
     @Test

@@ -15,7 +15,8 @@ class SimulatedRunsTest {
     void aRunOnAnotherClockLeavesItsHistoryForAReport(@TempDir Path directory) throws IOException {
         var time = new SimulatedTime();
 
-        var history = new SimulatedRuns(directory).withFault(new Simulation(time, 1).experiment(), time, () -> {});
+        var history = new SimulatedRuns(directory)
+                .withFault(new Simulation(time, 1, ClientNaming.TESTBED).experiment(), time, () -> {});
 
         assertThat(HistoryFile.read(directory.resolve("history.jsonl")))
                 .extracting(History::judged)

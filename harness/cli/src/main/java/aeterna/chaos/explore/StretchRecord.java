@@ -1,6 +1,5 @@
 package aeterna.chaos.explore;
 
-import aeterna.chaos.check.data.ReplicaGap;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
@@ -85,7 +84,7 @@ public record StretchRecord(
                 .toList();
         var byStore = new HashMap<String, Set<Long>>();
         for (var client : writers.isEmpty() ? history.externalClients() : writers) {
-            var seconds = byStore.computeIfAbsent(ReplicaGap.store(client.name()), store -> new HashSet<>());
+            var seconds = byStore.computeIfAbsent(client.origin().endpoint(), store -> new HashSet<>());
             var covered = Math.max(1, client.spacing().toSeconds());
             history.ops(client).stream()
                     .filter(op -> op.ok() && op.ended() >= from)

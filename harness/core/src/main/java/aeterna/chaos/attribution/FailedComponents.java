@@ -37,7 +37,7 @@ record FailedComponents(Map<String, String> componentOf, Set<String> failed) {
         }
         // Prefer the targeted component that the client uses, then those that lost their leader.
         var its = hit.stream()
-                .filter(component -> outage.client().startsWith(component + " "))
+                .filter(history.origins().apply(outage.client())::belongsTo)
                 .findFirst();
         return new FailedComponents(componentOf, its.map(Set::of).orElse(leaderless.isEmpty() ? hit : leaderless));
     }

@@ -4,7 +4,7 @@ import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.PodOwners;
-import aeterna.chaos.model.PromiseIds;
+import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.RunEvent.ConnectionsSeen;
 import aeterna.chaos.model.RunEvent.WorkloadsHit;
 import aeterna.chaos.model.StepEvent;
@@ -30,20 +30,6 @@ public final class ClientReach {
     /** Every pod calls the cluster's DNS server, which does not relate them to each other. */
     private static final String SYSTEM = "kube-system/";
 
-    /** The promises that watch pods or alerts. They prove something without any request. */
-    private static final List<String> WITHOUT_REQUESTS = List.of(
-            "singleLeader",
-            "leaderElection",
-            "newPodReady",
-            "minReady",
-            "noCollateralRestarts",
-            "rescheduled",
-            "pendingPods",
-            "zoneSpread",
-            "alertFires",
-            "onlyExpectedAlerts",
-            "alertsResolve");
-
     private ClientReach() {}
 
     /**
@@ -59,7 +45,8 @@ public final class ClientReach {
      *
      * @param findings those of an experiment that kept every promise
      */
-    public static Optional<UnreachedTargets> unreached(History history, List<Finding> findings) {
+    public static Optional<UnreachedTargets> unreached(
+            History history, List<Promise> promises, List<Finding> findings) {
         var hits = history.all(WorkloadsHit.class).toList();
         var injection = history.injection();
         if (hits.isEmpty() || injection.isEmpty()) {
@@ -106,7 +93,8 @@ public final class ClientReach {
                 // A repeated fault names only its first target.
                 || !Collections.disjoint(reached, disturbed)
                 || hits.size() < history.all(StepEvent.StepBegan.class).count()
-                || findings.stream().anyMatch(ClientReach::showsSomething)) {
+                || !promises.stream().allMatch(Promise::needsRequests)
+                || findings.stream().anyMatch(ClientReach::hasOutage)) {
             return Optional.of(
                     new UnreachedTargets(false, "not tested by requests: no client was seen to reach " + what));
         }
@@ -131,10 +119,8 @@ public final class ClientReach {
     }
 
     /** An outage within the limit suggests a dependency that connections do not show. */
-    private static boolean showsSomething(Finding finding) {
-        return WITHOUT_REQUESTS.stream().anyMatch(id -> PromiseIds.covers(id, finding.id()))
-                || finding.outages().stream()
-                        .anyMatch(outage -> !outage.measured().isZero());
+    private static boolean hasOutage(Finding finding) {
+        return finding.outages().stream().anyMatch(outage -> !outage.measured().isZero());
     }
 
     private static Map<String, Set<String>> calls(List<ConnectionsSeen> seen) {

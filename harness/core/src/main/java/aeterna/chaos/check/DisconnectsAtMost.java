@@ -25,9 +25,9 @@ record DisconnectsAtMost(String client, int most) implements Promise {
     }
 
     private boolean holdsConnection(Client stream) {
-        return stream.name().startsWith(client + " ")
+        return stream.origin().belongsTo(client)
                 && stream.connection() == Op.Connection.REUSED
-                && Disconnect.countedBy(stream);
+                && stream.reportsDisconnects();
     }
 
     private Finding measure(History history) {

@@ -94,7 +94,7 @@ record ErrorRateAtMost(double share) implements Promise {
                         ? worst.client().operation() + " failed"
                         : ClientSymptom.of(worst.client(), worst.failed()))
                 + " in " + worst.failed().size() + " of " + worst.requests() + " requests of "
-                + Client.label(worst.client().name()) + ": "
+                + worst.client().label() + ": "
                 + Words.percent(worst.rate()) + " (limit " + Words.percent(share) + ")";
         var finding = Finding.of(this, worst.rate() > share ? Verdict.BROKEN : Verdict.HELD, because)
                 .asStandalone()

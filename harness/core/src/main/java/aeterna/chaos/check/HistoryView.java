@@ -3,7 +3,6 @@ package aeterna.chaos.check;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import aeterna.chaos.check.data.NoAcknowledgedWriteLost;
-import aeterna.chaos.check.data.ReplicaGap;
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
@@ -72,7 +71,7 @@ public final class HistoryView {
     /** The request streams of one client; never empty. */
     public List<RequestStream> streams(String client) {
         return streams(
-                stream -> stream.name().startsWith(client + " "),
+                stream -> stream.origin().belongsTo(client),
                 "the client " + client + " sent no request after the fault");
     }
 
@@ -111,7 +110,8 @@ public final class HistoryView {
 
     /** How often the final read-back found each key that the client wrote. A key that was not found has no entry. */
     public Map<String, Integer> stored(String client) {
-        Predicate<String> writers = name -> ReplicaGap.store(name).equals(client);
+        var endpoints = history.endpoints();
+        Predicate<String> writers = name -> endpoints.apply(name).equals(client);
         NoAcknowledgedWriteLost.unproven(promise, Ledger.of(history, writers)).ifPresent(finding -> {
             throw missing(finding);
         });

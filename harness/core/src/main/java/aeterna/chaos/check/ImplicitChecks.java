@@ -1,6 +1,5 @@
 package aeterna.chaos.check;
 
-import aeterna.chaos.check.cluster.AlternatingWriters;
 import aeterna.chaos.check.cluster.NeverTwoPrimaries;
 import aeterna.chaos.check.cluster.SingleLeader;
 import aeterna.chaos.check.data.LedgerPromise;
@@ -48,7 +47,8 @@ public final class ImplicitChecks {
         if (named(declared, "singlePrimary").findAny().isEmpty()) {
             history.all(Op.class)
                     .filter(op -> op.acknowledged() && op.timeline() > 0)
-                    .map(AlternatingWriters::endpoint)
+                    .map(Op::client)
+                    .map(history.endpoints())
                     .distinct()
                     .forEach(endpoint -> checks.add(new NeverTwoPrimaries(endpoint)));
         }

@@ -1,6 +1,5 @@
 package aeterna.chaos.check;
 
-import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.JudgeSettings;
@@ -95,7 +94,7 @@ record LatencyRestored() implements Promise {
 
         String describe() {
             return "the " + (rank == TAIL ? "p90" : "median") + " latency of "
-                    + Client.label(requests.client().name()) + " was "
+                    + requests.client().label() + " was "
                     + Words.of(in(0)) + " at the end and " + Words.of(before) + " before the fault"
                     + (rank == TAIL ? ", and stayed high for " + Words.of(window().multipliedBy(LASTING_WINDOWS)) : "");
         }

@@ -45,7 +45,8 @@ record LossWindowWithin(Duration window, String store) implements SafetyPromise 
 
     @Override
     public Finding judge(History history) {
-        Predicate<String> clients = client -> store.isEmpty() || store.equals(ReplicaGap.store(client));
+        var endpoints = history.endpoints();
+        Predicate<String> clients = client -> store.isEmpty() || store.equals(endpoints.apply(client));
         return OldWrites.of(history, false, clients)
                 .exceptLostSince(history.injectedAt().orElse(Long.MAX_VALUE) - window.toNanos())
                 .addedTo(this, ownWrites(history, clients));
@@ -106,10 +107,11 @@ record LossWindowWithin(Duration window, String store) implements SafetyPromise 
     }
 
     private Duration widest(History history, Predicate<String> lost) {
+        var endpoints = history.endpoints();
         var byStore = Ledger.writes(history)
                 .filter(write -> lost.test(write.key()))
                 .collect(Collectors.groupingBy(
-                        write -> ReplicaGap.store(write.client()),
+                        write -> endpoints.apply(write.client()),
                         Collectors.mapping(Op::ended, Collectors.toCollection(TreeSet::new))));
         return Duration.ofNanos(byStore.values().stream()
                 .mapToLong(moments -> widestOfStore(history, moments))
@@ -159,5 +161,10 @@ record LossWindowWithin(Duration window, String store) implements SafetyPromise 
     @Override
     public String toString() {
         return (store.isEmpty() ? "" : store + ": ") + "acknowledged writes lost from " + Words.of(window) + " at most";
+    }
+
+    @Override
+    public String label() {
+        return (store.isEmpty() ? "" : store + ": ") + "data loss window at most " + Words.of(window);
     }
 }

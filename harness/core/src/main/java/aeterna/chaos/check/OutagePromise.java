@@ -24,4 +24,9 @@ interface OutagePromise extends Promise {
     default Optional<String> unjudgeable(Client client, JudgeSettings settings, Duration timeout) {
         return RequestRate.tooLowFor(within(), client);
     }
+
+    @Override
+    default boolean limitsOutages() {
+        return true;
+    }
 }

@@ -10,6 +10,7 @@ import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 
 /**
  * Judges when the health checks began to pass without failing again: between the last failing poll and the next one. The time
@@ -22,14 +23,21 @@ record RedundantAgainWithin(Duration within) implements DeadlinePromise {
     }
 
     @Override
+    public OptionalLong recoveryBegan(History history) {
+        return history.healedAt().isPresent()
+                ? history.healedAt()
+                : history.last(Entry.InjectionDone.class)
+                        .map(done -> OptionalLong.of(done.at()))
+                        .orElseGet(history::injectedAt);
+    }
+
+    @Override
     public Finding judge(History history) {
         var act = history.injectedAt();
         if (act.isEmpty()) {
             return Finding.of(this, Verdict.VOID, "no fault was injected");
         }
-        var from = history.healedAt()
-                .orElseGet(() ->
-                        history.last(Entry.InjectionDone.class).map(Entry::at).orElse(act.getAsLong()));
+        var from = recoveryBegan(history).orElseThrow();
         var looks = history.all(Entry.Looked.class)
                 .filter(look -> look.began() >= act.getAsLong())
                 .toList();
@@ -103,5 +111,10 @@ record RedundantAgainWithin(Duration within) implements DeadlinePromise {
     @Override
     public String toString() {
         return "redundant again within " + Words.of(within);
+    }
+
+    @Override
+    public String label() {
+        return "time to full redundancy at most " + Words.of(within);
     }
 }

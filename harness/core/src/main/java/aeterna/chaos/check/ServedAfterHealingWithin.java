@@ -1,7 +1,6 @@
 package aeterna.chaos.check;
 
 import aeterna.chaos.check.data.MessageWait;
-import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Outage;
@@ -14,6 +13,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.BinaryOperator;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -27,6 +27,11 @@ record ServedAfterHealingWithin(Duration within) implements OutagePromise {
     @Override
     public String id() {
         return "recoveryAfterHealing";
+    }
+
+    @Override
+    public OptionalLong recoveryBegan(History history) {
+        return history.healedAt();
     }
 
     @Override
@@ -68,7 +73,7 @@ record ServedAfterHealingWithin(Duration within) implements OutagePromise {
         var stalled =
                 late && !open && outage.stalled() && took.minus(outage.error()).compareTo(within) <= 0;
         var when = Words.of(took) + " after the fault was removed";
-        var client = Client.label(outage.client());
+        var client = history.clientLabel(outage.client());
         var remarks = List.of(
                 open
                         ? Remark.essential(client + " had not recovered when the clients stopped")
@@ -97,5 +102,10 @@ record ServedAfterHealingWithin(Duration within) implements OutagePromise {
     @Override
     public String toString() {
         return "served again within " + Words.of(within) + " of healing";
+    }
+
+    @Override
+    public String label() {
+        return "recovery time after fault removal at most " + Words.of(within);
     }
 }

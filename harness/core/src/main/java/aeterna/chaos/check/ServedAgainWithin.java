@@ -116,7 +116,7 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Out
                                 ClientSymptom.of(history, outage) + " for " + Words.of(measured) + " (limit "
                                         + Words.of(within) + ")")
                         .with(missed(history, worst))
-                : Finding.of(this, worst.verdict(), measured, because(worst));
+                : Finding.of(this, worst.verdict(), measured, because(history, worst));
         var stated = finding.asStandalone();
         return doubt(worst)
                 .map(why -> stated.voidedBy(reason, why))
@@ -172,7 +172,8 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Out
         var name = judged.outage().client();
         var relapsed = judged.reason() == Reason.RELAPSED;
         var outages = relapsed ? " had " + judged.recovery().gaps().size() + " outages and" : "";
-        var client = "client " + Client.endpoint(name) + outages;
+        var origin = history.origins().apply(name);
+        var client = "client " + origin + outages;
         if (judged.reason() == Reason.ENDED_BY_HEALING) {
             return Remark.essential(client + " did not recover until the fault was removed");
         }
@@ -180,10 +181,10 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Out
             return Remark.essential(client + " had not recovered when the clients stopped");
         }
         var ambiguous = history.externalClients().stream()
-                .anyMatch(other -> !Client.endpoint(other.name()).equals(Client.endpoint(name)));
+                .anyMatch(other -> !other.origin().equals(origin));
         return new Remark(
                 relapsed || ambiguous ? Remark.Kind.ESSENTIAL : Remark.Kind.BACKGROUND,
-                Client.label(name) + outages + " then recovered (±"
+                history.clientLabel(name) + outages + " then recovered (±"
                         + Words.of(judged.outage().error()) + ")");
     }
 
@@ -206,9 +207,9 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Out
                         .orElse("no outage"));
     }
 
-    private String because(JudgedOutage judged) {
+    private String because(History history, JudgedOutage judged) {
         var outage = judged.outage();
-        var client = Client.label(outage.client());
+        var client = history.clientLabel(outage.client());
         var took = Words.of(outage.measured());
         var promised = "promised " + Words.of(within);
         if (outage.open()) {
@@ -256,7 +257,7 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Out
         return judged.recovery()
                 .begunBefore(judged.outage().client())
                 .filter(any -> history.scheduled())
-                .map(first -> "the time counts from an earlier outage of " + Client.label(first));
+                .map(first -> "the time counts from an earlier outage of " + history.clientLabel(first));
     }
 
     /** If so, the measured time reflects the fault's duration and not the speed of recovery. */
@@ -277,5 +278,12 @@ record ServedAgainWithin(Duration within, Optional<Op.Kind> only) implements Out
         var whose =
                 only.map(kind -> kind == Op.Kind.WRITE ? "writes " : "reads ").orElse("");
         return whose + "served again within " + Words.of(within);
+    }
+
+    @Override
+    public String label() {
+        return "recovery time"
+                + only.map(kind -> kind == Op.Kind.WRITE ? " of writes" : " of reads")
+                        .orElse("") + " at most " + Words.of(within);
     }
 }

@@ -1,6 +1,5 @@
 package aeterna.chaos.check;
 
-import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Reason;
@@ -25,8 +24,8 @@ record TotalDowntimeAtMost(Duration within) implements OutagePromise {
     private Finding measure(History history) {
         var all = Outages.each(history).stream().map(ClientDowntime::of).toList();
         var worst = Collections.max(all, Comparator.comparing(ClientDowntime::measured));
-        var because = Client.label(worst.client().name()) + " was down for " + Words.of(worst.measured())
-                + " in total, promised " + Words.of(within);
+        var because = worst.client().label() + " was down for " + Words.of(worst.measured()) + " in total, promised "
+                + Words.of(within);
         if (worst.measured().compareTo(within) > 0) {
             return Finding.of(this, Verdict.BROKEN, worst.measured(), because).asStandalone();
         }

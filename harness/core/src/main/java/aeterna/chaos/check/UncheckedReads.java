@@ -1,6 +1,5 @@
 package aeterna.chaos.check;
 
-import aeterna.chaos.check.data.ReplicaGap;
 import aeterna.chaos.model.AbsentReads;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Ledger;
@@ -19,13 +18,15 @@ final class UncheckedReads {
     /** The notes for a HELD verdict; usually none. */
     static List<String> notes(History history) {
         var writers = Ledger.writes(history).collect(Collectors.toMap(Op::key, Op::client, (first, again) -> first));
+        var endpoints = history.endpoints();
         var unchecked = history.all(Op.class)
                 .filter(op -> op.kind() == Op.Kind.READ && op.ok() && op.readResult() == Op.ReadResult.UNCHECKED)
                 .filter(op -> writers.containsKey(op.key()))
-                .map(op -> ReplicaGap.store(writers.get(op.key())))
+                .map(op -> endpoints.apply(writers.get(op.key())))
                 .collect(Collectors.toCollection(TreeSet::new));
         // The consumer of a queue checks its messages.
-        history.all(LedgerEvent.ConsumerBegan.class).forEach(consumer -> unchecked.remove(consumer.endpoint()));
+        history.all(LedgerEvent.ConsumerBegan.class)
+                .forEach(consumer -> unchecked.remove(endpoints.apply(consumer.endpoint())));
         var notes = new ArrayList<String>();
         if (!unchecked.isEmpty()) {
             notes.add("answers not checked: a missing or wrong record counts as served for "

@@ -3,6 +3,7 @@ package aeterna.chaos.client;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
+import aeterna.chaos.model.ClientOrigin;
 import aeterna.chaos.model.Op;
 import java.util.Map;
 import java.util.Optional;
@@ -80,6 +81,12 @@ public interface Endpoint extends Entrance {
     @API(status = INTERNAL)
     default EndpointTraits traits() {
         return EndpointTraits.DEFAULT;
+    }
+
+    /** The endpoint and place that its clients record. */
+    @API(status = INTERNAL)
+    default ClientOrigin clientOrigin() {
+        return ClientOrigin.of(toString());
     }
 
     /** Its keys for the consistency checks; empty if the protocol has none. */

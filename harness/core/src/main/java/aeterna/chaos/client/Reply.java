@@ -3,8 +3,10 @@ package aeterna.chaos.client;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
+import aeterna.chaos.model.Disconnect;
 import aeterna.chaos.model.Op.Outcome;
 import aeterna.chaos.model.Op.ReadResult;
+import java.util.Optional;
 import org.apiguardian.api.API;
 
 /**
@@ -15,9 +17,24 @@ import org.apiguardian.api.API;
  * @param instance the database instance that served the request; empty if unknown
  * @param timeline the instance's timeline; 0 if unknown
  * @param readResult what {@link ClientSession#readKey} returned
+ * @param disconnect how the held connection ended, if this failure reports that
  */
 @API(status = STABLE)
-public record Reply(Outcome outcome, String error, String instance, int timeline, ReadResult readResult) {
+public record Reply(
+        Outcome outcome,
+        String error,
+        String instance,
+        int timeline,
+        ReadResult readResult,
+        @API(status = INTERNAL) Optional<Disconnect> disconnect) {
+    @API(status = INTERNAL)
+    public Reply {}
+
+    /** A result that reports no disconnect. */
+    public Reply(Outcome outcome, String error, String instance, int timeline, ReadResult readResult) {
+        this(outcome, error, instance, timeline, readResult, Optional.empty());
+    }
+
     /** The result of a request that is not a checked read. */
     public Reply(Outcome outcome, String error, String instance, int timeline) {
         this(outcome, error, instance, timeline, ReadResult.UNCHECKED);
@@ -57,7 +74,7 @@ public record Reply(Outcome outcome, String error, String instance, int timeline
 
     /** The same result with another error text. */
     Reply withError(String other) {
-        return new Reply(outcome, other, instance, timeline, readResult);
+        return new Reply(outcome, other, instance, timeline, readResult, disconnect);
     }
 
     /** A request that succeeded. */
@@ -68,6 +85,12 @@ public record Reply(Outcome outcome, String error, String instance, int timeline
     /** A request that failed and certainly had no effect. */
     public static Reply fail(String error) {
         return new Reply(Outcome.FAIL, oneLine(error), "", 0);
+    }
+
+    /** The failure that reports the end of a held connection. */
+    @API(status = INTERNAL)
+    public static Reply disconnected(Disconnect kind, String cause) {
+        return new Reply(Outcome.FAIL, oneLine(kind.error(cause)), "", 0, ReadResult.UNCHECKED, Optional.of(kind));
     }
 
     /** A request that may or may not have taken effect, such as after a timeout. */

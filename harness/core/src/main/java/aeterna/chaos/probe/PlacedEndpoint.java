@@ -3,6 +3,7 @@ package aeterna.chaos.probe;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.EndpointTraits;
 import aeterna.chaos.client.ForwardingEndpoint;
+import aeterna.chaos.model.ClientOrigin;
 
 /** An endpoint as one probe uses it. The probe's place is part of the names of its clients and their keys. */
 record PlacedEndpoint(Endpoint delegate, String place) implements ForwardingEndpoint {
@@ -13,10 +14,11 @@ record PlacedEndpoint(Endpoint delegate, String place) implements ForwardingEndp
 
     @Override
     public String toString() {
-        return name(delegate.toString(), place);
+        return clientOrigin().toString();
     }
 
-    static String name(String endpoint, String place) {
-        return endpoint + " from " + place;
+    @Override
+    public ClientOrigin clientOrigin() {
+        return new ClientOrigin(delegate.toString(), place);
     }
 }

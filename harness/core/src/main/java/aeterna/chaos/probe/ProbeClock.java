@@ -50,7 +50,8 @@ record ProbeClock(long ahead, Duration error) {
                     op.error(),
                     op.instance(),
                     op.timeline(),
-                    op.readResult());
+                    op.readResult(),
+                    op.disconnect());
         }
         if (entry instanceof Entry.ClientBegan began) {
             return new Entry.ClientBegan(began.at() - ahead, began.client());

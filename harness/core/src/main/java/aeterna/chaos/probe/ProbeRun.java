@@ -1,6 +1,7 @@
 package aeterna.chaos.probe;
 
 import aeterna.chaos.client.Reply;
+import aeterna.chaos.model.ClientOrigin;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.LedgerEvent;
 import aeterna.chaos.time.Timekeeper;
@@ -38,11 +39,10 @@ final class ProbeRun implements AutoCloseable {
 
     /** Gives the readers of an endpoint keys of earlier runs. Its writers share their readers, so one of them takes all keys. */
     Reply shareOldKeys(String endpoint, List<String> keys) {
-        var writers = PlacedEndpoint.name(endpoint, place) + " write ";
+        var origin = new ClientOrigin(endpoint, place);
         var writer = clients.parts().stream()
-                .filter(part -> part.written()
-                        .filter(data -> data.client().startsWith(writers))
-                        .isPresent())
+                .filter(part ->
+                        part.written().filter(data -> data.insertedFrom(origin)).isPresent())
                 .findFirst();
         writer.ifPresent(part -> part.shareOldKeys(keys));
         return writer.isPresent() ? Reply.ok("", 0) : Reply.fail("no client writes to " + endpoint);

@@ -1,5 +1,6 @@
 package aeterna.chaos.probe;
 
+import aeterna.chaos.model.ClientOrigin;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.KeyOp;
 import aeterna.chaos.model.LedgerEvent;
@@ -29,6 +30,7 @@ final class ProbedKeys implements Workload.Running, WrittenData {
     private final ProbeStream stream;
     private final SortedMap<String, Long> acknowledged = new TreeMap<>();
     private final Set<String> found = new HashSet<>();
+    private final Set<String> writers = new HashSet<>();
     private boolean read;
 
     /** @param stream fetches the probe's own read-back */
@@ -40,13 +42,15 @@ final class ProbedKeys implements Workload.Running, WrittenData {
 
     /** Takes each of the probe's entries, on the harness's clock. */
     synchronized void note(Entry entry) {
-        if (entry instanceof Op op && op.acknowledged() && ours(op.client())) {
+        if (entry instanceof Entry.ClientBegan began && began.client().writesFrom(origin())) {
+            writers.add(began.client().name());
+        } else if (entry instanceof Op op && op.acknowledged() && writers.contains(op.client())) {
             acknowledged.put(op.key(), op.ended());
         } else if (entry instanceof LedgerEvent.AnsweredLate late
                 && late.outcome() == Op.Outcome.OK
-                && ours(late.client())) {
+                && writers.contains(late.client())) {
             acknowledged.put(late.key(), late.at());
-        } else if (entry instanceof Entry.ReadBack back && back.authoritative() && ours(back.client())) {
+        } else if (entry instanceof Entry.ReadBack back && back.authoritative() && writers.contains(back.client())) {
             read = true;
             back.copies().keySet().stream()
                     .filter(key -> back.copies().get(key) > 0)
@@ -54,13 +58,13 @@ final class ProbedKeys implements Workload.Running, WrittenData {
         }
     }
 
-    private boolean ours(String writer) {
-        return writer.startsWith(client() + " write ");
+    private ClientOrigin origin() {
+        return new ClientOrigin(planned.endpoint().name(), pod.place());
     }
 
     @Override
     public String client() {
-        return PlacedEndpoint.name(planned.endpoint().name(), pod.place());
+        return origin().toString();
     }
 
     @Override

@@ -3,12 +3,11 @@ package aeterna.chaos.run;
 import aeterna.chaos.attribution.Attribution;
 import aeterna.chaos.attribution.StarvedTime;
 import aeterna.chaos.check.UnstarvedHistory;
-import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Outage;
 import aeterna.chaos.model.Phase;
-import aeterna.chaos.model.PromiseIds;
+import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Remark;
 import aeterna.chaos.model.RunEvent;
@@ -20,7 +19,6 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -46,24 +44,28 @@ record CpuStarvation(History history, StarvedTime starvedTime) {
      *
      * @param checker computes the finding from a history
      */
-    Finding weigh(Finding finding, Function<History, Finding> checker) {
-        var weighed = weigh(finding);
+    Finding weigh(Promise promise, Finding finding, Function<History, Finding> checker) {
+        var weighed = weigh(promise, finding);
         return weighed.verdict() == Verdict.BROKEN && keptWithoutStarvation(checker, this::ended)
                 ? excused(finding, "it was missed only while nodes waited for the host's CPUs")
                 : weighed;
     }
 
     /** The finding, or a VOID one if it meets its limit after the excused time is subtracted. */
-    Finding weigh(Finding finding) {
+    Finding weigh(Promise promise, Finding finding) {
         if (finding.verdict() != Verdict.BROKEN || !finding.overLimit() || !EXCUSABLE.contains(finding.reason())) {
             return finding;
         }
         var limit = finding.limit().orElseThrow();
-        var worst = delays(finding).max(Comparator.comparing(Delay::certain)).orElseThrow();
+        var worst = delays(promise, finding)
+                .max(Comparator.comparing(Delay::certain))
+                .orElseThrow();
         var excused = worst.certain().compareTo(limit) <= 0;
         // If all outages are excused, the figures describe the one that the finding names.
         var shown = excused
-                ? delays(finding).max(Comparator.comparing(Delay::measured)).orElseThrow()
+                ? delays(promise, finding)
+                        .max(Comparator.comparing(Delay::measured))
+                        .orElseThrow()
                 : worst;
         // Every busy host has some CPU wait. Reporting a negligible one would distract from the cause.
         if (shown.excuse().isZero()
@@ -137,40 +139,19 @@ record CpuStarvation(History history, StarvedTime starvedTime) {
         }
     }
 
-    private Stream<Delay> delays(Finding finding) {
+    private Stream<Delay> delays(Promise promise, Finding finding) {
         var measured = finding.measured().orElseThrow();
-        if (finding.outages().isEmpty()) {
-            var from = countedFrom(finding);
-            return Stream.of(delay(
-                    measured,
-                    Duration.ZERO,
-                    from.isEmpty()
-                            ? Duration.ZERO
-                            : starvedTime.between(from.getAsLong(), from.getAsLong() + measured.toNanos())));
+        var began = promise.recoveryBegan(history);
+        if (began.isEmpty()) {
+            return finding.outages().isEmpty()
+                    ? Stream.of(delay(measured, Duration.ZERO, Duration.ZERO))
+                    : finding.outages().stream().map(this::delay);
         }
-        if (finding.id().equals("recoveryAfterHealing")) {
-            var healed = history.healedAt().orElseThrow();
-            var end = healed + measured.toNanos();
-            var ended = finding.outages().stream()
-                    .filter(outage -> outage.to() <= end)
-                    .allMatch(this::ended);
-            return Stream.of(delay(measured, Duration.ZERO, ended ? starvedTime.between(healed, end) : Duration.ZERO));
-        }
-        return finding.outages().stream().map(this::delay);
-    }
-
-    /** When the measured time began, for the promises about the progress of a recovery; empty for all others. */
-    private OptionalLong countedFrom(Finding finding) {
-        if (finding.id().equals("redundancyTime")) {
-            return OptionalLong.of(history.healedAt()
-                    .orElseGet(() -> history.last(Entry.InjectionDone.class)
-                            .orElseThrow()
-                            .at()));
-        }
-        return Stream.of("newPodReady", "leaderElection", "rescheduled")
-                        .anyMatch(id -> PromiseIds.covers(id, finding.id()))
-                ? history.injectedAt()
-                : OptionalLong.empty();
+        var from = began.getAsLong();
+        var end = from + measured.toNanos();
+        var ended =
+                finding.outages().stream().filter(outage -> outage.to() <= end).allMatch(this::ended);
+        return Stream.of(delay(measured, Duration.ZERO, ended ? starvedTime.between(from, end) : Duration.ZERO));
     }
 
     private Delay delay(Outage outage) {

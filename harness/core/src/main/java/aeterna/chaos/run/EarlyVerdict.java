@@ -5,7 +5,6 @@ import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Promise;
-import aeterna.chaos.model.PromiseIds;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.time.Timekeeper;
@@ -19,9 +18,6 @@ import java.util.function.BooleanSupplier;
 
 /** Judges the clients' time limits during the run: reports a certain miss at once, and says when to stop waiting. */
 final class EarlyVerdict {
-    /** The promises whose measured time only grows. */
-    private static final List<String> WATCHED = List.of("recoveryTime", "recoveryAfterHealing", "totalDowntime");
-
     /** A recovery is awaited for this many times its limit. */
     private static final int TIMES_THE_LIMIT = 3;
 
@@ -54,9 +50,7 @@ final class EarlyVerdict {
         this.time = time;
         this.notes = notes;
         this.progress = progress;
-        watched = experiment.promises().stream()
-                .filter(promise -> WATCHED.stream().anyMatch(id -> PromiseIds.covers(id, promise.id())))
-                .toList();
+        watched = experiment.promises().stream().filter(Promise::limitsOutages).toList();
     }
 
     /** Starts at the fault. */

@@ -72,11 +72,11 @@ record Judgement(Verdict verdict, Reason reason, String because, List<Finding> f
                 .or(() -> voided.or(() -> missed)
                         .map(why -> new Judgement(Verdict.VOID, reason(why), why.because(), findings)))
                 .or(() -> decidedBy(Verdict.VOID, findings))
-                .orElseGet(() -> allKept(history, findings));
+                .orElseGet(() -> allKept(history, experiment.promises(), findings));
     }
 
-    private static Judgement allKept(History history, List<Finding> findings) {
-        var unreached = ClientReach.unreached(history, findings);
+    private static Judgement allKept(History history, List<Promise> promises, List<Finding> findings) {
+        var unreached = ClientReach.unreached(history, promises, findings);
         var because = unreached.map(UnreachedTargets::because);
         return unreached.filter(UnreachedTargets::provesNothing).isPresent()
                 ? new Judgement(Verdict.VOID, Reason.NOT_REACHED, because.orElseThrow(), findings)
@@ -87,7 +87,7 @@ record Judgement(Verdict verdict, Reason reason, String because, List<Finding> f
         Function<History, Finding> checker = other -> judge(promise, other);
         return promise.safety()
                 ? finding
-                : starvation.weigh(ImmovableVolumes.weigh(finding, starvation.history(), checker), checker);
+                : starvation.weigh(promise, ImmovableVolumes.weigh(finding, starvation.history(), checker), checker);
     }
 
     /** In an experiment that proves nothing, a safety violation still stands, and any other miss stays on record. */

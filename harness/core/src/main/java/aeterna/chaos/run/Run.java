@@ -14,7 +14,6 @@ import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Promise;
-import aeterna.chaos.model.PromiseLabels;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.SteadyCheck;
@@ -196,10 +195,10 @@ final class Run {
                 .filter(promise -> promise.servedWithin()
                         .filter(within -> within.compareTo(floor.total()) < 0)
                         .isPresent())
-                .map(Promise::toString)
                 .toList();
-        notes.record(new Entry.FloorComputed(time.nanos(), floor, outOfReach, avoidable));
-        outOfReach.forEach(promise -> progress.report("'" + PromiseLabels.of(promise) + "' cannot be kept"
+        notes.record(new Entry.FloorComputed(
+                time.nanos(), floor, outOfReach.stream().map(Promise::toString).toList(), avoidable));
+        outOfReach.forEach(promise -> progress.report("'" + promise.label() + "' cannot be kept"
                 + (avoidable ? " unless clients avoid the failed node by themselves" : "")
                 + ": the minimum recovery time is " + floor.explained()));
     }

@@ -4,6 +4,7 @@ import aeterna.chaos.check.ServedTime;
 import aeterna.chaos.check.data.ReplicaGap;
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Finding;
+import aeterna.chaos.model.History;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.PromiseIds;
 import aeterna.chaos.model.Reason;
@@ -17,7 +18,6 @@ import aeterna.chaos.workload.Workload;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
@@ -193,15 +193,16 @@ final class RunningClients {
                 || broken.contains(Reason.REVERTED)) {
             outcome = DataOutcome.DAMAGED;
         }
-        ledger.ended(
-                outcome, lossAllowedSince(experiment.promises(), notes.history().injectedAt()));
+        ledger.ended(outcome, lossAllowedSince(experiment.promises(), notes.history()));
     }
 
     /** Static, because the ledger keeps the result, and must not keep the history with it. */
-    private static ToLongFunction<String> lossAllowedSince(List<Promise> promises, OptionalLong fault) {
+    private static ToLongFunction<String> lossAllowedSince(List<Promise> promises, History history) {
+        var fault = history.injectedAt();
+        var endpoints = history.endpoints();
         return client -> promises.stream()
                 .filter(promise ->
-                        fault.isPresent() && PromiseIds.covers(promise.id(), "lossWindow." + ReplicaGap.store(client)))
+                        fault.isPresent() && PromiseIds.covers(promise.id(), "lossWindow." + endpoints.apply(client)))
                 .flatMap(promise -> promise.limit().stream())
                 .mapToLong(window -> fault.getAsLong() - window.toNanos())
                 .max()

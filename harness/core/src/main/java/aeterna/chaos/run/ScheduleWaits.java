@@ -1,6 +1,5 @@
 package aeterna.chaos.run;
 
-import aeterna.chaos.check.data.ReplicaGap;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.fault.StepTargets;
@@ -158,12 +157,13 @@ final class ScheduleWaits {
                 .filter(client -> client.kind() == Op.Kind.WRITE)
                 .toList();
         var served = history.all(Op.class)
-                .filter(op -> op.ok() && op.sent() >= since)
-                .map(op -> ReplicaGap.store(op.client()))
+                .filter(op -> op.ok() && op.sent() >= since && (writers.isEmpty() || op.kind() == Op.Kind.WRITE))
+                .map(Op::client)
+                .map(history.endpoints())
                 .collect(Collectors.toSet());
         return (writers.isEmpty() ? history.externalClients() : writers)
                 .stream()
-                        .map(client -> ReplicaGap.store(client.name()))
+                        .map(client -> client.origin().endpoint())
                         .filter(store -> !served.contains(store))
                         .findFirst();
     }

@@ -24,7 +24,6 @@ import aeterna.chaos.workload.queue.ConsumedEndpoint;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -223,7 +222,11 @@ public final class Clients implements Workload {
                 "",
                 DEFAULT_DEADLINE,
                 "",
-                "the delivery of acknowledged messages");
+                "the delivery of acknowledged messages",
+                Optional.empty(),
+                endpoint.clientOrigin(),
+                "client " + endpoint + " (deliveries)",
+                false);
         return new OpenLoop(
                 client,
                 () -> (key, within) -> consumed.awaitDueMessages(within).thenApply(Clients::answer),
@@ -272,7 +275,10 @@ public final class Clients implements Workload {
                 latencyLimit.orElse(deadline),
                 traits.caveat(),
                 endpoint.describe(operation),
-                expiry);
+                expiry,
+                endpoint.clientOrigin(),
+                endpoint.clientOrigin().clientLabel(operation.kind(), connection),
+                traits.reportsDisconnects());
         return new OpenLoop(
                 client,
                 () -> keys.apply(connector(operation, endpoint, connection)),
@@ -334,8 +340,7 @@ public final class Clients implements Workload {
     }
 
     private String name(Kind requests, Connection connection) {
-        return endpoint + " " + requests.name().toLowerCase(Locale.ROOT) + " "
-                + connection.name().toLowerCase(Locale.ROOT);
+        return endpoint.clientOrigin().clientName(requests, connection);
     }
 
     /**
@@ -378,6 +383,13 @@ public final class Clients implements Workload {
     }
 
     private static Answer answer(Reply reply) {
-        return new Answer(reply.outcome(), reply.error(), reply.instance(), reply.timeline(), reply.readResult(), "");
+        return new Answer(
+                reply.outcome(),
+                reply.error(),
+                reply.instance(),
+                reply.timeline(),
+                reply.readResult(),
+                "",
+                reply.disconnect());
     }
 }

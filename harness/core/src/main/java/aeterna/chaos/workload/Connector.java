@@ -1,9 +1,11 @@
 package aeterna.chaos.workload;
 
+import aeterna.chaos.model.Disconnect;
 import aeterna.chaos.model.Op.Outcome;
 import aeterna.chaos.model.Op.ReadResult;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -41,8 +43,20 @@ public interface Connector extends AutoCloseable {
      * @param timeline its PostgreSQL timeline; 0 if unknown
      * @param readResult what a read of an acknowledged key returned
      * @param key the key that was read instead of the request's own; otherwise empty
+     * @param disconnect how the held connection ended, if this failure reports that
      */
-    record Answer(Outcome outcome, String error, String instance, int timeline, ReadResult readResult, String key) {
+    record Answer(
+            Outcome outcome,
+            String error,
+            String instance,
+            int timeline,
+            ReadResult readResult,
+            String key,
+            Optional<Disconnect> disconnect) {
+        public Answer(Outcome outcome, String error, String instance, int timeline, ReadResult readResult, String key) {
+            this(outcome, error, instance, timeline, readResult, key, Optional.empty());
+        }
+
         /** The response to a request that is no checked read. */
         public Answer(Outcome outcome, String error, String instance, int timeline) {
             this(outcome, error, instance, timeline, ReadResult.UNCHECKED, "");

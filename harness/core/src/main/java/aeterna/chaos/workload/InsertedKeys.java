@@ -1,6 +1,7 @@
 package aeterna.chaos.workload;
 
 import aeterna.chaos.model.Client;
+import aeterna.chaos.model.ClientOrigin;
 import aeterna.chaos.model.KeyOp;
 import java.util.List;
 import java.util.Set;
@@ -18,6 +19,11 @@ record InsertedKeys(Client writer, LedgerKeys own, ClientLedger ledger, Reader r
     @Override
     public String client() {
         return writer.name();
+    }
+
+    @Override
+    public boolean insertedFrom(ClientOrigin origin) {
+        return writer.writesFrom(origin);
     }
 
     @Override

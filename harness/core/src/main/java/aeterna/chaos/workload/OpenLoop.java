@@ -298,7 +298,8 @@ public final class OpenLoop implements Workload {
                         // Only a read of an acknowledged key has a right answer.
                         answer.key().isEmpty() && answer.outcome() == Outcome.OK
                                 ? Op.ReadResult.UNCHECKED
-                                : answer.readResult()));
+                                : answer.readResult(),
+                        answer.disconnect()));
                 synchronized (Stream.this) {
                     unsettled--;
                 }

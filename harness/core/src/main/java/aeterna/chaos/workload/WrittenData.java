@@ -1,5 +1,6 @@
 package aeterna.chaos.workload;
 
+import aeterna.chaos.model.ClientOrigin;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,6 +14,11 @@ public interface WrittenData {
 
     /** The client's name, which is the same in each experiment. */
     String client();
+
+    /** Whether one client of that origin inserted the keys. */
+    default boolean insertedFrom(ClientOrigin origin) {
+        return false;
+    }
 
     /** Whether its keys hold numbers, and are overwritten and deleted. */
     boolean overwritten();

@@ -70,7 +70,8 @@ public final class WrittenKeys {
                 answer.instance(),
                 answer.timeline(),
                 answer.readResult(),
-                key.orElse(""));
+                key.orElse(""),
+                answer.disconnect());
     }
 
     private synchronized void add(String key) {

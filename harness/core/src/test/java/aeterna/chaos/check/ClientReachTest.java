@@ -6,14 +6,13 @@ import aeterna.chaos.check.ClientReach.UnreachedTargets;
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Entry;
-import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Injected;
+import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.RunEvent.ConnectionsSeen;
 import aeterna.chaos.model.RunEvent.WorkloadsHit;
 import aeterna.chaos.model.StepEvent;
 import aeterna.chaos.model.Undo;
-import aeterna.chaos.model.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +36,7 @@ class ClientReachTest {
             List.of(Set.of("shop/db", "shop/standby")));
 
     private final List<Entry> entries = new ArrayList<>(List.of(Histories.began(), SHOP));
-    private final List<Finding> findings = new ArrayList<>();
+    private final List<Promise> promises = new ArrayList<>();
 
     private void hitPods(String... workloads) {
         entries.add(new WorkloadsHit(2, Set.of(workloads), Set.of(), false));
@@ -51,7 +50,7 @@ class ClientReachTest {
     }
 
     private Optional<UnreachedTargets> unreached() {
-        return ClientReach.unreached(new History(entries), findings);
+        return ClientReach.unreached(new History(entries), promises, List.of());
     }
 
     private String outcome() {
@@ -155,7 +154,7 @@ class ClientReachTest {
     @Test
     void aPromiseAboutPodsNeedsNoRequest() {
         hitPods("shop/edge");
-        findings.add(Finding.of(Promises.noCollateralRestarts(), Verdict.HELD, "kept"));
+        promises.add(Promises.noCollateralRestarts());
 
         assertThat(outcome()).isEqualTo("noted");
     }

@@ -10,6 +10,7 @@ import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.PromiseIds;
+import aeterna.chaos.model.PromiseLabels;
 import aeterna.chaos.model.Verdict;
 import java.util.List;
 import java.util.stream.Stream;
@@ -86,6 +87,6 @@ class PromiseLabelsTest {
         assertThat(finding.promise()).isEqualTo(stored);
         assertThat(PromiseIds.ofText(stored)).isEqualTo(promise.id());
         assertThat(Expectation.names(stored, finding.id(), finding.promise())).isTrue();
-        assertThat(finding.label()).isEqualTo(label).isEqualTo(promise.label());
+        assertThat(finding.label()).isEqualTo(label).isEqualTo(promise.label()).isEqualTo(PromiseLabels.of(stored));
     }
 }

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.fakes.FakeTime;
+import aeterna.chaos.format.JsonText;
+import aeterna.chaos.model.Disconnect;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Op;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -53,5 +56,25 @@ class ProbeClockTest {
                 .isEqualTo(new Op(
                         "web", Op.Kind.READ, Op.Connection.NEW, 4_000, 4_001, 4_007, Op.Outcome.OK, "k", "", "pg", 2));
         assertThatThrownBy(() -> clock.ours(new Entry.Healed(1))).hasMessageContaining("Healed");
+    }
+
+    @Test
+    void aDisconnectKeepsItsKind() {
+        var op = new Op(
+                "chat",
+                Op.Kind.READ,
+                Op.Connection.REUSED,
+                1,
+                2,
+                3,
+                Op.Outcome.FAIL,
+                "k",
+                "",
+                "",
+                0,
+                Op.ReadResult.UNCHECKED,
+                Optional.of(Disconnect.SILENT));
+        assertThat(new ProbeClock(0, Duration.ZERO).ours(JsonText.read(JsonText.write(op), Op.class)))
+                .isEqualTo(op);
     }
 }

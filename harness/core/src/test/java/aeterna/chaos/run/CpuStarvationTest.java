@@ -3,6 +3,7 @@ package aeterna.chaos.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.attribution.Attribution;
+import aeterna.chaos.check.Promises;
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.fakes.Reasons;
 import aeterna.chaos.model.BlastRadius;
@@ -13,6 +14,7 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.JudgeSettings;
 import aeterna.chaos.model.Outage;
+import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Stage;
@@ -25,6 +27,8 @@ import org.junit.jupiter.api.Test;
 
 class CpuStarvationTest {
     private static final Duration LIMIT = Duration.ofSeconds(5);
+    private static final Promise ELECTION = Promises.leaderElectedWithin("db", LIMIT);
+    private static final Promise RECOVERY = Promises.servedAgainWithin(LIMIT);
 
     /** A tenth of a second of each half, from before the act at 10 s until half a minute after it. */
     private static CpuStarvation aFifth() {
@@ -50,14 +54,15 @@ class CpuStarvationTest {
 
     @Test
     void aLimitThatWasMissedByLessThanWasStolenIsNoBrokenPromise() {
-        var weighed = aFifth().weigh(found(Verdict.BROKEN, 6_000));
+        var weighed = aFifth().weigh(ELECTION, found(Verdict.BROKEN, 6_000));
         assertThat(weighed.verdict()).isEqualTo(Verdict.VOID);
         assertThat(Reasons.full(weighed)).contains("CPU starvation at most 1.2 s");
     }
 
     @Test
     void whatWasMissedByMoreStaysBroken() {
-        assertThat(aFifth().weigh(found(Verdict.BROKEN, 6_500)).verdict()).isEqualTo(Verdict.BROKEN);
+        assertThat(aFifth().weigh(ELECTION, found(Verdict.BROKEN, 6_500)).verdict())
+                .isEqualTo(Verdict.BROKEN);
     }
 
     @Test
@@ -67,12 +72,13 @@ class CpuStarvationTest {
                 .act(10_000)
                 .history();
         var broken = found(Verdict.BROKEN, 5_001);
-        assertThat(CpuStarvation.of(before).weigh(broken)).isEqualTo(broken);
+        assertThat(CpuStarvation.of(before).weigh(ELECTION, broken)).isEqualTo(broken);
     }
 
     @Test
     void aKeptPromiseStaysKept() {
-        assertThat(aFifth().weigh(found(Verdict.HELD, 4_999)).verdict()).isEqualTo(Verdict.HELD);
+        assertThat(aFifth().weigh(ELECTION, found(Verdict.HELD, 4_999)).verdict())
+                .isEqualTo(Verdict.HELD);
     }
 
     /** Tasks waited for a CPU from 20 s to 24 s, half a second at a time. */
@@ -110,7 +116,7 @@ class CpuStarvationTest {
 
     @Test
     void oneNodesWorkThatHeldUpAnotherIsNotChargedToTheStack() {
-        var weighed = busyForFourSeconds().weigh(outages(outage(18, 26)));
+        var weighed = busyForFourSeconds().weigh(RECOVERY, outages(outage(18, 26)));
         assertThat(weighed.verdict()).isEqualTo(Verdict.VOID);
         assertThat(Reasons.full(weighed))
                 .isEqualTo("CPU starvation may explain the missed limit; recovery time at most 5 s: too late;"
@@ -142,14 +148,14 @@ class CpuStarvationTest {
     @Test
     void aWaitOfUnknownCauseExcusesAtMostHalfOfTheOutage() {
         var starved = waiting(Optional.empty(), JudgeSettings.DEFAULT);
-        assertThat(starved.weigh(outages(outage(12, 22))).reason()).isEqualTo(Reason.CPU_STARVED);
-        assertThat(starved.weigh(outages(outage(12, 23))).verdict()).isEqualTo(Verdict.BROKEN);
+        assertThat(starved.weigh(RECOVERY, outages(outage(12, 22))).reason()).isEqualTo(Reason.CPU_STARVED);
+        assertThat(starved.weigh(RECOVERY, outages(outage(12, 23))).verdict()).isEqualTo(Verdict.BROKEN);
     }
 
     @Test
     void aWaitForTheHostCountsInFullAndSaysHowManyCpusWouldDo() {
         var weighed = waiting(Optional.of(new RunEvent.HostLoad(2, 3.4)), JudgeSettings.DEFAULT)
-                .weigh(outages(outage(12, 44)));
+                .weigh(RECOVERY, outages(outage(12, 44)));
         assertThat(weighed.reason()).isEqualTo(Reason.CPU_STARVED);
         assertThat(Reasons.full(weighed)).endsWith("about 4 CPUs would be enough, and the host has 2");
     }
@@ -157,14 +163,14 @@ class CpuStarvationTest {
     @Test
     void theUsersCapAlsoAppliesToAWaitForTheHost() {
         var starved = waiting(Optional.of(new RunEvent.HostLoad(2, 3.4)), JudgeSettings.DEFAULT.withCpuExcuse(0));
-        assertThat(starved.weigh(outages(outage(12, 20)), estimate -> found(Verdict.HELD, 0))
+        assertThat(starved.weigh(RECOVERY, outages(outage(12, 20)), estimate -> found(Verdict.HELD, 0))
                         .verdict())
                 .isEqualTo(Verdict.BROKEN);
     }
 
     @Test
     void anOutageThatWasTooLongWithoutThatStaysBroken() {
-        assertThat(busyForFourSeconds().weigh(outages(outage(16, 26))).verdict())
+        assertThat(busyForFourSeconds().weigh(RECOVERY, outages(outage(16, 26))).verdict())
                 .isEqualTo(Verdict.BROKEN);
     }
 
@@ -175,14 +181,16 @@ class CpuStarvationTest {
     /** A stack that storms a dead database keeps all processors busy by itself. */
     @Test
     void anOutageThatNeverEndedIsNotLate() {
-        assertThat(busyForFourSeconds().weigh(outages(open(outage(18, 26)))).verdict())
+        assertThat(busyForFourSeconds()
+                        .weigh(RECOVERY, outages(open(outage(18, 26))))
+                        .verdict())
                 .isEqualTo(Verdict.BROKEN);
     }
 
     @Test
     void aBriefOneThatNeverEndedMissedNothing() {
         assertThat(busyForFourSeconds()
-                        .weigh(outages(outage(18, 26), open(outage(36, 37))))
+                        .weigh(RECOVERY, outages(outage(18, 26), open(outage(36, 37))))
                         .verdict())
                 .isEqualTo(Verdict.VOID);
     }
@@ -190,14 +198,16 @@ class CpuStarvationTest {
     @Test
     void whatWasMissingDuringOneOutageExcusesNoOther() {
         assertThat(busyForFourSeconds()
-                        .weigh(outages(outage(18, 26), outage(30, 38)))
+                        .weigh(RECOVERY, outages(outage(18, 26), outage(30, 38)))
                         .verdict())
                 .isEqualTo(Verdict.BROKEN);
     }
 
     @Test
     void aPromiseBrokenWithinItsLimitHasNothingToDoWithProcessors() {
-        assertThat(busyForFourSeconds().weigh(found(Verdict.BROKEN, 4_000)).verdict())
+        assertThat(busyForFourSeconds()
+                        .weigh(ELECTION, found(Verdict.BROKEN, 4_000))
+                        .verdict())
                 .isEqualTo(Verdict.BROKEN);
     }
 
@@ -217,7 +227,7 @@ class CpuStarvationTest {
                 List.of(outage(10, 50)),
                 "recoveryTime",
                 Reason.LATE);
-        return CpuStarvation.of(history.history()).weigh(finding);
+        return CpuStarvation.of(history.history()).weigh(Promises.servedAgainWithin(HALF_A_MINUTE), finding);
     }
 
     /** The victim's lock, renewed a second before the act, runs out 15 s after it; then another pod takes it. */

@@ -5,6 +5,7 @@ import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.cluster.state.Subscription;
 import aeterna.chaos.model.Client;
+import aeterna.chaos.model.ClientOrigin;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Op;
@@ -148,13 +149,22 @@ public record ZoneClients(
     }
 
     private static Client client(Zone zone, AskedService service) {
+        var name = zone.name() + " " + service.name();
         return new Client(
-                zone.name() + " " + service.name(),
+                name,
                 Op.Kind.READ,
                 Op.Connection.NEW,
                 SPACING,
                 DEADLINE,
                 CAP,
-                zone.name());
+                zone.name(),
+                "",
+                DEADLINE,
+                "",
+                "",
+                Optional.empty(),
+                ClientOrigin.of(name),
+                "client " + name,
+                false);
     }
 }

@@ -59,7 +59,7 @@ record Hop(String service, List<Entry.RouteSeen> routes, List<PodSet> behind, Op
         var named = own.stream().filter(hop -> hop.routes.get(0).ofClient()).toList();
         var copy = all.stream()
                 .filter(hop -> hop.service.startsWith(ENTRY)
-                        && client.name().startsWith(hop.service.substring(ENTRY.length()) + " "))
+                        && client.origin().belongsTo(hop.service.substring(ENTRY.length())))
                 .findFirst();
         if (copy.isPresent()) {
             var pods = copy.get().endpointsAt(facts.fault);

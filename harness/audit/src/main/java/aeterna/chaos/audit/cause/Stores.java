@@ -44,8 +44,9 @@ record Stores(Facts facts) {
                 .filter(facts::isHit)
                 .flatMap(pod -> Stream.ofNullable(roles.get(pod.name())))
                 .toList();
+        var origin = facts.history.origins().apply(client);
         return Stream.<Predicate<Entry.RoleChanged>>of(
-                        role -> client.startsWith(role.component() + " "), Entry.RoleChanged::leads, role -> true)
+                        role -> origin.belongsTo(role.component()), Entry.RoleChanged::leads, role -> true)
                 .map(which -> hit.stream()
                         .filter(which)
                         .map(Entry.RoleChanged::component)

@@ -167,9 +167,7 @@ final class BenchJudgeCommand implements Callable<Integer> {
     private SimulatedRuns simulate(MutationScore score) throws IOException {
         var runs = new SimulatedRuns(
                 Files.createDirectories(cliContext.benchmarkDirectory().resolve("judge")));
-        Mutant.all()
-                .forEach(mutant ->
-                        score.add(mutant.name(), mutant.right(), mutant.judged().apply(runs)));
+        Mutant.all().forEach(mutant -> score.add(mutant.name(), mutant.right(), mutant.underEveryNaming(runs)));
         return runs;
     }
 

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.Comparator;
 
 /** Judges when the named alert first fired after the injection. The limit includes the rule's {@code for} duration. */
-public record AlertFiresWithin(String name, Duration within) implements DeadlinePromise {
+public record AlertFiresWithin(String name, Duration within) implements DeadlinePromise, WatchPromise {
     @Override
     public String id() {
         return "alertFires." + name;

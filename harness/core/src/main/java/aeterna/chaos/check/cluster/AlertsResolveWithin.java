@@ -10,7 +10,7 @@ import java.util.Collections;
 import java.util.Comparator;
 
 /** Judges when the last alert resolved, counted from the removal of the fault. */
-public record AlertsResolveWithin(Duration within) implements DeadlinePromise {
+public record AlertsResolveWithin(Duration within) implements DeadlinePromise, WatchPromise {
     @Override
     public String id() {
         return "alertsResolve";
@@ -44,5 +44,10 @@ public record AlertsResolveWithin(Duration within) implements DeadlinePromise {
     @Override
     public String toString() {
         return "alerts end within " + Words.of(within);
+    }
+
+    @Override
+    public String label() {
+        return "alerts resolve within " + Words.of(within);
     }
 }

@@ -1,6 +1,5 @@
 package aeterna.chaos.check.cluster;
 
-import aeterna.chaos.check.data.ReplicaGap;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Ledger;
 import aeterna.chaos.model.Op;
@@ -21,23 +20,19 @@ public final class AlternatingWriters {
 
     /** Which instances took turns and for how long; empty if none did. */
     static Optional<String> find(History history) {
+        var endpoints = history.endpoints();
         var byEndpoint = Ledger.writes(history)
                 .filter(op -> op.acknowledged()
                         && op.timeline() == Op.SOLE_LEADER
                         && !op.instance().isEmpty())
                 .sorted(Comparator.comparingLong(Op::sent))
-                .collect(Collectors.groupingBy(AlternatingWriters::endpoint, TreeMap::new, Collectors.toList()));
-        return byEndpoint.values().stream()
-                .flatMap(writes -> turns(writes).stream())
+                .collect(Collectors.groupingBy(op -> endpoints.apply(op.client()), TreeMap::new, Collectors.toList()));
+        return byEndpoint.entrySet().stream()
+                .flatMap(writes -> turns(writes.getKey(), writes.getValue()).stream())
                 .findFirst();
     }
 
-    /** The endpoint in a writer's name, such as {@code db} in {@code db write new}. */
-    public static String endpoint(Op write) {
-        return ReplicaGap.store(write.client());
-    }
-
-    private static Optional<String> turns(List<Op> writes) {
+    private static Optional<String> turns(String endpoint, List<Op> writes) {
         Op first = null;
         Op latest = null;
         for (var i = 1; i < writes.size(); i++) {
@@ -48,7 +43,7 @@ public final class AlternatingWriters {
                 latest = write;
                 if (write.sent() - first.sent() > TURN.toNanos()) {
                     return Optional.of(before + " and " + write.instance() + " both acknowledged writes through "
-                            + endpoint(write) + " for more than " + Words.of(TURN));
+                            + endpoint + " for more than " + Words.of(TURN));
                 }
             }
         }

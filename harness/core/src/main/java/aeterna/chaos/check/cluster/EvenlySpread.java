@@ -4,7 +4,6 @@ import aeterna.chaos.model.Entry.PodSeen;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
-import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Zone;
@@ -12,7 +11,7 @@ import java.util.Collections;
 import java.util.TreeMap;
 
 /** Judges whether a workload ends with a zone skew of at most one Ready pod. */
-public record EvenlySpread(Topology topology, String workload) implements Promise {
+public record EvenlySpread(Topology topology, String workload) implements WatchPromise {
     @Override
     public String id() {
         return "zoneSpread." + workload;

@@ -8,12 +8,18 @@ import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
+import java.util.OptionalLong;
 
 /** Judges the time from the injection to a new leader. A role change is observed with a lag, so half of the lag is subtracted. */
-public record LeaderElectedWithin(String component, Duration within) implements DeadlinePromise {
+public record LeaderElectedWithin(String component, Duration within) implements DeadlinePromise, WatchPromise {
     @Override
     public String id() {
         return "leaderElection." + component;
+    }
+
+    @Override
+    public OptionalLong recoveryBegan(History history) {
+        return history.injectedAt();
     }
 
     @Override

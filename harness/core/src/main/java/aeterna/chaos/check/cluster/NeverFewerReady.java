@@ -3,12 +3,11 @@ package aeterna.chaos.check.cluster;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
-import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Verdict;
 
 /** Judges whether a Deployment or StatefulSet keeps a minimum of Ready pods from the injection to the end. */
-public record NeverFewerReady(String workload, int least) implements Promise {
+public record NeverFewerReady(String workload, int least) implements WatchPromise {
     @Override
     public String id() {
         return "minReady." + workload;
@@ -49,5 +48,10 @@ public record NeverFewerReady(String workload, int least) implements Promise {
     @Override
     public String toString() {
         return "never fewer than " + least + " of " + workload + " Ready";
+    }
+
+    @Override
+    public String label() {
+        return "Ready pods of " + workload + " never below " + least;
     }
 }

@@ -31,8 +31,9 @@ public record NeverTwoPrimaries(String endpoint) implements SafetyPromise {
     @Override
     public Finding judge(History history) {
         var act = history.injectedAt();
+        var origins = history.origins();
         var requests = Ledger.writes(history)
-                .filter(op -> endpoint.isEmpty() || (op.client() + " ").startsWith(endpoint + " "))
+                .filter(op -> endpoint.isEmpty() || origins.apply(op.client()).belongsTo(endpoint))
                 .toList();
         var identified = requests.stream()
                 .filter(op -> op.acknowledged() && !op.instance().isEmpty() && op.timeline() > 0)

@@ -11,13 +11,19 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /** Judges whether each controller has a new Ready pod for every pod that the fault hit. */
-public record NewPodReadyWithin(Duration within) implements DeadlinePromise {
+public record NewPodReadyWithin(Duration within) implements DeadlinePromise, WatchPromise {
     @Override
     public String id() {
         return "newPodReady";
+    }
+
+    @Override
+    public OptionalLong recoveryBegan(History history) {
+        return history.injectedAt();
     }
 
     @Override

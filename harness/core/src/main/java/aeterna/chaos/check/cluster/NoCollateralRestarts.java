@@ -3,7 +3,6 @@ package aeterna.chaos.check.cluster;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
-import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Verdict;
 import java.util.List;
@@ -15,7 +14,7 @@ import java.util.stream.Collectors;
  *
  * @param but the workloads that are exempt
  */
-public record NoCollateralRestarts(List<String> but) implements Promise {
+public record NoCollateralRestarts(List<String> but) implements WatchPromise {
     public NoCollateralRestarts {
         but = List.copyOf(but);
     }
@@ -71,5 +70,10 @@ public record NoCollateralRestarts(List<String> but) implements Promise {
     @Override
     public String toString() {
         return "no pod restarts for it" + (but.isEmpty() ? "" : " but of " + String.join(", ", but));
+    }
+
+    @Override
+    public String label() {
+        return "no other pod restarts" + (but.isEmpty() ? "" : ", except pods of " + String.join(", ", but));
     }
 }

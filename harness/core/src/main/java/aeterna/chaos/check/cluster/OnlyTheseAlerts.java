@@ -2,7 +2,6 @@ package aeterna.chaos.check.cluster;
 
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
-import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Verdict;
 import java.util.List;
@@ -12,7 +11,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Judges whether only the expected alerts fired. An unrelated alert misleads the people on call. */
-public record OnlyTheseAlerts(List<String> expected) implements Promise {
+public record OnlyTheseAlerts(List<String> expected) implements WatchPromise {
     public OnlyTheseAlerts {
         expected = List.copyOf(expected);
     }
@@ -52,5 +51,10 @@ public record OnlyTheseAlerts(List<String> expected) implements Promise {
     @Override
     public String toString() {
         return expected.isEmpty() ? "no alert fires" : "no alert fires but " + String.join(", ", expected);
+    }
+
+    @Override
+    public String label() {
+        return "no alert fires" + (expected.isEmpty() ? "" : " except " + String.join(", ", expected));
     }
 }

@@ -3,7 +3,6 @@ package aeterna.chaos.check.cluster;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
-import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.Verdict;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +14,7 @@ import java.util.TreeSet;
  * @param bound the workloads that are bound to their nodes
  * @param free the workloads that can be rescheduled. Workloads in neither list are ignored
  */
-public record OnlyTheseStayPending(List<String> bound, List<String> free) implements Promise {
+public record OnlyTheseStayPending(List<String> bound, List<String> free) implements WatchPromise {
     /** How long the pods get to settle before the fault is removed anyway. */
     private static final Duration SETTLING = Duration.ofMinutes(1);
 
@@ -73,5 +72,10 @@ public record OnlyTheseStayPending(List<String> bound, List<String> free) implem
     @Override
     public String toString() {
         return "exactly the pods that are bound to their nodes wait";
+    }
+
+    @Override
+    public String label() {
+        return "only node-bound pods stay Pending";
     }
 }

@@ -48,4 +48,9 @@ public record PolicyEnforced() implements Promise {
     public String toString() {
         return "nobody but the gateway is ever let in";
     }
+
+    @Override
+    public String label() {
+        return "the NetworkPolicy admits only the gateway";
+    }
 }

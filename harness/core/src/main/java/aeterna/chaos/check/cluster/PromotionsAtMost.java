@@ -71,4 +71,9 @@ public record PromotionsAtMost(int most) implements Promise {
     public String toString() {
         return most == 0 ? "nobody is promoted" : "at most " + most + " promoted";
     }
+
+    @Override
+    public String label() {
+        return most == 0 ? "no standby is promoted" : "number of promotions at most " + most;
+    }
 }

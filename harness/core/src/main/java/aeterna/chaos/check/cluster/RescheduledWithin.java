@@ -16,7 +16,7 @@ import java.util.Set;
  * Judges when the workloads regained their number of Ready pods on unaffected nodes. The time counts from the injection, and the
  * fault must still be in place.
  */
-public record RescheduledWithin(Duration within, List<String> workloads) implements DeadlinePromise {
+public record RescheduledWithin(Duration within, List<String> workloads) implements DeadlinePromise, WatchPromise {
     public RescheduledWithin {
         workloads = List.copyOf(workloads);
     }
@@ -37,6 +37,11 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
                             >= before.ready(workload).size());
         });
         return done.isPresent() ? Duration.ZERO : within;
+    }
+
+    @Override
+    public OptionalLong recoveryBegan(History history) {
+        return history.injectedAt();
     }
 
     @Override
@@ -103,5 +108,10 @@ public record RescheduledWithin(Duration within, List<String> workloads) impleme
     @Override
     public String toString() {
         return "whole on other nodes within " + Words.of(within) + ": " + String.join(", ", workloads);
+    }
+
+    @Override
+    public String label() {
+        return "rescheduled to other nodes within " + Words.of(within) + ": " + String.join(", ", workloads);
     }
 }

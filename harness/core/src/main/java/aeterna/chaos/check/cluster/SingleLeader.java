@@ -24,7 +24,7 @@ import java.util.Optional;
  *
  * @param component whose leaders; empty for every component
  */
-public record SingleLeader(String component) implements SafetyPromise {
+public record SingleLeader(String component) implements SafetyPromise, WatchPromise {
     /** Labels and polled roles lag behind an election by seconds. */
     private static final Duration HAND_OVER = Duration.ofSeconds(10);
 

@@ -28,15 +28,16 @@ record ConsumerHistory(History history, ConsumerBegan consumer) {
     static List<ConsumerHistory> of(History history, Predicate<String> writers) {
         return history.all(ConsumerBegan.class)
                 .map(began -> new ConsumerHistory(history, began))
-                .filter(found -> history.clients().stream()
-                        .map(Client::name)
-                        .filter(writers)
-                        .anyMatch(found::consumes))
+                .filter(found -> found.writers().stream().anyMatch(writers))
                 .toList();
     }
 
-    private boolean consumes(String writer) {
-        return writer.startsWith(consumer.endpoint() + " write ");
+    private List<String> writers() {
+        var origin = history.origins().apply(consumer.endpoint());
+        return history.clients().stream()
+                .filter(client -> client.writesFrom(origin))
+                .map(Client::name)
+                .toList();
     }
 
     /** In the order of delivery. */
@@ -47,7 +48,8 @@ record ConsumerHistory(History history, ConsumerBegan consumer) {
     }
 
     Stream<Op> sends() {
-        return Ledger.writes(history).filter(op -> consumes(op.client()));
+        var writers = writers();
+        return Ledger.writes(history).filter(op -> writers.contains(op.client()));
     }
 
     boolean drained() {

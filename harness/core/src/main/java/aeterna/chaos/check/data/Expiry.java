@@ -23,9 +23,10 @@ public final class Expiry {
 
     /** The hint if the keys are the oldest of their store, and it has newer ones; otherwise empty. */
     public static List<Remark> hint(Set<String> missing, History history) {
+        var endpoints = history.endpoints();
         var byStore = Ledger.writes(history)
                 .filter(Op::acknowledged)
-                .collect(Collectors.groupingBy(write -> ReplicaGap.store(write.client())));
+                .collect(Collectors.groupingBy(write -> endpoints.apply(write.client())));
         var expired = Ledger.expired(history, client -> true);
         for (var writes : byStore.values()) {
             var times = writes.stream()

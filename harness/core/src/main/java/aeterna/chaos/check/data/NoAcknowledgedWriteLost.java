@@ -1,6 +1,5 @@
 package aeterna.chaos.check.data;
 
-import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Ledger;
@@ -37,7 +36,8 @@ public record NoAcknowledgedWriteLost(Set<String> except) implements SafetyPromi
 
     @Override
     public Finding judge(History history) {
-        Predicate<String> clients = client -> !except.contains(ReplicaGap.store(client));
+        var endpoints = history.endpoints();
+        Predicate<String> clients = client -> !except.contains(endpoints.apply(client));
         return OldWrites.of(history, false, clients).addedTo(this, ownWrites(history, clients));
     }
 
@@ -113,7 +113,8 @@ public record NoAcknowledgedWriteLost(Set<String> except) implements SafetyPromi
     static List<Remark> keys(Set<String> keys, History history) {
         var writers = history.all(Op.class)
                 .filter(op -> op.kind() == Op.Kind.WRITE && keys.contains(op.key()))
-                .map(op -> Client.endpoint(op.client()))
+                .map(Op::client)
+                .map(history.endpoints())
                 .collect(Collectors.toCollection(TreeSet::new));
         return List.of(
                 Remark.essential("written by client " + list(writers)), Remark.background("keys: " + list(keys)));

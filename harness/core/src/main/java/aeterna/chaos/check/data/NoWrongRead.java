@@ -1,6 +1,5 @@
 package aeterna.chaos.check.data;
 
-import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Op;
@@ -29,7 +28,7 @@ public record NoWrongRead() implements SafetyPromise {
                         Verdict.BROKEN,
                         wrong.size() + (wrong.size() == 1 ? " read" : " reads") + " returned another key's record")
                 .asStandalone()
-                .with(Remark.essential("first, " + Client.label(first.client()) + " asked for " + first.key()
+                .with(Remark.essential("first, " + history.clientLabel(first.client()) + " asked for " + first.key()
                         + " and got " + first.error()))
                 .withReason(Reason.WRONG_RECORD);
     }

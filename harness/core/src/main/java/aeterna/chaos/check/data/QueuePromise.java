@@ -21,8 +21,9 @@ interface QueuePromise extends KeyPromise {
 
     @Override
     default Finding judge(History history) {
+        var endpoints = history.endpoints();
         var consumers =
-                ConsumerHistory.of(history, writer -> ReplicaGap.store(writer).equals(client()));
+                ConsumerHistory.of(history, writer -> endpoints.apply(writer).equals(client()));
         if (consumers.isEmpty()) {
             return Finding.of(this, Verdict.VOID, client() + " had no consumer");
         }

@@ -34,20 +34,14 @@ public record ReplicaGap(String store, String pod, boolean everywhere, boolean s
 
     /** The gaps in the writes of the clients whose names match, the largest first. */
     public static List<ReplicaGap> of(History history, Predicate<String> clients) {
+        var endpoints = history.endpoints();
         var gaps = new ArrayList<ReplicaGap>();
         Ledger.replicaReads(history, clients).stream()
-                .collect(Collectors.groupingBy(read -> store(read.client()), TreeMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(
+                        read -> endpoints.apply(read.client()), TreeMap::new, Collectors.toList()))
                 .forEach((store, reads) -> gaps.addAll(ofStore(store, reads, history)));
         gaps.sort(Comparator.comparingInt(gap -> -gap.missing().size()));
         return gaps;
-    }
-
-    /** The endpoint in a writer's name, such as {@code db} in {@code db from zone-a write new}. */
-    public static String store(String client) {
-        var end = client.lastIndexOf(" write ");
-        var endpoint = end < 0 ? client : client.substring(0, end);
-        var place = endpoint.indexOf(" from ");
-        return place < 0 ? endpoint : endpoint.substring(0, place);
     }
 
     private static List<ReplicaGap> ofStore(String store, List<ReplicaRead> reads, History history) {
@@ -107,6 +101,7 @@ public record ReplicaGap(String store, String pod, boolean everywhere, boolean s
     /** A VOID finding if a Ready replica could not be read. If no single pod could, the sample through the Service decides. */
     public static Optional<Finding> unread(Promise promise, History history, Predicate<String> clients) {
         var reads = Ledger.replicaReads(history, clients);
+        var endpoints = history.endpoints();
         var reached = reads.stream()
                 .filter(read -> !read.pod().isEmpty() && read.state() != ReplicaState.UNREADABLE)
                 .map(ReplicaRead::client)
@@ -123,10 +118,10 @@ public record ReplicaGap(String store, String pod, boolean everywhere, boolean s
                                 promise,
                                 Verdict.VOID,
                                 read.pod().isEmpty()
-                                        ? "new connections to " + store(read.client())
+                                        ? "new connections to " + endpoints.apply(read.client())
                                                 + " keep failing to look its writes up, so a replica may be damaged"
-                                        : "pod " + read.pod() + " is Ready, but the writes of " + store(read.client())
-                                                + " could not be read from it")
+                                        : "pod " + read.pod() + " is Ready, but the writes of "
+                                                + endpoints.apply(read.client()) + " could not be read from it")
                         .withReason(Reason.UNREADABLE));
     }
 

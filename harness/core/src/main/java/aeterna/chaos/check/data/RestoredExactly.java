@@ -86,4 +86,9 @@ public record RestoredExactly() implements SafetyPromise {
     public String toString() {
         return "restored to the point exactly";
     }
+
+    @Override
+    public String label() {
+        return "the point-in-time restore is exact";
+    }
 }

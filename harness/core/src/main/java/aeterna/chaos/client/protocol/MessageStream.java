@@ -114,8 +114,8 @@ abstract class MessageStream {
         return ended.isPresent();
     }
 
-    /** The error that reports its end; empty if it is open, or never was. */
-    final synchronized Optional<String> disconnect() {
-        return ended.filter(cause -> established).map(ending::error);
+    /** The reply that reports its end; empty if it is open, or never was. */
+    final synchronized Optional<Reply> disconnect() {
+        return ended.filter(cause -> established).map(cause -> Reply.disconnected(ending, cause));
     }
 }

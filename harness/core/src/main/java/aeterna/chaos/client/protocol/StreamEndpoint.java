@@ -10,7 +10,6 @@ import aeterna.chaos.client.HttpTransport;
 import aeterna.chaos.client.Placeholder;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.client.Timeouts;
-import aeterna.chaos.model.Disconnect;
 import aeterna.chaos.model.Op;
 import java.time.Duration;
 import java.util.Map;
@@ -54,12 +53,13 @@ final class StreamEndpoint implements CustomEndpoint {
 
     @Override
     public String describe(ClientOperation any) {
-        return transport.redaction().of(Disconnect.OPERATION + handshake.url().encodedPath());
+        return transport.redaction().of("RECEIVE " + handshake.url().encodedPath());
     }
 
     @Override
     public EndpointTraits traits() {
-        return new EndpointTraits(EndpointTraits.DEFAULT.maxInFlight(), true, "does not check for missed messages");
+        return new EndpointTraits(
+                EndpointTraits.DEFAULT.maxInFlight(), true, "does not check for missed messages", true);
     }
 
     @Override
@@ -117,7 +117,7 @@ final class StreamEndpoint implements CustomEndpoint {
                     var disconnect = held.disconnect();
                     held = streams.apply(http, handshake);
                     if (disconnect.isPresent()) {
-                        return Reply.fail(disconnect.get());
+                        return disconnect.get();
                     }
                 }
                 stream = held;

@@ -4,6 +4,7 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Client;
+import aeterna.chaos.model.ClientOrigin;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Finding;
@@ -21,7 +22,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.apiguardian.api.API;
@@ -103,8 +103,9 @@ public final class SampleHistory {
                 new Entry.PhaseBegan(END, Phase.READ_BACK)));
         var stored = new TreeMap<String, Integer>();
         for (var kind : Op.Kind.values()) {
-            var name = "app " + kind.name().toLowerCase(Locale.ROOT) + " new";
-            entries.add(new Entry.ClientBegan(0, new Client(name, kind, Op.Connection.NEW, INTERVAL, DEADLINE, 64)));
+            var client = Client.of(ClientOrigin.of("app"), kind, Op.Connection.NEW, INTERVAL, DEADLINE, 64);
+            var name = client.name();
+            entries.add(new Entry.ClientBegan(0, client));
             for (long at = 0; at < END; at += INTERVAL.toNanos()) {
                 var response = responses.apply(Duration.ofNanos(at - INJECTED));
                 var key = "key-" + at / INTERVAL.toNanos();

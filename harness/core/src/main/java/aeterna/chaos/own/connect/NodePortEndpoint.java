@@ -138,7 +138,8 @@ final class NodePortEndpoint implements ForwardingEndpoint, CustomEndpoint {
                 traits.reusesConnections(),
                 Stream.concat(Stream.of(traits.caveat()), caveats.stream())
                         .filter(caveat -> !caveat.isEmpty())
-                        .collect(Collectors.joining("; ")));
+                        .collect(Collectors.joining("; ")),
+                traits.reportsDisconnects());
     }
 
     @Override

@@ -7,7 +7,6 @@ import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Phase;
-import aeterna.chaos.model.PromiseLabels;
 import aeterna.chaos.model.StepEvent;
 import aeterna.chaos.model.Words;
 import java.time.Duration;
@@ -99,7 +98,7 @@ record FaultSection(Html page) {
     private static String floor(History history) {
         return history.first(Entry.FloorComputed.class)
                 .map(computed -> words(computed.floor())
-                        + outOfReach(computed.outOfReach())
+                        + outOfReach(history, computed.outOfReach())
                         + (computed.avoidable() && !computed.floor().parts().isEmpty()
                                 ? ". This does not apply to clients that avoid the failed node by themselves"
                                 : ""))
@@ -110,11 +109,12 @@ record FaultSection(Html page) {
         return floor.parts().isEmpty() ? "no configured timer delays the recovery" : floor.explained();
     }
 
-    private static String outOfReach(List<String> promises) {
+    private static String outOfReach(History history, List<String> promises) {
         return promises.isEmpty()
                 ? ""
                 : ". These promises cannot be met with the configured timers: "
                         + String.join(
-                                ", ", promises.stream().map(PromiseLabels::of).toList());
+                                ", ",
+                                promises.stream().map(history::promiseLabel).toList());
     }
 }

@@ -5,7 +5,6 @@ import aeterna.chaos.attribution.StarvedTime;
 import aeterna.chaos.format.Html;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
-import aeterna.chaos.model.PromiseLabels;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.model.results.Series;
 import aeterna.chaos.report.Spread;
@@ -55,7 +54,11 @@ record Recovery(Html page) {
                 .raw("\n");
         series.measured()
                 .forEach((promise, times) -> Spread.of(times).ifPresent(spread -> {
-                    page.element("h3", "", PromiseLabels.of(promise) + ", over " + spread.trials() + " trials")
+                    page.element(
+                                    "h3",
+                                    "",
+                                    series.representative().promiseLabel(promise) + ", over " + spread.trials()
+                                            + " trials")
                             .raw("\n");
                     page.element(
                             "p",

@@ -2,6 +2,7 @@ package aeterna.chaos.workload.container;
 
 import aeterna.chaos.cluster.UserProgram;
 import aeterna.chaos.model.Client;
+import aeterna.chaos.model.ClientOrigin;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Problem;
@@ -61,7 +62,11 @@ public record ContainerClient(String name, Client client, UserProgram program) i
                 "",
                 latencyLimit,
                 caveat,
-                name + " " + kind.name().toLowerCase(Locale.ROOT));
+                name + " " + kind.name().toLowerCase(Locale.ROOT),
+                Optional.empty(),
+                ClientOrigin.of(name),
+                "client " + name + (kind == Op.Kind.WRITE ? " (writes)" : " (reads)"),
+                false);
     }
 
     @Override

@@ -7,6 +7,7 @@ import aeterna.chaos.client.QueueConsumer;
 import aeterna.chaos.client.Replicas;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.client.Timeouts;
+import aeterna.chaos.model.ClientOrigin;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Recorder;
@@ -54,7 +55,7 @@ public final class ConsumedEndpoint implements ForwardingEndpoint, AutoCloseable
         };
         var opened =
                 time.eventually(STARTUP, AGAIN, subscribe::get, any -> true).orElseGet(subscribe);
-        var loop = new ConsumerLoop(endpoint.toString(), queue, opened, timeout, time, recorder);
+        var loop = new ConsumerLoop(endpoint.clientOrigin().toString(), queue, opened, timeout, time, recorder);
         loop.start();
         return new ConsumedEndpoint(endpoint, queue.retainsMessages(), loop);
     }
@@ -154,6 +155,11 @@ public final class ConsumedEndpoint implements ForwardingEndpoint, AutoCloseable
     @Override
     public void close() {
         consumer.close();
+    }
+
+    @Override
+    public ClientOrigin clientOrigin() {
+        return delegate.clientOrigin();
     }
 
     @Override

@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.TestCertificates;
 import aeterna.chaos.client.TlsSettings;
+import aeterna.chaos.fakes.FakeTime;
+import aeterna.chaos.fakes.Histories;
+import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Disconnect;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.workload.Reads;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +24,7 @@ import mockwebserver3.MockWebServer;
 import okhttp3.WebSocket;
 import okhttp3.WebSocketListener;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +50,30 @@ class StreamEndpointTest {
         return client.protocol()
                 .endpoint(TestClients.spec(client, "127.0.0.1:" + web.getPort()))
                 .open(connection);
+    }
+
+    @Test
+    void theHistoryHasTheKindOfADisconnect() throws Exception {
+        acceptWebSocket();
+        acceptWebSocket();
+        behaviour = "close";
+        web.start(InetAddress.getLoopbackAddress(), 0);
+        var spec = TestClients.parse("chat", ECHO);
+        var endpoint = spec.protocol().endpoint(TestClients.spec(spec, "127.0.0.1:" + web.getPort()));
+        var time = new FakeTime();
+        var histories = new Histories();
+        var clients = Reads.from(endpoint)
+                .deadline(LONG)
+                .spaced(connection -> connection == Op.Connection.NEW ? Duration.ofHours(1) : LONG);
+
+        try (var running = clients.start(time, histories::add)) {
+            time.pass(LONG.plusSeconds(1));
+        }
+
+        assertThat(histories.history().clients()).allMatch(Client::reportsDisconnects);
+        assertThat(histories.history().all(Op.class))
+                .filteredOn(Disconnect.CLOSED::reportedBy)
+                .hasSize(1);
     }
 
     private void acceptWebSocket() {
@@ -128,7 +157,9 @@ class StreamEndpointTest {
                     .isNotEmpty()
                     .doesNotStartWith("disconnected");
             behaviour = "echo";
-            assertThat(session.read(LONG).error()).startsWith(kind.error(""));
+            var report = session.read(LONG);
+            assertThat(report.error()).startsWith(kind.error(""));
+            assertThat(report.disconnect()).contains(kind);
             assertThat(session.read(LONG).error()).isEmpty();
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.check.Promises;
 import aeterna.chaos.model.Client;
+import aeterna.chaos.model.ClientOrigin;
 import aeterna.chaos.model.Disconnect;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,14 +25,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DisconnectsTest {
     @ParameterizedTest
     @CsvSource({
-        "RECEIVE /, CLOSED, 0, 0, HELD",
-        "RECEIVE /, CLOSED, 1, 0, BROKEN",
-        "RECEIVE /, SILENT, 2, 1, BROKEN",
-        "RECEIVE /, SILENT, 1, 1, HELD",
-        "GET /, CLOSED, 0, 0, VOID"
+        "true, CLOSED, 0, 0, HELD",
+        "true, CLOSED, 1, 0, BROKEN",
+        "true, SILENT, 2, 1, BROKEN",
+        "true, SILENT, 1, 1, HELD",
+        "false, CLOSED, 0, 0, VOID"
     })
     void countsTheDisconnectsAfterTheInjection(
-            String operation, Disconnect kind, int count, int limit, Verdict verdict) {
+            boolean reports, Disconnect kind, int count, int limit, Verdict verdict) {
         var deadline = Duration.ofSeconds(2);
         var client = new Client(
                 "chat read reused",
@@ -43,7 +45,11 @@ class DisconnectsTest {
                 "",
                 deadline,
                 "",
-                operation);
+                "",
+                Optional.empty(),
+                ClientOrigin.of("chat"),
+                "client chat",
+                reports);
         var entries = new ArrayList<>(
                 SampleHistory.healthy().history().all(Entry.class).toList());
         entries.add(new Entry.ClientBegan(0, client));
@@ -59,9 +65,11 @@ class DisconnectsTest {
                     at + 1,
                     lost ? Op.Outcome.FAIL : Op.Outcome.OK,
                     "",
-                    lost ? kind.error("test") : "",
+                    lost ? "any text" : "",
                     "",
-                    0));
+                    0,
+                    Op.ReadResult.UNCHECKED,
+                    lost ? Optional.of(kind) : Optional.empty()));
         }
         entries.sort(Comparator.comparingLong(Entry::at));
 
