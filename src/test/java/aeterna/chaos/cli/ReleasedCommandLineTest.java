@@ -15,7 +15,13 @@ import picocli.CommandLine;
 /** Every command of a release is there, with its options and arguments, as scripts and workflows call them. */
 class ReleasedCommandLineTest {
     @ParameterizedTest
-    @ValueSource(strings = {"command-line.txt", "92a772fd/command-line.txt", "7d043323/command-line.txt"})
+    @ValueSource(
+            strings = {
+                "command-line.txt",
+                "92a772fd/command-line.txt",
+                "7d043323/command-line.txt",
+                "9f2acc17/command-line.txt"
+            })
     void nothingThatScriptsUseIsGone(String listing) throws IOException {
         var released = Files.readAllLines(Path.of("src/test/released", listing));
         assertThat(released).hasSizeGreaterThan(100);
