@@ -12,6 +12,7 @@ import java.util.stream.Stream;
  * @param texts the number of files, streams, charts and overlays that were read
  * @param objects Kubernetes objects, including custom resources
  * @param settings documents that are not objects, such as Helm values
+ * @param chartValues the values that the user gave to each rendered chart, by the chart's name
  * @param skipped what is valid but not examined, each with its location and the reason
  * @param problems what could not be read
  * @param allowances the findings that the authors allow
@@ -23,6 +24,7 @@ public record AuditInput(
         int texts,
         List<Yaml> objects,
         List<Yaml> settings,
+        Map<String, List<Yaml>> chartValues,
         List<String> skipped,
         List<Problem> problems,
         List<Allowance> allowances,
@@ -32,6 +34,7 @@ public record AuditInput(
     public AuditInput {
         objects = List.copyOf(objects);
         settings = List.copyOf(settings);
+        chartValues = Map.copyOf(chartValues);
         skipped = List.copyOf(skipped);
         problems = List.copyOf(problems);
         allowances = List.copyOf(allowances);
@@ -43,19 +46,21 @@ public record AuditInput(
     /** This input, with further entries that were not examined. */
     public AuditInput skipping(List<String> further) {
         var all = Stream.concat(skipped.stream(), further.stream()).toList();
-        return new AuditInput(texts, objects, settings, all, problems, allowances, commands, rendered, environments);
+        return new AuditInput(
+                texts, objects, settings, chartValues, all, problems, allowances, commands, rendered, environments);
     }
 
     /** This input, with further entries that could not be read. */
     public AuditInput failing(List<Problem> further) {
         var all = Stream.concat(problems.stream(), further.stream()).toList();
-        return new AuditInput(texts, objects, settings, skipped, all, allowances, commands, rendered, environments);
+        return new AuditInput(
+                texts, objects, settings, chartValues, skipped, all, allowances, commands, rendered, environments);
     }
 
     /** An input of objects that are already parsed and complete. */
     public static AuditInput of(List<Yaml> objects) {
         var texts = (int) objects.stream().map(Yaml::file).distinct().count();
         return new AuditInput(
-                texts, objects, List.of(), List.of(), List.of(), List.of(), List.of(), Map.of(), List.of());
+                texts, objects, List.of(), Map.of(), List.of(), List.of(), List.of(), List.of(), Map.of(), List.of());
     }
 }

@@ -129,6 +129,11 @@ public final class Manifests {
         return input.settings();
     }
 
+    /** The values that the user gave to the rendered chart of that name. */
+    public List<Yaml> chartValues(String chart) {
+        return input.chartValues().getOrDefault(chart, List.of());
+    }
+
     /** The commands in Markdown pages. */
     public List<Command> commands() {
         return input.commands();

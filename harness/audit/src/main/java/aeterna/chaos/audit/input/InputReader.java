@@ -49,6 +49,7 @@ public final class InputReader {
     private final List<Yaml> objects = new ArrayList<>();
     private final Map<List<String>, Yaml> byId = new HashMap<>();
     private final List<Yaml> settings = new ArrayList<>();
+    private final Map<String, List<Yaml>> chartValues = new HashMap<>();
     private final List<String> skipped = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
     private final List<Allowance> allowances = new ArrayList<>();
@@ -117,7 +118,7 @@ public final class InputReader {
 
     private AuditInput input() {
         return new AuditInput(
-                texts, objects, settings, skipped, problems, allowances, commands, rendered, environments);
+                texts, objects, settings, chartValues, skipped, problems, allowances, commands, rendered, environments);
     }
 
     private void attempt(Runnable reading) {
@@ -148,6 +149,23 @@ public final class InputReader {
             addRendered(source, document, HelmHooks::isInstalled);
         }
         countRendered(output, before);
+        chartValues.put(renderer.name(chart), givenValues(files, renderer));
+    }
+
+    private List<Yaml> givenValues(InputFiles files, AuditRenderer renderer) {
+        var values = new ArrayList<>(renderer.setKeys());
+        // Helm has already consumed a pipe.
+        for (var file : renderer.values().stream().filter(Files::isRegularFile).toList()) {
+            try {
+                var text = InputText.read(files.name(file), file);
+                values.addAll(Yaml.parseAll(text.name(), text.text()));
+                allowances.addAll(AllowComment.in(text.name(), new TextPart(text.lines(), 0)));
+            } catch (Problem unreadable) {
+                // Helm accepted the file, so the rendered objects are complete.
+                skipped.add(unreadable.getMessage());
+            }
+        }
+        return values;
     }
 
     private void addOverlay(InputFiles files, Kustomization overlay, AuditRenderer renderer) {

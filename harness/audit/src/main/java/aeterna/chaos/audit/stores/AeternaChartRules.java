@@ -5,6 +5,7 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.yaml.Yaml;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -92,13 +93,17 @@ public final class AeternaChartRules {
             List.of("resources"));
 
     private static void unusedHelmValue(Manifests manifests, Findings findings) {
-        var values = manifests.settings();
-        if (values.stream().anyMatch(document -> document.has("aeterna"))) {
-            for (var document : values) {
-                UNREAD.forEach(path -> document.at(path.toArray(String[]::new))
-                        .ifPresent(section ->
-                                findings.at(section, String.join(".", path), "Aeterna's chart has no such key")));
-            }
+        var values = new ArrayList<>(manifests.chartValues("aeterna"));
+        if (manifests.settings().stream().anyMatch(document -> document.has("aeterna"))) {
+            var given = values.stream().map(Yaml::file).toList();
+            manifests.settings().stream()
+                    .filter(document -> !given.contains(document.file()))
+                    .forEach(values::add);
+        }
+        for (var document : values) {
+            UNREAD.forEach(path -> document.at(path.toArray(String[]::new))
+                    .ifPresent(section ->
+                            findings.at(section, String.join(".", path), "Aeterna's chart has no such key")));
         }
     }
 }

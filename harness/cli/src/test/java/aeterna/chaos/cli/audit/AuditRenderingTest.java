@@ -211,4 +211,18 @@ class AuditRenderingTest {
         assertThat(user.audit(arguments)).isEqualTo(2);
         assertThat(user.err()).contains("no workload was examined");
     }
+
+    @Test
+    void valuesThatAeternasChartIgnoresAreErrorsOnlyForThatChart() {
+        chart(SOUND);
+        user.write("ha.yaml", "aeterna: {replicaCount: 3}\npostgresql: {cloudnativepg: {instances: 3}}\n");
+        var arguments = "chart -f ha.yaml --set a=1,qdrant.replicaCount=3,dragonfly=null --format json";
+        assertThat(user.audit(arguments)).isZero();
+
+        user.write("chart/Chart.yaml", "name: aeterna\n");
+        assertThat(user.audit(arguments)).isEqualTo(1);
+        assertThat(user.errors())
+                .extracting(error -> error.path("file").asString() + ":" + error.path("line"))
+                .containsExactlyInAnyOrder("ha.yaml:2", "--set:1");
+    }
 }
