@@ -16,6 +16,13 @@ public record TextLayout(int width, boolean colours) {
     /** Colour codes and control characters from other programs would break the layout. */
     private static final Pattern CONTROL = Pattern.compile("\u001b\\[[0-9;]*[A-Za-z]|\\p{Cc}");
 
+    private static final Pattern ESCAPE = Pattern.compile("\\e(?:\\[[0-?]*[ -/]*[@-~]|\\(B)");
+
+    /** The text without a terminal's colour and cursor codes. */
+    public static String withoutColours(String text) {
+        return text.indexOf('\u001b') < 0 ? text : ESCAPE.matcher(text).replaceAll("");
+    }
+
     /** The text on one line, without control characters. */
     public static String printable(String text) {
         return CONTROL.matcher(text).replaceAll(" ");

@@ -2,10 +2,12 @@ package aeterna.chaos.cluster.kube;
 
 import aeterna.chaos.cluster.state.Subscription;
 import aeterna.chaos.cluster.state.TimedLine;
+import aeterna.chaos.format.TextLayout;
 import aeterna.chaos.model.Words;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.LogWatch;
+import io.fabric8.kubernetes.client.dsl.Loggable;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -14,6 +16,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -61,11 +64,14 @@ record PodLogs(KubernetesClient client) {
     }
 
     private String fetch(String namespace, String pod, String container, boolean previous, int lines) {
-        // By default the client first waits for the pod to be Ready, which a failing pod never is.
         var source = client.pods().inNamespace(namespace).withName(pod).inContainer(container);
-        return (previous ? source.terminated().tailingLines(lines) : source.tailingLines(lines))
-                .withReadyWaitTimeout(0)
-                .getLog();
+        return text(previous ? source.terminated().tailingLines(lines) : source.tailingLines(lines));
+    }
+
+    private static String text(Loggable log) {
+        // By default the client first waits for the pod to be Ready, which a failing pod never is.
+        return TextLayout.withoutColours(
+                Objects.requireNonNullElse(log.withReadyWaitTimeout(0).getLog(), ""));
     }
 
     List<TimedLine> since(String namespace, String pod, Instant since) {
@@ -92,10 +98,8 @@ record PodLogs(KubernetesClient client) {
                 .inContainer(container)
                 .usingTimestamps();
         try {
-            return (previous ? source.terminated() : source.limitBytes(BYTES))
-                    .sinceTime(since.truncatedTo(ChronoUnit.SECONDS).toString())
-                    .withReadyWaitTimeout(0)
-                    .getLog();
+            return text((previous ? source.terminated() : source.limitBytes(BYTES))
+                    .sinceTime(since.truncatedTo(ChronoUnit.SECONDS).toString()));
         } catch (KubernetesClientException notStarted) {
             return "";
         }
