@@ -2,6 +2,7 @@ package aeterna.chaos.client;
 
 import aeterna.chaos.model.Op;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * An endpoint of a custom stack. Its writes and read-back come from the stack file, so they are verified before any fault is injected.
@@ -57,6 +58,11 @@ public interface CustomEndpoint extends Endpoint {
     /** Whether the key is stored, regardless of its writer. */
     default boolean has(String key) throws Exception {
         return storedKeys(key).containsKey(key);
+    }
+
+    /** How this client's writes could stop the server's replication, and how to avoid that. It writes no test data. */
+    default Optional<String> replicationRisk() throws Exception {
+        return Optional.empty();
     }
 
     /** Deletes the clients' earlier writes, if they have their own table or key prefix. */

@@ -151,6 +151,14 @@ public class SqlEndpoint implements CustomEndpoint {
         }
     }
 
+    @Override
+    @API(status = INTERNAL)
+    public Optional<String> replicationRisk() throws SQLException {
+        try (var database = connect(timeout)) {
+            return PostgresPublications.risk(database);
+        }
+    }
+
     /** Drops the tables of writes, so that they do not grow from run to run. */
     @Override
     public void deleteAll() throws SQLException {

@@ -122,6 +122,11 @@ public final class CustomComponent
     }
 
     @Override
+    public Optional<Problem> refusal() {
+        return clientSide instanceof PodClients inside ? inside.probes().refusal() : Optional.empty();
+    }
+
+    @Override
     public void deleteEarlierWrites() {
         for (var endpoint : clientSide.endpoints()) {
             try {

@@ -22,7 +22,7 @@ record InsideEndpoint(Probes probes, String client) implements CustomEndpoint {
     /** Uses one probe pod, because only the writer knows how to find the value. */
     @Override
     public Reply prove(String written, String neverWritten) {
-        return probes.askOne("prove", client, written, neverWritten);
+        return probes.prove(client, written, neverWritten);
     }
 
     @Override

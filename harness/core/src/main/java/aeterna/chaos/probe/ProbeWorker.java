@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /** Handles a probe's requests. The harness repeats a request whose response was lost. Thread-safe. */
 final class ProbeWorker implements AutoCloseable {
     /** Changes with the plan and the requests: an older image would ignore what it does not know, such as an expected answer. */
-    static final String VERSION = "9";
+    static final String VERSION = "10";
 
     private final String process = UUID.randomUUID().toString();
     private final ProbePlan plan;
@@ -75,6 +75,7 @@ final class ProbeWorker implements AutoCloseable {
             case "read-back" -> answer(run(arguments.get(0)).readBack(Long.parseLong(arguments.get(1))));
             case "end" -> answer(end(Long.parseLong(arguments.get(0))));
             case "ping" -> answer(ping(arguments.get(0)));
+            case "risk" -> answer(replicationRisk(endpoint(arguments.get(0))));
             case "prove" -> answer(endpoint(arguments.get(0)).prove(arguments.get(1), arguments.get(2)));
             case "confirm" -> answer(endpoint(arguments.get(0)).confirm(arguments.get(1), arguments.get(2)));
             case "keeps" ->
@@ -99,6 +100,15 @@ final class ProbeWorker implements AutoCloseable {
     private Reply ping(String client) {
         var reply = endpoint(client).ping();
         return advice.get(client).addedTo(reply);
+    }
+
+    /** FAIL for a risk, and UNKNOWN if the server could not be checked. */
+    private static Reply replicationRisk(CustomEndpoint endpoint) {
+        try {
+            return endpoint.replicationRisk().map(Reply::fail).orElse(Reply.ok("", 0));
+        } catch (Exception unchecked) {
+            return Reply.unknown(Words.of(unchecked));
+        }
     }
 
     /** Answers with the copies of each key that has a definite answer. */

@@ -36,6 +36,7 @@ public final class Probes implements AutoCloseable {
     private final String image;
     private final TargetNodes targetNodes;
     private final Duration clientTimeout;
+    private final WriteGuard guard = new WriteGuard();
     private final String run = UUID.randomUUID().toString().substring(0, 8);
     private Optional<Supplier<List<PlannedClient>>> clients = Optional.empty();
     private Optional<ProbeJob> job = Optional.empty();
@@ -213,6 +214,16 @@ public final class Probes implements AutoCloseable {
 
     List<Reply> askAll(Object... question) {
         return pods().stream().map(pod -> ask(pod, question)).toList();
+    }
+
+    /** A client's first write is always this proof, because no workload starts before the stack is steady. */
+    Reply prove(String client, String written, String neverWritten) {
+        return guard.objection(this, client).orElseGet(() -> askOne("prove", client, written, neverWritten));
+    }
+
+    /** Why a client will not write without the user's consent. */
+    public Optional<Problem> refusal() {
+        return guard.refusal();
     }
 
     Reply askOne(Object... question) {

@@ -1,5 +1,8 @@
 package aeterna.chaos.stack;
 
+import aeterna.chaos.model.Problem;
+import java.util.Optional;
+
 /** A component that needs setup after its manifests are applied. */
 public interface NeedsSetup {
     /**
@@ -8,4 +11,9 @@ public interface NeedsSetup {
      * @throws aeterna.chaos.model.Problem while it is not done
      */
     void settle(Profile profile);
+
+    /** Why waiting for the steady state is pointless, once that is known. */
+    default Optional<Problem> refusal() {
+        return Optional.empty();
+    }
 }

@@ -100,6 +100,12 @@ final class StackDeployer {
                 settle(step, stuck, components);
                 await(step, stuck, components::size, components.size(), () -> {
                     var unsteady = firstUnsteady(steady);
+                    for (var component : components) {
+                        if (component instanceof NeedsSetup setup
+                                && setup.refusal().isPresent()) {
+                            throw setup.refusal().orElseThrow();
+                        }
+                    }
                     unsteady.ifPresent(still -> repair(components, stuck));
                     return unsteady;
                 });

@@ -1,6 +1,7 @@
 package aeterna.chaos.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.fakes.FakeCluster;
@@ -94,5 +95,33 @@ class StackDeployerTest {
                 .carryOut(List.of("operator"), List.of("namespace", "database", "plugin"), List.of(), List.of());
 
         assertThat(accepted).containsExactly("operator", "namespace", "plugin", "database");
+    }
+
+    @Test
+    void aRefusalEndsTheWait() {
+        record Refusing(String id, List<String> controllers, List<Endpoint> endpoints, Optional<Problem> refusal)
+                implements Component, NeedsSetup {
+            @Override
+            public void settle(Profile profile) {}
+        }
+        var refusal = new Problem("it needs consent", "Give it.");
+        var settings = new StackSettings(
+                new FakeCluster().on(new FakeMachines("node-1")),
+                new Profile("any", new TreeMap<>()),
+                Map.of(),
+                new FakeTime());
+        var deployer = new StackDeployer(
+                new StackDefinition("aeterna", List.of()),
+                settings,
+                new RecordedProgress(),
+                Duration.ofMinutes(1),
+                ExpectedIssues.none());
+
+        assertThatThrownBy(() -> deployer.carryOut(
+                        List.of(),
+                        List.of(),
+                        List.of(new Refusing("db", List.of(), List.of(), Optional.of(refusal))),
+                        List.of(SteadyCheck.named("writes", () -> new Look(false, "refused")))))
+                .isSameAs(refusal);
     }
 }

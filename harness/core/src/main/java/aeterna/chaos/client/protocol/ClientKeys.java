@@ -35,6 +35,12 @@ public final class ClientKeys {
     public static final Key<String> SENTINEL_PASSWORD_KEY =
             secretKey("sentinelPasswordKey", "Sentinel's password", "password");
 
+    public static final Key<Boolean> RISK_REPLICATION = Key.optional(
+                    "riskReplication",
+                    ValueType.flag(),
+                    "`true` consents to writes that can stop the database's replication in an existing cluster.")
+            .withDefault("false");
+
     public static final Key<String> CA = Key.optional(
             "ca", SECRET_NAME, "The Secret with the certificates to trust instead of Java's default trust store.");
     public static final Key<String> CA_KEY = secretKey("caKey", "those certificates", "ca.crt");

@@ -114,6 +114,11 @@ public final class ExtensionEndpoint implements ForwardingEndpoint, CustomEndpoi
     }
 
     @Override
+    public Optional<String> replicationRisk() throws IOException {
+        return delegate instanceof CustomEndpoint custom ? redacted(custom::replicationRisk) : Optional.empty();
+    }
+
+    @Override
     public void deleteAll() throws IOException {
         if (delegate instanceof CustomEndpoint custom) {
             redacted(() -> {

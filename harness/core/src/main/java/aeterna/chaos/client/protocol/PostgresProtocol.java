@@ -11,6 +11,7 @@ import aeterna.chaos.client.ServicePort.Variable;
 import aeterna.chaos.client.SqlEndpoint;
 import aeterna.chaos.client.TestData;
 import aeterna.chaos.extension.Arguments;
+import aeterna.chaos.extension.Key;
 import aeterna.chaos.model.Problem;
 import java.util.List;
 import java.util.Optional;
@@ -53,6 +54,11 @@ record PostgresProtocol() implements ClientProtocol {
     @Override
     public Authentication authentication() {
         return Authentication.REQUIRED;
+    }
+
+    @Override
+    public List<Key<?>> keys() {
+        return List.of(ClientKeys.RISK_REPLICATION);
     }
 
     @Override

@@ -87,6 +87,25 @@ record MySqlEndpoint(MySqlServer server) implements CustomEndpoint {
         return Optional.of(new MySqlTransactions(server));
     }
 
+    /** A connection can outlive a failover, and then leads to a replica. */
+    @Override
+    public Optional<String> replicationRisk() throws SQLException {
+        try (var database = server.connect(timeout())) {
+            var risky = select(database, "select @@log_bin").get(0).matches("1|ON")
+                    && select(database, "show grants").stream().anyMatch(MySqlEndpoint::overridesReadOnly);
+            return risky
+                    ? Optional.of(
+                            "its user may write to read-only replicas, where a row conflicts with those of the primary."
+                                    + " Use an account without administrative privileges")
+                    : Optional.empty();
+        }
+    }
+
+    static boolean overridesReadOnly(String grant) {
+        return grant.matches(
+                "(?s)GRANT .*\\b(ALL PRIVILEGES|SUPER|READ_ONLY ADMIN|CONNECTION_ADMIN)\\b.* ON \\*\\.\\* .*");
+    }
+
     /** The tables stay, because a new one would reach the other members only after the first requests. */
     @Override
     public void deleteAll() throws SQLException {

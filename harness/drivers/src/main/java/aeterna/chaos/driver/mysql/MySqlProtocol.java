@@ -8,6 +8,7 @@ import aeterna.chaos.client.EndpointSpec;
 import aeterna.chaos.client.ServicePort;
 import aeterna.chaos.client.ServicePort.Variable;
 import aeterna.chaos.client.TestData;
+import aeterna.chaos.client.protocol.ClientKeys;
 import aeterna.chaos.client.protocol.TcpGreeting;
 import aeterna.chaos.driver.DraftLogin;
 import aeterna.chaos.extension.Arguments;
@@ -72,7 +73,7 @@ public record MySqlProtocol() implements ClientProtocol {
 
     @Override
     public List<Key<?>> keys() {
-        return List.of(SESSION_VARIABLES, CREATE_DATABASE);
+        return List.of(ClientKeys.RISK_REPLICATION, SESSION_VARIABLES, CREATE_DATABASE);
     }
 
     @Override
