@@ -1,5 +1,7 @@
 package aeterna.chaos.manifest;
 
+import aeterna.chaos.format.SecretMask;
+import aeterna.chaos.model.CredentialForms;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.process.Invocation;
 import aeterna.chaos.process.Programs;
@@ -72,6 +74,19 @@ public record HelmTemplate(
                                         "--values", file.toAbsolutePath().toString())),
                         set.stream().flatMap(pair -> Stream.of("--set", pair)))
                 .toList();
+    }
+
+    /** Masks the values of those {@code KEY=VALUE} arguments whose keys suggest a credential. */
+    public static SecretMask secretsIn(List<String> arguments) {
+        var mask = new SecretMask();
+        arguments.stream()
+                .flatMap(argument -> Stream.of(argument.split(",(?=[\\w.\\[\\]-]+=)", -1)))
+                .map(pair -> pair.split("=", 2))
+                .filter(pair -> pair.length == 2
+                        && CredentialForms.isSensitive(pair[0].substring(pair[0].lastIndexOf('.') + 1)))
+                // Helm splits a value at its commas, and quotes the parts in errors.
+                .forEach(pair -> Stream.of(pair[1].split(",", -1)).forEach(part -> mask.add(pair[0], part)));
+        return mask;
     }
 
     private Invocation command(List<String> chart) {

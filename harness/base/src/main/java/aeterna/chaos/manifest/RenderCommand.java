@@ -41,10 +41,11 @@ public final class RenderCommand {
         }
         var output = programs.capture(invocation.atMost(TIMEOUT));
         if (!output.ok()) {
-            throw new Problem(
-                    program + " failed to render " + source + ": "
-                            + output.err().lines().limit(ERROR_LINES).collect(Collectors.joining("\n    ")),
-                    remedy.apply(output.err()));
+            throw HelmTemplate.secretsIn(invocation.command())
+                    .of(new Problem(
+                            program + " failed to render " + source + ": "
+                                    + output.err().lines().limit(ERROR_LINES).collect(Collectors.joining("\n    ")),
+                            remedy.apply(output.err())));
         }
         return output.out();
     }

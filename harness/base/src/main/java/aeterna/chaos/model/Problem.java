@@ -7,7 +7,7 @@ import org.apiguardian.api.API;
 /**
  * An error in the input or the environment that the user must fix. It ends the command with exit code 2.
  *
- * <p>The message says what is wrong and where, and {@link #remedy()} says how to fix it.
+ * <p>The message says what is wrong and where, and {@link #remedy()} says how to fix it. Passwords in URLs and assignments are masked.
  */
 @API(status = STABLE)
 public final class Problem extends RuntimeException {
@@ -20,14 +20,14 @@ public final class Problem extends RuntimeException {
      * @param remedy the fix, in complete sentences
      */
     public Problem(String message, String remedy) {
-        super(message);
-        this.remedy = remedy;
+        super(CredentialForms.maskArguments(message));
+        this.remedy = CredentialForms.maskArguments(remedy);
     }
 
     /** As {@link #Problem(String, String)}, with a cause. */
     public Problem(String message, String remedy, Throwable cause) {
-        super(message, cause);
-        this.remedy = remedy;
+        super(CredentialForms.maskArguments(message), cause);
+        this.remedy = CredentialForms.maskArguments(remedy);
     }
 
     /** The fix, in complete sentences. */

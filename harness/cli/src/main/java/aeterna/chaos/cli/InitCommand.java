@@ -5,6 +5,7 @@ import aeterna.chaos.cli.options.CliContext;
 import aeterna.chaos.cli.options.RemoteChartOptions;
 import aeterna.chaos.draft.SourceListDraft;
 import aeterna.chaos.draft.StackDraft;
+import aeterna.chaos.manifest.HelmTemplate;
 import aeterna.chaos.manifest.RemoteChart;
 import aeterna.chaos.manifest.RemoteManifests;
 import aeterna.chaos.model.Problem;
@@ -105,6 +106,14 @@ final class InitCommand implements Runnable {
         var text = sources.contains(STANDARD_STREAM)
                 ? fromInput().verifiedText(directory, schema(directory), cliContext.programs())
                 : fromFiles(directory, remote);
+        var secrets = HelmTemplate.secretsIn(set);
+        for (var argument : set) {
+            if (!secrets.of(argument).equals(argument)) {
+                var warning = "the stack file contains the value of --set " + secrets.of(argument) + " in plain text."
+                        + " If it is a credential, move it to a values file that you do not commit.";
+                cliContext.console().err().println("chaos: warning: " + warning);
+            }
+        }
         if (output.equals(STANDARD_STREAM)) {
             cliContext.out().print(text);
             return;

@@ -156,6 +156,11 @@ public interface Cluster extends AutoCloseable {
         return List.of();
     }
 
+    /** Passes on the Secrets of all namespaces, and then each new version; none in an existing cluster. */
+    default Subscription watchSecrets(Consumer<Yaml> listener) {
+        return () -> {};
+    }
+
     /** The Services of a namespace; none in an existing cluster. */
     default List<Yaml> services(String namespace) {
         return List.of();

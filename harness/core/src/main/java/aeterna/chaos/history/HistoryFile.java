@@ -2,6 +2,7 @@ package aeterna.chaos.history;
 
 import aeterna.chaos.format.JsonLines;
 import aeterna.chaos.format.LineWriter;
+import aeterna.chaos.format.SecretMask;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Problem;
@@ -21,10 +22,21 @@ public final class HistoryFile implements AutoCloseable {
     /** Gives each new recording the function that makes its finished history. */
     private final Supplier<Function<List<Entry>, History>> finishing;
 
+    private final SecretMask mask;
+
     private HistoryFile(
             LineWriter<Entry> lines,
             Supplier<List<Entry>> preceding,
             Supplier<Function<List<Entry>, History>> finishing) {
+        this(lines, preceding, finishing, new SecretMask());
+    }
+
+    private HistoryFile(
+            LineWriter<Entry> lines,
+            Supplier<List<Entry>> preceding,
+            Supplier<Function<List<Entry>, History>> finishing,
+            SecretMask mask) {
+        this.mask = mask;
         this.finishing = finishing;
         this.lines = lines;
         this.preceding = preceding;
@@ -53,9 +65,18 @@ public final class HistoryFile implements AutoCloseable {
         return new HistoryFile(entry -> {}, List::of, () -> History::new);
     }
 
+    /** The same open file, with the values to keep out of it. */
+    public HistoryFile masking(SecretMask secrets) {
+        return new HistoryFile(lines, preceding, finishing, secrets);
+    }
+
+    public SecretMask mask() {
+        return mask;
+    }
+
     /** Begins the next scenario's history; the one before is closed by then. */
     public Recording begin(Entry.Began began) {
-        var recording = new Recording(lines, finishing.get());
+        var recording = new Recording(lines, finishing.get(), mask);
         recording.record(began);
         preceding.get().forEach(recording::record);
         return recording;

@@ -1,6 +1,7 @@
 package aeterna.chaos.history;
 
 import aeterna.chaos.format.LineWriter;
+import aeterna.chaos.format.SecretMask;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Recorder;
@@ -10,27 +11,38 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** One scenario's history as it is written. Thread-safe. */
+/**
+ * One scenario's history as it is written. The file and the finished history are masked. Until it is closed, the judge reads the
+ * original entries, so masking cannot change a verdict. Thread-safe.
+ */
 public final class Recording implements Recorder, AutoCloseable {
     private final LineWriter<Entry> lines;
     private final List<Entry> entries = new ArrayList<>();
+    private final List<Entry> stored = new ArrayList<>();
+    private final MaskedEntries masking;
     private final Function<List<Entry>, History> finish;
     private IOException failure;
     private boolean closed;
 
-    Recording(LineWriter<Entry> lines, Function<List<Entry>, History> finish) {
+    Recording(LineWriter<Entry> lines, Function<List<Entry>, History> finish, SecretMask mask) {
+        masking = new MaskedEntries(mask);
         this.finish = finish;
         this.lines = lines;
     }
 
     @Override
-    public synchronized void record(Entry entry) {
+    public void record(Entry entry) {
+        append(entry, masking.of(entry));
+    }
+
+    private synchronized void append(Entry entry, Entry masked) {
         if (closed) {
             return;
         }
         entries.add(entry);
+        stored.add(masked);
         try {
-            lines.write(entry);
+            lines.write(masked);
         } catch (IOException unwritable) {
             keep(unwritable);
         }
@@ -52,7 +64,7 @@ public final class Recording implements Recorder, AutoCloseable {
 
     /** Everything recorded so far. */
     public synchronized History history() {
-        return closed && failure == null ? finish.apply(entries) : new History(entries);
+        return closed && failure == null ? finish.apply(stored) : new History(closed ? stored : entries);
     }
 
     @Override

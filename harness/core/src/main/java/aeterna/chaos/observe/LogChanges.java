@@ -1,9 +1,9 @@
 package aeterna.chaos.observe;
 
-import aeterna.chaos.client.Redaction;
 import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.cluster.state.TimedLine;
+import aeterna.chaos.format.SecretMask;
 import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
@@ -20,7 +20,7 @@ import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
 
 /** Finds the log lines that are new since the fault. It reads the logs once, after the clients have stopped. */
-public record LogChanges(Cluster cluster, String namespace, Redaction secrets) {
+public record LogChanges(Cluster cluster, String namespace, SecretMask secrets) {
     private static final int PODS = 40;
     private static final int LINES = 6;
     private static final int LINE_LENGTH = 240;
@@ -33,10 +33,6 @@ public record LogChanges(Cluster cluster, String namespace, Redaction secrets) {
 
     private static final Pattern ALARMING = Pattern.compile(
             "(?i)error|fatal|panic|exception|fail|refused|timed? ?out|warn|unable|cannot|denied|reset|lost| 5\\d\\d ");
-
-    private static final Pattern CREDENTIAL =
-            Pattern.compile("(?i)(://[^/\\s:@]*:(?=[^/\\s@]+@)|(?:password|secret|token|api.?key)\"?[=:] ?\"?|bearer )"
-                    + "[^\\s@\"&]+");
 
     /** One entry for each pod that has such lines. */
     public List<Entry> since(History history) {
@@ -98,19 +94,18 @@ public record LogChanges(Cluster cluster, String namespace, Redaction secrets) {
                 .toList();
     }
 
+    /** Masks before it truncates, because a truncated URL no longer shows where its password ends. */
     private String masked(String text) {
-        return CREDENTIAL.matcher(cut(secrets.of(text))).replaceAll("$1[redacted]");
+        return cut(secrets.of(text));
     }
 
     private static String shape(TimedLine line) {
         return VARIABLE.matcher(cut(line.text())).replaceAll("#");
     }
 
-    /** Without colours and other control characters. */
+    /** Without control characters. */
     private static String cut(String text) {
-        var plain = text.replaceAll("\\e\\[[\\d;]*m", "")
-                .replaceAll("\\p{Cntrl}", " ")
-                .strip();
+        var plain = text.replaceAll("\\p{Cntrl}", " ").strip();
         return plain.length() <= LINE_LENGTH ? plain : plain.substring(0, LINE_LENGTH) + "…";
     }
 }

@@ -232,8 +232,16 @@ public final class Runner {
     }
 
     private Result runAttempt(Experiment experiment, Trial trial) {
-        return execute(
+        var result = execute(
                 new Run(experiment, testbed, time, journal, histories, runContext.apply(trial), progress, stops));
+        // Build tools print a result and its exception, and only the finished history is masked.
+        var masked = resultOf(result.history());
+        return new Result(
+                result.verdict(),
+                masked.because(),
+                masked.findings(),
+                result.history(),
+                result.cause().filter(cause -> !histories.mask().isIn(cause)));
     }
 
     /** Judges a finished history by an experiment's promises, without running anything. */

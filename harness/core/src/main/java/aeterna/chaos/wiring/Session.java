@@ -4,6 +4,7 @@ import aeterna.chaos.client.RememberedKeys;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.console.Console;
 import aeterna.chaos.console.ConsoleProgress;
+import aeterna.chaos.console.MaskedProgress;
 import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.model.Activity;
 import aeterna.chaos.model.Entry;
@@ -110,7 +111,7 @@ public final class Session {
         }
         // The number of trials of a sequential test is unknown.
         runProgress = new RunProgress(
-                progress,
+                new MaskedProgress(progress, setup.mask()),
                 results,
                 time,
                 request.planned(),
@@ -153,7 +154,8 @@ public final class Session {
         if (reference.isPresent()) {
             new RoundsFile(identity, RoundsFile.read(folder()).pending()).write(folder());
         }
-        histories = HistoryFile.open(earlier.folder().history(), setup.times()::take);
+        histories = HistoryFile.open(earlier.folder().history(), setup.times()::take)
+                .masking(setup.mask());
         request.report().reports().markLatest(earlier.folder());
         end = GracefulEnd.onSignal(console.err());
     }
@@ -211,7 +213,8 @@ public final class Session {
         versions.deploy(version, end);
         readConditions();
         histories.close();
-        histories = HistoryFile.open(earlier(version).folder().history(), setup.times()::take);
+        histories = HistoryFile.open(earlier(version).folder().history(), setup.times()::take)
+                .masking(setup.mask());
         previous.forgetClients();
         justDeployed = true;
     }
@@ -426,7 +429,7 @@ public final class Session {
                         testbed(),
                         time,
                         tested.journal(),
-                        repeat.histories(),
+                        repeat.histories().masking(setup.mask()),
                         trial -> context(
                                 setting.with(trial, setting.seed()),
                                 repeat.trial().folder()),
@@ -480,11 +483,11 @@ public final class Session {
                 watch.observers(),
                 stack.waits(time),
                 testbed().disposable() ? stack::repair : List::of,
-                watch.evidence(),
+                watch.maskedEvidence(setup.mask()),
                 folder.evidence(setting),
                 previous,
                 tested.ledger(),
-                Diagnoses.of(testbed(), stack.namespace(), tested.setup()::objects));
+                Diagnoses.of(testbed(), stack.namespace(), tested.setup()::objects, setup.mask()));
     }
 
     /** No failure here may cost the run its report, or change its exit code. */

@@ -41,12 +41,12 @@ final class StackUnderTest implements AutoCloseable {
         this.request = request;
         this.time = time;
         this.progress = progress;
-        this.output = output;
         var harness = Harness.of(request, programs, environment);
         setup = new TestbedSetup(harness, request.testbed(), request.stack(), time, progress, output);
+        this.output = line -> output.accept(setup.mask().of(line));
         watcher = harness.watcher(time);
         journal = harness.journal(time, watcher);
-        repair = new TestbedRepair(setup, harness.leftovers(journal), time, output);
+        repair = new TestbedRepair(setup, harness.leftovers(journal), time, this.output);
     }
 
     /** Finds or creates the testbed, and deploys the stack. A dry run only finds them. */
@@ -87,7 +87,7 @@ final class StackUnderTest implements AutoCloseable {
             lost = new Problem(
                     "the testbed could not be repaired: " + failed, "Check it with `./chaos status`.", failed);
         }
-        return Optional.ofNullable(lost);
+        return Optional.ofNullable(lost).map(setup.mask()::of);
     }
 
     /** Removes the stack with its data, and deploys it again. A signal interrupts this. */

@@ -3,8 +3,10 @@ package aeterna.chaos.wiring;
 import aeterna.chaos.cluster.Provider;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.TestbedRequest;
+import aeterna.chaos.console.MaskedProgress;
 import aeterna.chaos.doctor.Footprint;
 import aeterna.chaos.doctor.HostSpeedCheck.SpeedReport;
+import aeterna.chaos.format.SecretMask;
 import aeterna.chaos.journal.Watcher;
 import aeterna.chaos.model.Activity;
 import aeterna.chaos.model.ExperimentConditions;
@@ -13,6 +15,7 @@ import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.model.testbed.Image;
 import aeterna.chaos.model.testbed.ImageReference;
+import aeterna.chaos.observe.StackSecrets;
 import aeterna.chaos.plan.StackPlan;
 import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.stack.Inventory;
@@ -31,6 +34,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -51,6 +55,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
 
     private final PreparationTimes times;
     private final Map<String, String> imageIds = new TreeMap<>();
+    private final StackSecrets secrets = new StackSecrets();
     private StackRequest wanted;
     private StackPlan plan;
     private Consumer<Testbed> clearing = any -> {};
@@ -85,8 +90,8 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         this.request = request;
         this.wanted = wanted;
         this.clock = clock;
-        this.progress = progress;
-        this.tell = tell;
+        this.progress = new MaskedProgress(progress, mask());
+        this.tell = line -> tell.accept(mask().of(line));
         plan = harness.plan(wanted);
         plan.validate();
         times = new PreparationTimes(clock);
@@ -213,6 +218,13 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
 
     /** Deploys the stack on another testbed, and returns it once it is steady. */
     public ComponentStack deployOn(Testbed other) {
+        secrets.follow(
+                other,
+                plan.namespace(),
+                wanted.own()
+                        .filter(own -> !other.disposable())
+                        .map(own -> ExistingCluster.scope(own).secrets())
+                        .orElse(Set.of()));
         times.begin(Activity.IMAGES);
         if (!other.disposable()) {
             return redeploy(stackOn(other, wanted.profile()));
@@ -249,7 +261,11 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
     @Override
     public ComponentStack redeploy(ComponentStack stack) {
         times.begin(Activity.DEPLOY);
-        stack.deploy(progress, wanted.steadyWithin());
+        try {
+            stack.deploy(progress, wanted.steadyWithin());
+        } catch (Problem failed) {
+            throw mask().of(failed);
+        }
         return stack;
     }
 
@@ -312,6 +328,11 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         return plan.contents(wanted.profile(), images()).objects();
     }
 
+    /** Masks the values of every Secret that was seen since the first deployment began. */
+    SecretMask mask() {
+        return secrets.mask();
+    }
+
     /** Where the time outside experiments went. */
     PreparationTimes times() {
         return times;
@@ -329,6 +350,7 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
     @Override
     public void close() {
         try {
+            secrets.close();
             if (testbed != null) {
                 testbed.close();
             }

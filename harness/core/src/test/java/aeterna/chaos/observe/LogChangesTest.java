@@ -2,10 +2,10 @@ package aeterna.chaos.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import aeterna.chaos.client.Redaction;
 import aeterna.chaos.cluster.state.TimedLine;
 import aeterna.chaos.fakes.FakeCluster;
 import aeterna.chaos.fakes.Histories;
+import aeterna.chaos.format.SecretMask;
 import aeterna.chaos.model.Diagnostic;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,9 @@ class LogChangesTest {
     }
 
     private List<Diagnostic.LogLine> found() {
-        return new LogChanges(cluster, "aeterna", new Redaction(List.of("hunter2")))
+        var mask = new SecretMask();
+        mask.add("password", "hunter2");
+        return new LogChanges(cluster, "aeterna", mask)
                 .since(new Histories().act(10_000).end(60_000).history()).stream()
                         .flatMap(entry -> ((Diagnostic.NewLogLines) entry).lines().stream())
                         .toList();

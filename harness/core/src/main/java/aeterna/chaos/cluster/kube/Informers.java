@@ -5,6 +5,7 @@ import aeterna.chaos.cluster.state.EndpointSliceStatus;
 import aeterna.chaos.cluster.state.EndpointsStatus;
 import aeterna.chaos.cluster.state.LeaseStatus;
 import aeterna.chaos.cluster.state.Subscription;
+import aeterna.chaos.yaml.Yaml;
 import io.fabric8.kubernetes.api.model.EndpointAddress;
 import io.fabric8.kubernetes.api.model.Endpoints;
 import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Starts informers and reports their watch failures. */
@@ -119,6 +121,31 @@ final class Informers {
         var metadata = slice.getMetadata();
         return new EndpointSliceStatus(
                 metadata.getName(), metadata.getLabels().getOrDefault("kubernetes.io/service-name", ""), ready);
+    }
+
+    /** Without Helm's release records, which are large and compressed. */
+    static Subscription secrets(KubernetesClient client, Consumer<Yaml> listener) {
+        var informer = client.secrets()
+                .inAnyNamespace()
+                .withoutField("type", "helm.sh/release.v1")
+                .runnableInformer(0);
+        informer.addEventHandler(handler(
+                secret ->
+                        Yaml.parse("Secret", client.getKubernetesSerialization().asJson(secret)),
+                (secret, missed) -> {},
+                new ChangeListener<Yaml>() {
+                    @Override
+                    public void seen(Yaml secret) {
+                        listener.accept(secret);
+                    }
+
+                    @Override
+                    public void missed(String why) {}
+                }));
+        // A fault may stop the API server. A failure at the start is reported instead.
+        informer.exceptionHandler((started, failed) -> started);
+        informer.run();
+        return informer::close;
     }
 
     static Subscription leases(KubernetesClient client, String namespace, ChangeListener<LeaseStatus> listener) {

@@ -256,6 +256,11 @@ public final class KubeCluster implements Cluster {
     }
 
     @Override
+    public Subscription watchSecrets(Consumer<Yaml> listener) {
+        return Informers.secrets(client, listener);
+    }
+
+    @Override
     public Subscription watchLeases(String namespace, ChangeListener<LeaseStatus> listener) {
         return Informers.leases(client, namespace, listener);
     }

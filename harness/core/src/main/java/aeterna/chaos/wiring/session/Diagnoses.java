@@ -1,23 +1,19 @@
 package aeterna.chaos.wiring.session;
 
-import aeterna.chaos.client.Redaction;
 import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.format.SecretMask;
 import aeterna.chaos.manifest.Explainer;
-import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.History;
 import aeterna.chaos.observe.LogChanges;
 import aeterna.chaos.yaml.Yaml;
 import java.io.File;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** The steps that explain a BROKEN result: reading the logs, and then applying the rules that are on the class path. */
 public final class Diagnoses {
@@ -25,9 +21,9 @@ public final class Diagnoses {
 
     /** The manifests are read only after a BROKEN result. */
     public static List<Function<History, List<Entry>>> of(
-            Testbed testbed, String namespace, Supplier<List<Yaml>> objects) {
+            Testbed testbed, String namespace, Supplier<List<Yaml>> objects, SecretMask mask) {
         return List.of(
-                history -> new LogChanges(testbed.cluster(), namespace, secrets(objects.get())).since(history),
+                history -> new LogChanges(testbed.cluster(), namespace, mask).since(history),
                 history -> ServiceLoader.load(Explainer.class, Explainer.class.getClassLoader()).findFirst().stream()
                         .<Entry>map(rules -> withShortPlace(
                                 rules.explain(history, objects.get(), testbed.topology()),
@@ -45,16 +41,5 @@ public final class Diagnoses {
                         given.place()
                                 .map(place -> place.startsWith(prefix) ? place.substring(prefix.length()) : place)));
         return new Explanation(found.events(), cause, found.fix(), found.logLines());
-    }
-
-    private static Redaction secrets(List<Yaml> objects) {
-        return new Redaction(objects.stream()
-                .filter(object -> KubeObjects.kind(object).equals("Secret"))
-                .flatMap(secret -> Stream.concat(
-                        secret.textsAt("stringData").values().stream(),
-                        secret.textsAt("data").values().stream()
-                                .map(value ->
-                                        new String(Base64.getMimeDecoder().decode(value), StandardCharsets.UTF_8))))
-                .toList());
     }
 }

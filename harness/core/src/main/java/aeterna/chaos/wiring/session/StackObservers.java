@@ -1,6 +1,7 @@
 package aeterna.chaos.wiring.session;
 
 import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.format.SecretMask;
 import aeterna.chaos.model.Evidence;
 import aeterna.chaos.model.Observer;
 import aeterna.chaos.observe.ClusterEvidence;
@@ -8,6 +9,7 @@ import aeterna.chaos.observe.CpuWaitWatch;
 import aeterna.chaos.observe.EventWatch;
 import aeterna.chaos.observe.HalfOpenWatch;
 import aeterna.chaos.observe.LeaderWatch;
+import aeterna.chaos.observe.MaskedEvidence;
 import aeterna.chaos.observe.PodWatch;
 import aeterna.chaos.observe.RouteWatch;
 import aeterna.chaos.observe.TerminationLogs;
@@ -47,5 +49,11 @@ public record StackObservers(List<Observer> observers, List<Evidence> evidence) 
         }
         observers.addAll(stack.observers(time));
         return new StackObservers(observers, evidence);
+    }
+
+    public List<Evidence> maskedEvidence(SecretMask mask) {
+        return evidence.stream()
+                .<Evidence>map(one -> new MaskedEvidence(one, mask))
+                .toList();
     }
 }

@@ -1,0 +1,92 @@
+package aeterna.chaos.format;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import aeterna.chaos.manifest.HelmTemplate;
+import aeterna.chaos.model.Problem;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SecretMaskTest {
+    private final SecretMask mask = new SecretMask();
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "postgres://app:%s@db/shop",
+                "redis://:%s@cache",
+                "password=%s",
+                "{\"password\": \"%s\"}",
+                "app:%s@tcp(db:3306)/shop",
+                "{'user': 'app', 'password': '%s'}",
+                "Server=db;Pwd=%s;Uid=app",
+                "DB_PASS=%s",
+                "password = %s",
+                "SECRET_KEY=%s",
+                "AWS_SECRET_ACCESS_KEY=%s",
+                "{\"msg\":\"settings {\\\"password\\\":\\\"%s\\\"}\"}",
+                "/keys?token=%s&page=2",
+                "apiKey: %s, retrying"
+            })
+    void theValueOfAFormIsMaskedAndNothingElse(String form) {
+        var masked = form.replace("%s", "[redacted]");
+        for (var password : List.of("madeup-01", "P@made;up")) {
+            assertThat(mask.of(form.replace("%s", password))).isEqualTo(masked);
+        }
+        assertThat(mask.of(masked)).isEqualTo(masked);
+    }
+
+    @Test
+    void headersQuotesAndColoursHideNothing() {
+        assertThat(mask.of("Authorization: Basic madeup-11")).isEqualTo("Authorization: Basic [redacted]");
+        assertThat(mask.of("password=\"two \\\" words\" next")).isEqualTo("password=\"[redacted]\" next");
+        assertThat(mask.of("\u001b[3mpassword\u001b[0m=madeup")).isEqualTo("password=[redacted]");
+        assertThat(mask.of("token=" + "a".repeat(100_000))).isEqualTo("token=[redacted]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "password authentication failed for user \"postgres\"",
+                "Add secret: NAME",
+                "(using password: YES)",
+                "bypass=on key=chaos-1",
+                "aeterna/aeterna-postgres-1 on aeterna-chaos is ready: true",
+                "http://db:5432/shop in production",
+                "storefront-0 and store-1"
+            })
+    void namesAndSettingsStayReadable(String text) {
+        mask.allow("aeterna-chaos");
+        mask.add("username", "postgres");
+        mask.add("port", "5432");
+        mask.add("MODE", "production");
+        List.of("aeterna", "aeterna-chaos", "postgres", "postgres123", "true", "store")
+                .forEach(value -> mask.add("password", value));
+        assertThat(mask.of(text)).isEqualTo(text);
+    }
+
+    @Test
+    void knownValuesAreMaskedAlsoEncodedTruncatedOrTakenFromALongerValue() {
+        mask.add("any", "Xy7/made\"up9\n");
+        mask.add("uri", "postgres://app:tulip@db/shop");
+        mask.add("tls.key", "-----BEGIN KEY-----\nMadeUpMadeUpMadeUp12\n-----END KEY-----");
+        assertThat(mask.of(
+                        "Xy7/made\"up9 Xy7/made\\\"up9 Xy7%2Fmade%22up9 Xy7/mad tulip dHVsaXA= MadeUpMadeUpMadeUp12 "))
+                .isEqualTo("[redacted] ".repeat(7));
+    }
+
+    @Test
+    void problemsLoseTheirCredentials() {
+        assertThat(new Problem("cannot read https://me:madeup@example.test/a?token=madeup", "Retry."))
+                .hasMessage("cannot read https://me:[redacted]@example.test/a?token=[redacted]");
+        var masked = HelmTemplate.secretsIn(List.of("host=shop,db.auth=made,tulip"))
+                .of(new Problem(
+                        "key \"tulip\" has no value",
+                        "Run --set host=shop,db.auth=made,tulip",
+                        new IllegalStateException("tulip")));
+        assertThat(masked).hasMessage("key \"[redacted]\" has no value").hasNoCause();
+        assertThat(masked.remedy()).isEqualTo("Run --set host=shop,db.auth=[redacted],[redacted]");
+    }
+}
