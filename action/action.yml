@@ -4,6 +4,12 @@ description: Injects faults into a stack on a disposable Kubernetes cluster, and
 inputs:
   stack:
     description: The stack file, relative to the workspace. Empty for Aeterna's stack.
+  chart:
+    description: The directory or archive of Aeterna's Helm chart, relative to the workspace. Empty for the substitute API.
+  values:
+    description: The values files of that chart, one on each line.
+  rate:
+    description: Scales the request rates of Aeterna's scenarios, such as 25%.
   select:
     description: Faults, experiments, scenarios or groups, separated by white space. Empty for the default selection.
   trials:
@@ -14,7 +20,7 @@ inputs:
   baseline:
     description: The baseline file of the gate, relative to the workspace.
   against:
-    description: A git revision or another stack file. The gate measures it too, and fails if the stack has become slower.
+    description: A git revision, another stack file or another chart. The gate measures it too, and fails if the stack has become slower.
   images:
     description: Replacements for the stack's images, as NAME=REFERENCE, separated by white space.
   against-images:
@@ -72,6 +78,9 @@ runs:
       shell: bash
       env:
         INPUT_STACK: ${{ inputs.stack }}
+        INPUT_CHART: ${{ inputs.chart }}
+        INPUT_VALUES: ${{ inputs.values }}
+        INPUT_RATE: ${{ inputs.rate }}
         INPUT_SELECT: ${{ inputs.select }}
         INPUT_TRIALS: ${{ inputs.trials }}
         INPUT_GATE: ${{ inputs.gate }}

@@ -33,8 +33,8 @@ name=$INPUT_NAME
 if [ "$INPUT_MERGE" = true ]; then
   [[ -z $INPUT_STACK$INPUT_SELECT$INPUT_TRIALS$INPUT_SHARD$INPUT_TESTBED && $INPUT_KEEP_TESTBED == false && $INPUT_FREE_DISK == false ]] ||
     refuse "A merge runs no experiments. Omit the inputs stack, select, trials, shard, testbed, keep-testbed and free-disk."
-  [ -z "$INPUT_AGAINST$INPUT_IMAGES$INPUT_BUDGET" ] ||
-    refuse "A merge uses what its shards measured. Omit the inputs against, images and budget."
+  [ -z "$INPUT_AGAINST$INPUT_IMAGES$INPUT_BUDGET$INPUT_CHART$INPUT_VALUES$INPUT_RATE" ] ||
+    refuse "A merge uses what its shards measured. Omit the inputs against, images, budget, chart, values and rate."
   name+=.merged
   arguments=(report)
 else
@@ -53,6 +53,11 @@ for selected in $INPUT_SELECT; do
   arguments+=("$selected")
 done
 [ -z "$INPUT_STACK" ] || arguments+=("--stack=$INPUT_STACK")
+[ -z "$INPUT_CHART" ] || arguments+=("--chart=$INPUT_CHART")
+while read -r file; do
+  [ -z "$file" ] || arguments+=("--values=$file")
+done <<<"$INPUT_VALUES"
+[ -z "$INPUT_RATE" ] || arguments+=("--rate=$INPUT_RATE")
 [ -z "$INPUT_TRIALS" ] || arguments+=("--trials=$INPUT_TRIALS")
 [ -z "$INPUT_SHARD" ] || arguments+=("--shard=$INPUT_SHARD")
 [ -z "$INPUT_TESTBED" ] || arguments+=("--name=$INPUT_TESTBED")

@@ -16,6 +16,9 @@
 PowerCutScenario.theOldPrimaryRejoinsAfterItsZoneLosesPower:
   as-documented:
     any: "BROKEN (recoveryTime or never, redundancyTime or never, promotion): commits on the new primary wait for two standbys, and leave the old primary no connection to rejoin (3.2)"
+HelmUpgradeScenario:
+  any:
+    any: "NOT APPLICABLE (not-applicable): only a release has a chart to upgrade. With --chart, it must be HELD"
 DiskFullScenario:
   any:
     any: "HELD or BROKEN (recoveryAfterHealing under 2m): a checkpoint on the full volume crashes the primary, which then waits in CrashLoopBackOff (docs/aeterna/findings.md)"

@@ -7,7 +7,7 @@
 requirements:
   api-routing:
     title: API routing
-    experiments: [AeternaPodLossScenario, RollingUpdateScenario]
+    experiments: [AeternaPodLossScenario, RollingUpdateScenario, HelmUpgradeScenario]
     times: [recoveryTime]
   postgresql-promotion:
     title: PostgreSQL promotion

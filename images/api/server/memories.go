@@ -98,7 +98,7 @@ func (s *Server) addMemory(w http.ResponseWriter, r *http.Request) {
 	err := s.memories.Vectors.Upsert(r.Context(), id, wanted.Content,
 		map[string]string{"tenant": tenant, "layer": layer, "content": wanted.Content})
 	if err != nil {
-		notWritten(w, "memory_add_failed", fmt.Errorf("the vector store: %w", err))
+		s.fail(w, "memory_add_failed", fmt.Errorf("the vector store: %w", err))
 		return
 	}
 	memory, origin, err := s.memories.Records.Remember(r.Context(),
@@ -109,7 +109,7 @@ func (s *Server) addMemory(w http.ResponseWriter, r *http.Request) {
 	}
 	from(w, origin)
 	s.cached(r.Context(), memory)
-	answer(w, http.StatusCreated, map[string]any{"memoryId": memory.ID, "layer": layer})
+	answer(w, http.StatusOK, map[string]any{"memoryId": memory.ID, "layer": layer})
 }
 
 // showMemory asks the cache first: a memory never changes, so what is cached is right.
@@ -141,8 +141,7 @@ func (s *Server) showMemory(w http.ResponseWriter, r *http.Request) {
 	answer(w, http.StatusOK, found[0])
 }
 
-// searchMemories asks the vector store what is near and the database what it is. 502 is the real server's code for a vector store
-// that does not answer.
+// searchMemories asks the vector store what is near and the database what it is.
 func (s *Server) searchMemories(w http.ResponseWriter, r *http.Request) {
 	wanted := struct {
 		Query     string
@@ -160,7 +159,7 @@ func (s *Server) searchMemories(w http.ResponseWriter, r *http.Request) {
 	}
 	near, err := s.memories.Vectors.Search(r.Context(), wanted.Query, filters, wanted.Limit)
 	if err != nil {
-		refuse(w, http.StatusBadGateway, "memory_search_failed", err.Error())
+		s.fail(w, "memory_search_failed", err)
 		return
 	}
 	ids := make([]string, 0, len(near))
@@ -188,7 +187,7 @@ func (s *Server) searchMemories(w http.ResponseWriter, r *http.Request) {
 	answer(w, http.StatusOK, map[string]any{"items": items, "total": len(items)})
 }
 
-// listMemories says of each memory which stores have it. Selecting by a prefix, and these words, are this server's own.
+// listMemories lists the memories that both stores have. The real server ignores the prefix.
 func (s *Server) listMemories(w http.ResponseWriter, r *http.Request) {
 	wanted := struct {
 		Layer  string
@@ -208,11 +207,7 @@ func (s *Server) listMemories(w http.ResponseWriter, r *http.Request) {
 		s.fail(w, "memory_list_failed", err)
 		return
 	}
-	type listed struct {
-		store.Memory
-		Stores []string `json:"stores"`
-	}
-	items := make([]listed, 0, len(records))
+	items := make([]store.Memory, 0, len(records))
 	for some := range slices.Chunk(records, askedAtOnce) {
 		ids := make([]string, 0, len(some))
 		for _, record := range some {
@@ -220,15 +215,13 @@ func (s *Server) listMemories(w http.ResponseWriter, r *http.Request) {
 		}
 		present, err := s.memories.Vectors.Present(r.Context(), ids)
 		if err != nil {
-			refuse(w, http.StatusBadGateway, "memory_list_failed", err.Error())
+			s.fail(w, "memory_list_failed", err)
 			return
 		}
 		for _, record := range some {
-			stores := []string{"postgres"}
 			if present[record.ID] {
-				stores = append(stores, "vector_store")
+				items = append(items, record)
 			}
-			items = append(items, listed{record, stores})
 		}
 	}
 	from(w, origin)
@@ -252,7 +245,7 @@ func (s *Server) forgetMemories(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	if err := s.memories.Vectors.Forget(r.Context(), map[string]string{"tenant": tenant, "layer": layer}); err != nil {
-		refuse(w, http.StatusBadGateway, "memory_delete_failed", err.Error())
+		s.fail(w, "memory_delete_failed", err)
 		return
 	}
 	keys := make([]string, 0, len(ids))

@@ -144,7 +144,7 @@ const tea = `{"content":"green tea","layer":"User","metadata":{"by":"test"}}`
 func TestAMemoryIsWrittenToEveryStoreAndReadBack(t *testing.T) {
 	s, r, p, c := remembering()
 	added := ask(s, "POST", "/api/v1/memory/add", tea)
-	if added.Code != 201 || len(r.all) != 1 || added.Header().Get("X-Pg-Timeline") != "7" {
+	if added.Code != 200 || len(r.all) != 1 || added.Header().Get("X-Pg-Timeline") != "7" {
 		t.Fatalf("got %d %s", added.Code, added.Body)
 	}
 	id := r.all[0].ID
@@ -177,10 +177,10 @@ func TestOnlyWhatBothStoresHaveIsAcknowledged(t *testing.T) {
 		damage func(*records, *places, *shelf)
 		want   int
 	}{
-		"nothing was sent to the database": {func(r *records, _ *places, _ *shelf) { r.fail = fmt.Errorf("%w: %w", store.ErrUnavailable, away) }, 503},
+		"nothing was sent to the database": {func(r *records, _ *places, _ *shelf) { r.fail = fmt.Errorf("%w: %w", store.ErrUnavailable, away) }, 500},
 		"the database's answer was lost":   {func(r *records, _ *places, _ *shelf) { r.fail = away }, 500},
-		"the vector store is away":         {func(_ *records, p *places, _ *shelf) { p.fail = away }, 503},
-		"the cache is away":                {func(_ *records, _ *places, c *shelf) { c.fail = away }, 201},
+		"the vector store is away":         {func(_ *records, p *places, _ *shelf) { p.fail = away }, 500},
+		"the cache is away":                {func(_ *records, _ *places, c *shelf) { c.fail = away }, 200},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s, r, p, shelf := remembering()
@@ -188,14 +188,14 @@ func TestOnlyWhatBothStoresHaveIsAcknowledged(t *testing.T) {
 			if got := ask(s, "POST", "/api/v1/memory/add", tea); got.Code != c.want {
 				t.Errorf("want %d, got %d %s", c.want, got.Code, got.Body)
 			}
-			if found := ask(s, "POST", "/api/v1/memory/search", `{"query":"tea"}`); c.want != 201 && strings.Contains(found.Body.String(), "green") {
+			if found := ask(s, "POST", "/api/v1/memory/search", `{"query":"tea"}`); c.want != 200 && strings.Contains(found.Body.String(), "green") {
 				t.Errorf("found all the same: %s", found.Body)
 			}
 		})
 	}
 }
 
-func TestAMemoryThatTheVectorStoreLacksIsListedAsSuch(t *testing.T) {
+func TestAMemoryThatTheVectorStoreLacksIsNotListed(t *testing.T) {
 	s, _, p, _ := remembering()
 	ask(s, "POST", "/api/v1/memory/add", `{"content":"run-1","layer":"user"}`)
 	ask(s, "POST", "/api/v1/memory/add", `{"content":"run-2","layer":"user"}`)
@@ -203,22 +203,10 @@ func TestAMemoryThatTheVectorStoreLacksIsListedAsSuch(t *testing.T) {
 	ask(s, "POST", "/api/v1/memory/add", `{"content":"walk-3","layer":"user"}`)
 	response := ask(s, "POST", "/api/v1/memory/list", `{"layer":"user","prefix":"run-","limit":10}`)
 	var listed struct {
-		Items []struct {
-			Content string
-			Stores  []string
-		}
+		Items []struct{ Content string }
 	}
-	if err := json.Unmarshal(response.Body.Bytes(), &listed); err != nil || len(listed.Items) != 2 {
+	if err := json.Unmarshal(response.Body.Bytes(), &listed); err != nil || len(listed.Items) != 1 || listed.Items[0].Content != "run-1" {
 		t.Fatalf("got %d %s", response.Code, response.Body)
-	}
-	for _, item := range listed.Items {
-		want := "[postgres vector_store]"
-		if item.Content == "run-2" {
-			want = "[postgres]"
-		}
-		if fmt.Sprint(item.Stores) != want {
-			t.Errorf("%s is in %v", item.Content, item.Stores)
-		}
 	}
 }
 

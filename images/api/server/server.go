@@ -234,12 +234,9 @@ func (s *Server) create(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	tenant, origin, err := s.store.Create(r.Context(), wanted.Slug, wanted.Name)
-	if errors.Is(err, store.ErrDuplicate) {
-		refuse(w, http.StatusBadRequest, "tenant_create_failed", err.Error())
-		return
-	}
 	if err != nil {
-		s.fail(w, "tenant_create_failed", err)
+		// The real server answers 400 to every database error, even if the row may be committed.
+		refuse(w, http.StatusBadRequest, "tenant_create_failed", err.Error())
 		return
 	}
 	from(w, origin)
@@ -270,20 +267,8 @@ func (s *Server) list(w http.ResponseWriter, r *http.Request) {
 	answer(w, http.StatusOK, map[string]any{"success": true, "scope": "all", "tenants": tenants})
 }
 
-// fail keeps apart what the real server's 400 for every failed write does not: 503 means that nothing was written and the
-// request may be repeated, 500 that nobody knows.
 func (s *Server) fail(w http.ResponseWriter, code string, err error) {
-	if errors.Is(err, store.ErrUnavailable) {
-		notWritten(w, code, err)
-		return
-	}
 	refuse(w, http.StatusInternalServerError, code, err.Error())
-}
-
-// notWritten says that the request left nothing behind, and may be repeated.
-func notWritten(w http.ResponseWriter, code string, err error) {
-	w.Header().Set("Retry-After", "1")
-	refuse(w, http.StatusServiceUnavailable, code, err.Error())
 }
 
 func from(w http.ResponseWriter, origin store.Origin) {

@@ -95,6 +95,11 @@ class ActionTest(unittest.TestCase):
         expected = ["--budget=9m", "--image=c=d:2", "--image=e=f", "--against-image=c=d:1", "--gate", "--against=$(a) b"]
         self.assertEqual(arguments(job)[-7:-1], expected)
 
+    def test_a_release_is_passed_with_each_values_file(self) -> None:
+        job = self.job(0, {"chart": "my chart", "values": "a b.yaml\nc.yaml\n", "rate": "25%"})
+        for argument in ("--chart=my chart", "--values=a b.yaml", "--values=c.yaml", "--rate=25%"):
+            self.assertIn(argument, arguments(job))
+
     def test_only_its_own_testbed_is_removed(self) -> None:
         job = self.job(0, {"testbed": "mine"})
         self.assertIn("--name=mine", arguments(job))

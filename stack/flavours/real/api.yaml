@@ -3,8 +3,8 @@ changes:
   - add:
       apiVersion: v1
       kind: Secret
-      metadata: {name: aeterna-kms-local, namespace: aeterna}
-      # 32 bytes, as the chart generates. The key is public and only for disposable testbeds.
+      metadata: {name: aeterna-testbed-key, namespace: aeterna}
+      # 32 bytes, as the server requires. The key is public and only for disposable testbeds.
       stringData: {kms-local-key: YWV0ZXJuYS1jaGFvcy1hZXRlcm5hLWNoYW9zLWtleSE=}
     section: Aeterna Deployment
     why: the server does not start without a key
@@ -85,7 +85,7 @@ changes:
                 image: "${image.real.api}"
                 env:
                   - {name: AETERNA_KMS_PROVIDER, value: local}
-                  - {name: AETERNA_LOCAL_KMS_KEY, valueFrom: {secretKeyRef: {name: aeterna-kms-local, key: kms-local-key}}}
+                  - {name: AETERNA_LOCAL_KMS_KEY, valueFrom: {secretKeyRef: {name: aeterna-testbed-key, key: kms-local-key}}}
                   - {name: AETERNA_DEPLOYMENT_MODE, value: local}
                   - {name: AETERNA_ADMIN_BOOTSTRAP_EMAIL, value: chaos@aeterna.invalid}
                   - {name: RD_PORT, value: "6379"}

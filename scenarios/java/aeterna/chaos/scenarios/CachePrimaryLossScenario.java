@@ -59,7 +59,7 @@ class CachePrimaryLossScenario {
                 .under(
                         AckedWrites.through(cache),
                         Reads.through(cache),
-                        Reads.through(stack.api().memories(), ofMillis(200)))
+                        Reads.through(stack.api().memoriesOrTenants(), ofMillis(200)))
                 .inject(fault);
     }
 }

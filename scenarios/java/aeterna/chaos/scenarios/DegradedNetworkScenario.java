@@ -56,7 +56,7 @@ class DegradedNetworkScenario {
                 .steadyWhen(stack.everythingReady(), postgres.standbysStreaming(2), stack.steady(stack.qdrant()))
                 .under(
                         AckedWrites.through(stack.api(), ofMillis(200)),
-                        AckedWrites.through(stack.api().memories(), ofMillis(200)))
+                        AckedWrites.through(stack.memoriesOrPoints(), ofMillis(200)))
                 .inject(fault.holdFor(ofSeconds(45)))
                 .bound(EVERYBODY)
                 .promise(

@@ -32,7 +32,7 @@ class DnsLossScenario {
                 .steadyWhen(stack.everythingReady(), stack.postgres().standbysStreaming(2))
                 .under(
                         AckedWrites.to(stack.api()).every(ofMillis(200)).withReads(),
-                        AckedWrites.through(stack.api().memories(), ofMillis(200)))
+                        AckedWrites.through(stack.memoriesOrPoints(), ofMillis(200)))
                 .inject(DnsLoss.of(stack.api().everyPod()).holdFor(ofSeconds(45)))
                 .promise(
                         servedAgainWithin(ofSeconds(30)),

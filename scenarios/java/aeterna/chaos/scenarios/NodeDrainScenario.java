@@ -60,7 +60,7 @@ class NodeDrainScenario {
                         stack.everythingReady(), stack.postgres().standbysStreaming(2), stack.steady(stack.qdrant()))
                 .under(
                         AckedWrites.to(stack.api()).every(ofMillis(200)).withReads(),
-                        AckedWrites.through(stack.api().memories(), ofMillis(200)),
+                        AckedWrites.through(stack.memoriesOrPoints(), ofMillis(200)),
                         AckedWrites.through(stack.pooler(), ofMillis(100)))
                 .inject(DrainNode.of(node, ofMinutes(2)).untilServed())
                 .promise(

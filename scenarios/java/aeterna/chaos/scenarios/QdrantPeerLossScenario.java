@@ -81,6 +81,6 @@ class QdrantPeerLossScenario {
                 .under(
                         AckedWrites.through(peers, ofMillis(100)),
                         Reads.through(peers, ofMillis(100)),
-                        AckedWrites.through(stack.api().memories(), ofMillis(200)));
+                        AckedWrites.through(stack.api().memoriesOrTenants(), ofMillis(200)));
     }
 }

@@ -39,7 +39,7 @@ class QdrantQuorumLossScenario {
                 .steadyWhen(stack.everythingReady(), stack.steady(stack.qdrant()))
                 .under(
                         AckedWrites.through(peers, ofMillis(100)),
-                        AckedWrites.through(stack.api().memories(), ofMillis(200)))
+                        AckedWrites.through(stack.memoriesOrPoints(), ofMillis(200)))
                 .inject(FreezePod.of(stack.qdrant().followers()).holdFor(ofSeconds(30)))
                 .promise(
                         servedAfterHealingWithin(ofSeconds(30)),

@@ -10,8 +10,10 @@ import aeterna.chaos.aeterna.deploy.UpstreamOperators;
 import aeterna.chaos.aeterna.observe.ReachedFromZones;
 import aeterna.chaos.aeterna.observe.ZoneClients;
 import aeterna.chaos.aeterna.observe.ZoneView;
+import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.cluster.StoreInstances;
 import aeterna.chaos.model.Observer;
+import aeterna.chaos.model.TestedRelease;
 import aeterna.chaos.model.testbed.Capability;
 import aeterna.chaos.observe.AlertWatch;
 import aeterna.chaos.stack.ComponentAccess;
@@ -94,6 +96,19 @@ public class AeternaStack extends ComponentStack {
     public Api api() {
         var api = component(Api.class);
         return Collections.disjoint(access.undeclared(), Api.MEMORY_STORES) ? api : api.withoutMemoryStores();
+    }
+
+    /** The API's memories, or points that go to Qdrant directly if the server stores no memories. */
+    public Endpoint memoriesOrPoints() {
+        return api().storesMemories() ? api().memories() : qdrant().anyPeerNamed("qdrant points");
+    }
+
+    @Override
+    @API(status = INTERNAL)
+    public TestedRelease release() {
+        return ReleaseConditions.of(
+                having(Api.class).stream().findFirst(),
+                StackSources.of(settings()).release());
     }
 
     /** The database. */
@@ -185,10 +200,11 @@ public class AeternaStack extends ComponentStack {
     @API(status = INTERNAL)
     public final StackManifests manifests() {
         return StackManifests.of(
-                DEFINITION,
-                StackSources.of(settings()).folder(),
-                profile(),
-                settings().images());
+                        DEFINITION,
+                        StackSources.of(settings()).folder(),
+                        profile(),
+                        settings().images())
+                .beside(StackSources.of(settings()).release());
     }
 
     @Override

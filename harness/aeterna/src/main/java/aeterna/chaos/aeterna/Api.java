@@ -5,6 +5,9 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import aeterna.chaos.aeterna.client.HttpEndpoint;
 import aeterna.chaos.aeterna.client.MemoryEndpoint;
+import aeterna.chaos.aeterna.deploy.AeternaRelease;
+import aeterna.chaos.aeterna.deploy.RealFlavours;
+import aeterna.chaos.aeterna.deploy.StackSources;
 import aeterna.chaos.aeterna.observe.HasMetrics;
 import aeterna.chaos.aeterna.observe.ReachedFromZones;
 import aeterna.chaos.aeterna.observe.ZoneClients.AskedService;
@@ -13,20 +16,27 @@ import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.cluster.state.Rollout;
+import aeterna.chaos.fault.HeldFault;
+import aeterna.chaos.fault.catalog.ChangeFault;
 import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Probed;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.stack.ComponentAccess;
 import aeterna.chaos.stack.ComponentSpec;
+import aeterna.chaos.stack.HasInstallation;
 import aeterna.chaos.stack.HasSteadyChecks;
+import aeterna.chaos.stack.Installation;
 import aeterna.chaos.stack.KeepsWrites;
+import aeterna.chaos.stack.NeedsSetup;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.stack.ReplicatedComponent;
 import aeterna.chaos.stack.Selection;
 import aeterna.chaos.stack.StackContext;
+import aeterna.chaos.stack.StackSettings;
 import aeterna.chaos.time.Timekeeper;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -37,7 +47,8 @@ import org.apiguardian.api.API;
 
 /** The Aeterna API. As an endpoint, it sends tenant requests through the gateway. */
 @API(status = STABLE)
-public class Api extends ReplicatedComponent implements HasSteadyChecks, KeepsWrites, HasMetrics, ReachedFromZones {
+public class Api extends ReplicatedComponent
+        implements HasSteadyChecks, KeepsWrites, HasMetrics, ReachedFromZones, HasInstallation, NeedsSetup {
     /** The component id, as used in {@code @Uses} and in profiles. */
     public static final String ID = "api";
 
@@ -56,7 +67,9 @@ public class Api extends ReplicatedComponent implements HasSteadyChecks, KeepsWr
     /** The components that only memories need: tenants are served without them. */
     static final List<String> MEMORY_STORES = List.of(Qdrant.ID, Cache.ID);
 
+    private static final Duration HOOK_TIMEOUT = Duration.ofMinutes(2);
     private static final int PORT = 8080;
+    private static final String SCALED = "api: replicas match the autoscaler's desired count";
     private static final String NAME_LABEL = "app.kubernetes.io/name";
     private static final Map<String, String> LABELS =
             Map.of(NAME_LABEL, CONTROLLER, "app.kubernetes.io/instance", "aeterna");
@@ -70,7 +83,10 @@ public class Api extends ReplicatedComponent implements HasSteadyChecks, KeepsWr
     private final Selection pods;
     private final Selection probeSources;
     private final MemoryEndpoint memories;
-    private final boolean storesMemories;
+
+    /** The stack's settings if Aeterna's own server runs; empty for the substitute. */
+    private final Optional<StackSettings> upstream;
+
     private final boolean hasStores;
     private final String address;
 
@@ -80,23 +96,22 @@ public class Api extends ReplicatedComponent implements HasSteadyChecks, KeepsWr
         this(
                 context.cluster(),
                 context.namespace(),
-                !context.isReal(ID),
+                Optional.of(context.settings()).filter(any -> context.isReal(ID)),
                 Collections.disjoint(context.profile().leftOut(), MEMORY_STORES),
                 context.http(NODE_PORT));
     }
 
-    /**
-     * @param storesMemories whether the server stores memories
-     * @param address such as {@code http://127.0.0.1:30080}
-     */
-    Api(Cluster cluster, String namespace, boolean storesMemories, boolean hasStores, String address) {
+    /** @param address such as {@code http://127.0.0.1:30080} */
+    Api(Cluster cluster, String namespace, Optional<StackSettings> upstream, boolean hasStores, String address) {
         super(
                 ID,
                 "an API replica",
                 new Selection(cluster, namespace, LABELS),
                 hasStores ? new HttpEndpoint(ID, address) : HttpEndpoint.ofTenantsAlone(ID, address));
-        memories = new MemoryEndpoint(ID + " memories", address);
-        this.storesMemories = storesMemories;
+        memories = upstream.isPresent()
+                ? MemoryEndpoint.ofUpstream(ID + " memories", address)
+                : new MemoryEndpoint(ID + " memories", address);
+        this.upstream = upstream;
         this.hasStores = hasStores;
         this.address = address;
         this.cluster = cluster;
@@ -112,10 +127,10 @@ public class Api extends ReplicatedComponent implements HasSteadyChecks, KeepsWr
      * @throws Problem if the deployed API does not store memories, or the scenario does not declare Qdrant and the cache
      */
     public Endpoint memories() {
-        if (!storesMemories) {
+        if (!storesMemories()) {
             throw new Problem(
                     "this release of the upstream API does not store memories",
-                    "Use the substitute API: --flavor api=offline.");
+                    "Use stack.memoriesOrPoints() or api().memoriesOrTenants() in the scenario.");
         }
         if (!hasStores) {
             throw ComponentAccess.refusal(String.join(" and ", MEMORY_STORES));
@@ -123,19 +138,70 @@ public class Api extends ReplicatedComponent implements HasSteadyChecks, KeepsWr
         return memories;
     }
 
+    /** The endpoint for memories, or that for tenants if the server stores no memories. */
+    public Endpoint memoriesOrTenants() {
+        return storesMemories() ? memories() : this;
+    }
+
+    boolean storesMemories() {
+        return upstream.map(settings -> StackSources.of(settings).memories().of(memories))
+                .orElse(true);
+    }
+
+    boolean isUpstream() {
+        return upstream.isPresent();
+    }
+
+    /** Asks the server what it can do, while the deployment still retries. */
+    @Override
+    @API(status = INTERNAL)
+    public void settle(Profile profile) {
+        var unused = storesMemories();
+    }
+
+    private Optional<AeternaRelease> release() {
+        return upstream.flatMap(settings -> StackSources.of(settings).release());
+    }
+
+    @Override
+    @API(status = INTERNAL)
+    public Optional<Installation> installation() {
+        return release().map(release -> {
+            var settings = upstream.orElseThrow();
+            return release.chart()
+                    .installation(
+                            settings,
+                            settings.images().get(RealFlavours.PREFIX + ID).build());
+        });
+    }
+
+    /**
+     * Runs {@code helm upgrade} with a new pod annotation, so that the migration hook runs and every pod is replaced. Removing the fault
+     * runs {@code helm rollback}. It is not applicable without a chart.
+     */
+    public HeldFault upgrade() {
+        return new ChangeFault(
+                "upgrade Aeterna with Helm",
+                HOOK_TIMEOUT,
+                (testbed, random) -> release()
+                        .orElseThrow(() -> new Problem("no chart of Aeterna is installed", "Add --chart PATH."))
+                        .chart()
+                        .upgrade(testbed, HOOK_TIMEOUT, "aeterna.podAnnotations.chaos-upgrade=upgraded"));
+    }
+
     /** The same for a scenario that does not declare the stores of memories. */
     Api withoutMemoryStores() {
-        return new Api(cluster, namespace, storesMemories, false, address);
+        return new Api(cluster, namespace, upstream, false, address);
     }
 
     @Override
     public List<Endpoint> endpoints() {
-        return storesMemories && hasStores ? List.of(this, memories) : List.of(this);
+        return !isUpstream() && hasStores ? List.of(this, memories) : List.of(this);
     }
 
     @Override
     public void deleteEarlierWrites() {
-        if (!storesMemories || !hasStores) {
+        if (isUpstream() || !hasStores) {
             return;
         }
         try {
@@ -188,18 +254,33 @@ public class Api extends ReplicatedComponent implements HasSteadyChecks, KeepsWr
 
     @Override
     public List<SteadyCheck> steady(Profile profile) {
-        return List.of(scaled(profile.number("api.minReplicas"), profile.number("api.maxReplicas")), policyEnforced());
+        return List.of(SteadyCheck.named(SCALED, () -> scaledUpTo("maxReplicas", profile)), policyEnforced());
     }
 
     /** Passes when the autoscaler has scaled the Deployment down to its minimum. */
     public SteadyCheck atItsFewest(Profile profile) {
-        var fewest = profile.number("api.minReplicas");
-        return SteadyCheck.named("api: replicas are at the autoscaler's minimum", scaled(fewest, fewest)::look);
+        return SteadyCheck.named(
+                "api: replicas are at the autoscaler's minimum", () -> scaledUpTo("minReplicas", profile));
+    }
+
+    /** A release has its own limits, and may have no autoscaler. */
+    private SteadyCheck.Look scaledUpTo(String limit, Profile profile) {
+        if (!isUpstream()) {
+            return scaled(profile.number("api.minReplicas"), profile.number("api." + limit))
+                    .look();
+        }
+        return cluster.manifest("autoscaling/v2", "HorizontalPodAutoscaler", namespace, CONTROLLER)
+                .map(autoscaler -> autoscaler.get("spec"))
+                .map(spec -> scaled(
+                                spec.numberAt("minReplicas").orElse(1),
+                                spec.numberAt(limit).orElse(1))
+                        .look())
+                .orElseGet(() -> new SteadyCheck.Look(true, "there is no autoscaler"));
     }
 
     /** The autoscaler has metrics, and there are as many replicas as it wants. */
     SteadyCheck scaled(int least, int most) {
-        return SteadyCheck.named("api: replicas match the autoscaler's desired count", () -> {
+        return SteadyCheck.named(SCALED, () -> {
             var autoscaler = cluster.autoscalers(namespace).stream()
                     .filter(one -> one.name().equals(CONTROLLER))
                     .findFirst();

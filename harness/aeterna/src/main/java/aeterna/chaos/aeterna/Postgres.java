@@ -310,7 +310,9 @@ public class Postgres
     public void deleteEarlierWrites() {
         try {
             primary.deleteAll();
-            primary.execute("delete from tenants where slug <> 'default'");
+            // The table does not exist until the API has been installed.
+            primary.execute("do $$ begin delete from tenants where slug <> 'default';"
+                    + " exception when undefined_table then null; end $$");
         } catch (SQLException refused) {
             throw new Problem(
                     "cannot delete the rows of earlier runs from PostgreSQL: " + refused.getMessage(),

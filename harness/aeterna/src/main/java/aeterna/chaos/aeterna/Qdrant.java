@@ -120,6 +120,11 @@ public class Qdrant
         led = new LedPods(pods, "follower of Qdrant", this::leading);
     }
 
+    /** As {@link #anyPeer}, for further clients in the same experiment. */
+    Endpoint anyPeerNamed(String name) {
+        return anyPeer.named(name);
+    }
+
     @Override
     public String id() {
         return ID;

@@ -7,13 +7,14 @@ import aeterna.chaos.cluster.state.Rollout;
 import aeterna.chaos.fakes.FakeCluster;
 import aeterna.chaos.model.SteadyCheck.Look;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ApiTest {
     private final FakeCluster cluster = new FakeCluster();
-    private final Api api = new Api(cluster, "aeterna", true, true, "http://127.0.0.1:1");
+    private final Api api = new Api(cluster, "aeterna", Optional.empty(), true, "http://127.0.0.1:1");
 
     ApiTest() {
         cluster.pod(

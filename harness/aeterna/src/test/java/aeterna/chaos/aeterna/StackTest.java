@@ -14,10 +14,13 @@ import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.fakes.ForeignTestbed;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
+import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.stack.Profile;
+import aeterna.chaos.stack.StackDefinition;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -204,5 +207,13 @@ class StackTest {
         assertThatThrownBy(() -> stack.profile().with("postgres.tll", "5"))
                 .isInstanceOf(Problem.class)
                 .hasMessageContaining("does not define postgres.tll");
+    }
+
+    @Test
+    void aStackThatDeploysNothingRemovesNothing() {
+        cluster.annotations.put("namespace aeterna", Map.of("aeterna.chaos/profile", "another"));
+        new ComponentStack(new StackDefinition("aeterna", List.of()), stack.settings())
+                .deploy(SILENT, Duration.ofSeconds(5));
+        assertThat(cluster.acts).isEmpty();
     }
 }

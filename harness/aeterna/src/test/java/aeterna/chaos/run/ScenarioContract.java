@@ -16,6 +16,7 @@ import aeterna.chaos.junit.UsedComponents;
 import aeterna.chaos.junit.Verdicts.NothingProven;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.stack.Stack;
 import java.lang.reflect.InvocationTargetException;
@@ -68,6 +69,11 @@ abstract class ScenarioContract {
         var histories = HistoryFile.read(folder.resolve("history.jsonl"));
         assertThat(histories).hasSize(1);
         assertThat(histories.get(0).judged().verdict()).isEqualTo(Verdict.VOID);
+        // This world has no chart. HelmUpgradeTest covers an upgrade that does nothing.
+        if (experiment.getDeclaringClass().getSimpleName().equals("HelmUpgradeScenario")) {
+            assertThat(histories.get(0).judged().reason()).isEqualTo(Reason.NOT_APPLICABLE);
+            return;
+        }
         assertThat(histories.get(0).first(Entry.Injecting.class))
                 .as("it found whom to hit: " + histories.get(0).judged().because())
                 .isPresent();

@@ -32,7 +32,8 @@ public record Expectation(
     private static final int FIRST_FORMAT_WITH_ENDINGS = 5;
 
     /** What NOT APPLICABLE accepts if it names no reason, as in formats 1 and 2: these end an experiment before its fault. */
-    private static final List<Reason> NEVER_INJECTED = List.of(Reason.NOT_APPLICABLE, Reason.UNSTEADY, Reason.REFUSED);
+    private static final List<Reason> NEVER_INJECTED =
+            List.of(Reason.NOT_APPLICABLE, Reason.UNSTEADY, Reason.OVERLOADED, Reason.REFUSED);
 
     public Expectation {
         // Stored histories may lack them.

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -25,6 +26,8 @@ import java.util.TreeMap;
  * @param host the speed of the testbed's machine; empty for an existing cluster, and in histories that lack it
  * @param adaptations what the testbed supplied because manifests need it, such as a StorageClass
  * @param faultRevision {@link #TESTBED_FAULTS} at the time of the run; 1 for an existing cluster, and in histories that lack it
+ * @param release what ran as the built-in stack's application
+ * @param ratePercent the clients' request rates, relative to those that the scenario declares
  */
 public record ExperimentConditions(
         String nodeTimers,
@@ -41,7 +44,12 @@ public record ExperimentConditions(
         Map<String, String> images,
         Optional<HostSpeed> host,
         List<String> adaptations,
-        Integer faultRevision) {
+        Integer faultRevision,
+        TestedRelease release,
+        Integer ratePercent) {
+    /** The {@link #ratePercent} of a run that does not scale its request rates. */
+    public static final int FULL_RATE = 100;
+
     /**
      * The revision of the testbed's faults. Increment it when a correction changes what they measure, so that earlier times are not
      * compared with later ones. Since revision 2, a node without power or network is silent.
@@ -62,6 +70,8 @@ public record ExperimentConditions(
         images = images == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(images));
         adaptations = adaptations == null ? List.of() : List.copyOf(adaptations);
         faultRevision = faultRevision == null ? 1 : faultRevision;
+        release = release == null ? TestedRelease.UNKNOWN : release;
+        ratePercent = Objects.requireNonNullElse(ratePercent, FULL_RATE);
     }
 
     public ExperimentConditions(
@@ -88,7 +98,9 @@ public record ExperimentConditions(
                 Map.of(),
                 Optional.empty(),
                 List.of(),
-                1);
+                1,
+                TestedRelease.UNKNOWN,
+                FULL_RATE);
     }
 
     public ExperimentConditions(
@@ -102,27 +114,44 @@ public record ExperimentConditions(
     }
 
     public ExperimentConditions withComponents(List<String> present, List<String> absent) {
-        return with(present, absent, experimentsFile, images, host, adaptations, faultRevision);
+        return with(present, absent, experimentsFile, images, host, adaptations, faultRevision, release, ratePercent);
     }
 
     public ExperimentConditions withExperiments(String file) {
-        return with(deployed, leftOut, file, images, host, adaptations, faultRevision);
+        return with(deployed, leftOut, file, images, host, adaptations, faultRevision, release, ratePercent);
     }
 
     public ExperimentConditions withImages(Map<String, String> ids) {
-        return with(deployed, leftOut, experimentsFile, ids, host, adaptations, faultRevision);
+        return with(deployed, leftOut, experimentsFile, ids, host, adaptations, faultRevision, release, ratePercent);
     }
 
     public ExperimentConditions withHost(HostSpeed speed) {
-        return with(deployed, leftOut, experimentsFile, images, Optional.of(speed), adaptations, faultRevision);
+        return with(
+                deployed,
+                leftOut,
+                experimentsFile,
+                images,
+                Optional.of(speed),
+                adaptations,
+                faultRevision,
+                release,
+                ratePercent);
     }
 
     public ExperimentConditions withAdaptations(List<String> supplied) {
-        return with(deployed, leftOut, experimentsFile, images, host, supplied, faultRevision);
+        return with(deployed, leftOut, experimentsFile, images, host, supplied, faultRevision, release, ratePercent);
     }
 
     public ExperimentConditions withFaultRevision(int revision) {
-        return with(deployed, leftOut, experimentsFile, images, host, adaptations, revision);
+        return with(deployed, leftOut, experimentsFile, images, host, adaptations, revision, release, ratePercent);
+    }
+
+    public ExperimentConditions withRelease(TestedRelease tested) {
+        return with(deployed, leftOut, experimentsFile, images, host, adaptations, faultRevision, tested, ratePercent);
+    }
+
+    public ExperimentConditions withRate(int percent) {
+        return with(deployed, leftOut, experimentsFile, images, host, adaptations, faultRevision, release, percent);
     }
 
     private ExperimentConditions with(
@@ -132,7 +161,9 @@ public record ExperimentConditions(
             Map<String, String> images,
             Optional<HostSpeed> host,
             List<String> adaptations,
-            int faultRevision) {
+            int faultRevision,
+            TestedRelease release,
+            int ratePercent) {
         return new ExperimentConditions(
                 nodeTimers,
                 laterDetection,
@@ -148,6 +179,8 @@ public record ExperimentConditions(
                 images,
                 host,
                 adaptations,
-                faultRevision);
+                faultRevision,
+                release,
+                ratePercent);
     }
 }

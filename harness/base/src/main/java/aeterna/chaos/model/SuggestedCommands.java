@@ -26,12 +26,12 @@ public record SuggestedCommands(String launcher, List<String> options) {
     private static final String EXTENSION = "--extension";
 
     private static final String DEPLOYMENT =
-            "--name --stack --profile --topology --timers --provider --images --image --flavor --flavour";
+            "--name --stack --chart --values --profile --topology --timers --provider --images --image --flavor --flavour";
 
     /** By command: the options that it takes over. */
     public static final Map<String, List<String>> TAKEN = Map.ofEntries(
             takes("up", DEPLOYMENT + " --extension"),
-            takes("run", DEPLOYMENT + " --context --heal-after --extension"),
+            takes("run", DEPLOYMENT + " --context --heal-after --rate --extension"),
             takes("down", "--name"),
             takes("status", "--name --stack --extension"),
             takes("heal", "--name --context --extension"),
@@ -97,12 +97,18 @@ public record SuggestedCommands(String launcher, List<String> options) {
      */
     public static SuggestedCommands ofProcess(List<String> typed) {
         var options = new ArrayList<>(typed);
-        for (var option : List.of("--name", "--stack", "--topology", "--timers")) {
+        for (var option : List.of("--name", "--stack", "--chart", "--values", "--rate", "--topology", "--timers")) {
             var value = System.getProperty("chaos." + (option.equals("--name") ? "testbed" : option.substring(2)), "");
             if (options.stream().noneMatch(given -> given.startsWith(option + "="))) {
                 options.add(option + "=" + value);
             }
         }
+        var image = "chaos.image.";
+        System.getProperties().stringPropertyNames().stream()
+                .filter(name -> name.startsWith(image))
+                .sorted()
+                .forEach(name ->
+                        options.add(0, "--image=" + name.substring(image.length()) + "=" + System.getProperty(name)));
         for (var jar : System.getProperty("aeterna.chaos.extensions", "").split(":", -1)) {
             options.add(EXTENSION + "=" + jar);
         }

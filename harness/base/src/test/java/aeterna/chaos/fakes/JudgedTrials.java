@@ -10,6 +10,7 @@ import aeterna.chaos.model.HostSpeed;
 import aeterna.chaos.model.Outage;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Setting;
+import aeterna.chaos.model.TestedRelease;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.Verdict;
 import java.time.Duration;
@@ -30,6 +31,8 @@ public final class JudgedTrials {
     private String timers = "tuned";
     private int limit = 30;
     private int faultRevision = 1;
+    private TestedRelease release = TestedRelease.UNKNOWN;
+    private int rate = ExperimentConditions.FULL_RATE;
     private Expectation expected = Expectation.held();
     private String profile = "recommended";
     private List<String> substitutes = List.of();
@@ -77,6 +80,18 @@ public final class JudgedTrials {
     public JudgedTrials customStack(String name) {
         stackFile = name + ".yaml";
         return profile(name);
+    }
+
+    /** The next trials test a release with those capabilities, or a substitute if the version is empty. */
+    public JudgedTrials release(String version, String... capabilities) {
+        release = new TestedRelease("Aeterna", version, version, List.of(capabilities), List.of());
+        return this;
+    }
+
+    /** The next trials run at that percentage of their request rates. */
+    public JudgedTrials rate(int percent) {
+        rate = percent;
+        return this;
     }
 
     /** The next trials have that profile. */
@@ -144,7 +159,9 @@ public final class JudgedTrials {
     public JudgedTrials trial(Finding... findings) {
         var conditions = new ExperimentConditions(timers, Duration.ZERO, Duration.ZERO, substitutes, stackFile, "")
                 .withImages(images)
-                .withFaultRevision(faultRevision);
+                .withFaultRevision(faultRevision)
+                .withRelease(release)
+                .withRate(rate);
         var setting = new Setting(
                 run,
                 scenario,

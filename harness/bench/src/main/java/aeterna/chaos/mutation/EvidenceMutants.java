@@ -139,6 +139,10 @@ final class EvidenceMutants {
                         "errors before the fault only",
                         unproven(Reason.UNSTEADY),
                         s -> s.store().refuses(beforeFault().and(oneIn(25)))),
+                defect(
+                        "every other request times out once the clients start",
+                        unproven(Reason.OVERLOADED),
+                        s -> s.store().hangs(beforeFault().and(oneIn(2)))),
                 defect("unhealthy before the fault", unproven(Reason.UNSTEADY), s -> s.unhealthy(When.ALWAYS)),
                 defect(
                         "the fault does nothing",

@@ -105,7 +105,8 @@ final class Exploration implements ScheduleRunner {
         var attempt = ScheduleAttempt.of(history, prepared.experiment().promises());
         damaged = attempt.unsafe()
                 || attempt.tested().unrecovered()
-                || history.judged().reason() == Reason.UNSTEADY;
+                || history.judged().reason() == Reason.UNSTEADY
+                || history.judged().reason() == Reason.OVERLOADED;
         return attempt;
     }
 

@@ -7,6 +7,7 @@ import aeterna.chaos.cli.options.ExistingClusterOptions;
 import aeterna.chaos.cli.options.ExitCode;
 import aeterna.chaos.cli.options.NewTestbedOptions;
 import aeterna.chaos.cli.options.Prerequisites;
+import aeterna.chaos.cli.options.ReleaseOptions;
 import aeterna.chaos.cli.options.RunReportOptions;
 import aeterna.chaos.cli.options.StackOptions;
 import aeterna.chaos.cli.options.TrialOptions;
@@ -53,11 +54,12 @@ import picocli.CommandLine.Option;
 @OptionGroup(title = "Output", options = "--verbose --reports --push-metrics")
 @OptionGroup(
         title = "Release gate",
-        options = "--gate --against --against-image --baseline --no-baseline --margin --max-slowdown --budget")
+        options =
+                "--gate --against --against-image --against-values --baseline --no-baseline --margin --max-slowdown --budget")
 @OptionGroup(title = "Deployment", options = "--image --steady-within --keep")
 @OptionGroup(title = "Testbed", options = "--name --topology --timers --provider --images --no-install")
 @OptionGroup(title = "Existing cluster", options = "--context --yes --probe-image --stop-when")
-@OptionGroup(title = "Built-in stack", options = "--profile --flavor --operator")
+@OptionGroup(title = "Built-in stack", options = "--chart --values --profile --flavor --operator --rate")
 public final class RunCommand implements Callable<Integer> {
     private final CliContext cliContext;
 
@@ -81,6 +83,9 @@ public final class RunCommand implements Callable<Integer> {
 
     @Mixin
     private Prerequisites prerequisites;
+
+    @Mixin
+    private ReleaseOptions release;
 
     @Option(
             names = "--dry-run",
@@ -146,7 +151,8 @@ public final class RunCommand implements Callable<Integer> {
         return context.applyTo(
                 selection
                         .stack(stack, () -> stack.request(home, testbed.flavours(home)))
-                        .withImages(testbed.namedImages()),
+                        .withImages(testbed.namedImages())
+                        .withChart(release.chart()),
                 cliContext.environment());
     }
 

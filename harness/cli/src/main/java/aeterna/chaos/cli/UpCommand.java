@@ -6,6 +6,7 @@ import aeterna.chaos.cli.options.CliContext;
 import aeterna.chaos.cli.options.CustomStackOption;
 import aeterna.chaos.cli.options.NewTestbedOptions;
 import aeterna.chaos.cli.options.Prerequisites;
+import aeterna.chaos.cli.options.ReleaseOptions;
 import aeterna.chaos.cli.options.StackOptions;
 import aeterna.chaos.model.Shell;
 import aeterna.chaos.stack.Component;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Option;
 @Example(does = "Create an empty second testbed", with = "--bare --name second")
 @OptionGroup(title = "Stack", options = "--stack --bare --dry-run --image --steady-within --keep")
 @OptionGroup(title = "Testbed", options = "--name --topology --timers --provider --images --no-install")
-@OptionGroup(title = "Built-in stack", options = "--profile --flavor --operator")
+@OptionGroup(title = "Built-in stack", options = "--chart --values --profile --flavor --operator")
 final class UpCommand implements Runnable {
     private final CliContext cliContext;
 
@@ -45,6 +46,9 @@ final class UpCommand implements Runnable {
 
     @Mixin
     private Prerequisites prerequisites;
+
+    @Mixin
+    private ReleaseOptions release;
 
     @Option(names = "--bare", description = "Create only the cluster, without the stack.")
     private boolean bare;
@@ -62,7 +66,8 @@ final class UpCommand implements Runnable {
         var home = cliContext.home();
         var wanted = own.request(stackOptions, List.of())
                 .orElseGet(() -> stackOptions.request(home, options.flavours(home)))
-                .withImages(options.namedImages());
+                .withImages(options.namedImages())
+                .withChart(release.chart());
         var request = options.request(cliContext, wanted.profile());
         var out = cliContext.out();
         if (dryRun) {

@@ -73,7 +73,7 @@ public final class Expectations {
         return of(Yaml.read(file));
     }
 
-    static Expectations of(Yaml root) {
+    public static Expectations of(Yaml root) {
         var all = new Expectations();
         root.map()
                 .forEach((scenario, profiles) -> profiles.map()

@@ -35,6 +35,8 @@ import java.util.stream.Stream;
  * @param host the speed of the first run's host, which all later hosts were like; empty if unknown, and for an existing cluster
  * @param shipped whether it is part of this project. Maintainers set this in the committed file; a recorded baseline is the user's
  * @param faultRevision the {@linkplain ExperimentConditions#faultRevision revision of the faults} in its runs
+ * @param ratePercent the request rates of its runs, relative to the declared ones
+ * @param capabilities what the release in any of its runs supported
  */
 public record Baseline(
         List<String> runs,
@@ -47,12 +49,15 @@ public record Baseline(
         Optional<List<String>> substitutes,
         Optional<HostSpeed> host,
         boolean shipped,
-        int faultRevision) {
+        int faultRevision,
+        int ratePercent,
+        List<String> capabilities) {
     private static final String OWN_BASELINE =
             "a new baseline: run without --gate, then run ./chaos baseline. Use --baseline FILE to keep the old one.";
 
     public Baseline {
         runs = List.copyOf(runs);
+        capabilities = List.copyOf(new TreeSet<>(capabilities));
         Stream.of(provider, topology, profile, nodeTimers, host).forEach(Objects::requireNonNull);
         Stream.concat(flavours.values().stream(), scenarios.values().stream()).forEach(Objects::requireNonNull);
         flavours = Collections.unmodifiableSortedMap(new TreeMap<>(flavours));
@@ -77,7 +82,9 @@ public record Baseline(
                 Optional.empty(),
                 Optional.empty(),
                 false,
-                1);
+                1,
+                ExperimentConditions.FULL_RATE,
+                List.of());
     }
 
     /**
@@ -210,7 +217,9 @@ public record Baseline(
                 substitutes,
                 speed,
                 shipped,
-                faultRevision);
+                faultRevision,
+                ratePercent,
+                capabilities);
     }
 
     private static Baseline empty(Setting setting) {
@@ -227,7 +236,9 @@ public record Baseline(
                         .map(ExperimentConditions::substitutes),
                 setting.conditions().host(),
                 false,
-                setting.conditions().faultRevision());
+                setting.conditions().faultRevision(),
+                setting.conditions().ratePercent(),
+                setting.conditions().release().capabilities());
     }
 
     /** The experiments of a run that have no judged trial although they should, a line for each with the reason. */
@@ -286,7 +297,10 @@ public record Baseline(
                                 Stream.concat(mine.stream(), others.stream()).toList()),
                 host,
                 false,
-                faultRevision);
+                faultRevision,
+                ratePercent,
+                Stream.concat(capabilities.stream(), other.capabilities.stream())
+                        .toList());
     }
 
     /** The scenarios with another verdict in the other one, a line for each. */
@@ -368,6 +382,11 @@ public record Baseline(
                 Integer.toString(faultRevision),
                 Integer.toString(other.faultRevision),
                 "The two versions of the harness inject different faults. Compare it with ");
+        requireSame(
+                "rate",
+                ratePercent + "%",
+                other.ratePercent + "%",
+                "Run with --rate " + ratePercent + "%, or compare it with ");
         var differing = flavours.keySet().stream()
                 .filter(component -> other.flavours.containsKey(component)
                         && !flavours.get(component).equals(other.flavours.get(component)))

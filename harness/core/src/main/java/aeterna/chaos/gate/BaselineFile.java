@@ -1,6 +1,7 @@
 package aeterna.chaos.gate;
 
 import aeterna.chaos.gate.Baseline.ScenarioBaseline;
+import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.PromiseIds;
 import aeterna.chaos.model.Verdict;
@@ -77,6 +78,8 @@ final class BaselineFile {
             tree.putIfAbsent("host", tree.nullNode());
             tree.putIfAbsent("shipped", tree.booleanNode(false));
             tree.putIfAbsent("fault_revision", tree.numberNode(1));
+            tree.putIfAbsent("rate_percent", tree.numberNode(ExperimentConditions.FULL_RATE));
+            tree.putIfAbsent("capabilities", tree.arrayNode());
             return MAPPER.treeToValue(tree, Baseline.class);
         } catch (IOException | JacksonException | IllegalArgumentException malformed) {
             throw new Problem(

@@ -3,6 +3,7 @@ package aeterna.chaos.gate;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Setting;
+import aeterna.chaos.model.TestedRelease;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.model.results.GateResult;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The rules of the gate. They depend only on the trials, so {@code run --gate} and a later {@code chaos gate} agree.
@@ -81,7 +83,8 @@ public record GatePolicy(
 
     /** Whether an experiment fails the gate. */
     public boolean fails(Series series) {
-        return !comparison(series).worse.isEmpty();
+        return !comparison(series).worse.isEmpty()
+                || !lostCapabilities(series.histories()).isEmpty();
     }
 
     /** Whether an experiment would pass the gate by itself. */
@@ -109,7 +112,7 @@ public record GatePolicy(
                         .map(known -> known.scenarios().keySet())
                         .orElse(Set.of()));
 
-        var worse = new ArrayList<String>();
+        var worse = new ArrayList<>(lostCapabilities(histories));
         var unproven = new ArrayList<String>();
         var notCompared = new ArrayList<>(leftOut.stream().toList());
         var times = new ArrayList<GateResult.GatedTime>();
@@ -123,6 +126,7 @@ public record GatePolicy(
             if (requested
                     && scope.narrowed()
                     && required.contains(name)
+                    && series.verdict() != Verdict.VOID
                     && !used.orElseThrow().scenarios().containsKey(name)) {
                 unproven.add(name + " is not in the baseline");
             }
@@ -148,6 +152,25 @@ public record GatePolicy(
                 notCompared,
                 times,
                 reference.map(ReferenceTrials::name));
+    }
+
+    /** A release that can do less gets fewer clients, so its verdicts alone would hide the loss. */
+    private List<String> lostCapabilities(List<History> histories) {
+        var before = reference
+                .map(trials -> releases(trials.histories()).flatMap(release -> release.capabilities().stream()))
+                .orElseGet(() -> baseline.stream().flatMap(known -> known.capabilities().stream()));
+        return before.distinct()
+                .filter(capability -> releases(histories)
+                        .anyMatch(release -> !release.capabilities().contains(capability)))
+                .map(capability -> "the release lacks a capability of the "
+                        + (reference.isPresent() ? "reference" : "baseline") + ": " + capability)
+                .toList();
+    }
+
+    private static Stream<TestedRelease> releases(List<History> histories) {
+        return histories.stream()
+                .map(history -> history.began().setting().conditions().release())
+                .filter(release -> release.title().isPresent());
     }
 
     private static List<String> caveats(Baseline used, Setting setting, List<String> experiments) {

@@ -6,6 +6,7 @@ import aeterna.chaos.gate.SlowdownTolerance;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.model.results.Shard;
 import aeterna.chaos.plan.FlavourChoice;
+import aeterna.chaos.plan.ReleaseChart;
 import aeterna.chaos.process.Environment;
 import aeterna.chaos.time.DurationText;
 import aeterna.chaos.wiring.GateRequest;
@@ -57,9 +58,9 @@ record RunProperties(Properties properties) {
 
     private RunRequest request(List<Duration> planned) {
         var home = Home.of(properties, Environment.ofProcess());
-        var stack = stack(home);
+        var stack = stack(home).withChart(ReleaseChart.of(null, List.of(), properties));
         var profile = stack.profile();
-        var reference = ReferenceRequest.of(null, Map.of(), properties);
+        var reference = ReferenceRequest.of(null, Map.of(), List.of(), properties);
         var budget = Optional.ofNullable(text("budget", null)).map(DurationText::parse);
         var gate = new GateRequest(
                         Optional.of(text("baseline", ""))
@@ -91,7 +92,8 @@ record RunProperties(Properties properties) {
                         gate,
                         budget,
                         reference,
-                        GateRequest.switchedOn(properties, "chaos.tryFix")),
+                        GateRequest.switchedOn(properties, "chaos.tryFix"),
+                        TrialRequest.ratePercent(text("rate", ""))),
                 ReportRequest.of(
                                 ReportRequest.reports(home, properties),
                                 text("resume", text("into", "")),

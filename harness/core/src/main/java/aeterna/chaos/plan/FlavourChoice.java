@@ -1,6 +1,7 @@
 package aeterna.chaos.plan;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -11,8 +12,13 @@ import java.util.stream.Collectors;
  * @param flavours {@code real}, {@code offline} or {@code auto}, by component; the image mode decides for the others
  * @param images replacements for the pinned upstream images, by name
  * @param operators URLs or files that replace the operators' manifests, by component
+ * @param chart the release to install in place of the application's manifests
  */
-public record FlavourChoice(Map<String, String> flavours, Map<String, String> images, Map<String, String> operators) {
+public record FlavourChoice(
+        Map<String, String> flavours,
+        Map<String, String> images,
+        Map<String, String> operators,
+        Optional<ReleaseChart> chart) {
     private static final String FLAVOR = "chaos.flavor.";
     private static final String EARLIER_FLAVOR = "chaos.flavour.";
     private static final String IMAGE = "chaos.image.";
@@ -24,6 +30,10 @@ public record FlavourChoice(Map<String, String> flavours, Map<String, String> im
         operators = Map.copyOf(operators);
     }
 
+    public FlavourChoice(Map<String, String> flavours, Map<String, String> images, Map<String, String> operators) {
+        this(flavours, images, operators, Optional.empty());
+    }
+
     /** Leaves every choice to the image mode. */
     public static FlavourChoice none() {
         return new FlavourChoice(Map.of(), Map.of(), Map.of());
@@ -32,7 +42,10 @@ public record FlavourChoice(Map<String, String> flavours, Map<String, String> im
     /** A copy with further choices, which take precedence. */
     public FlavourChoice with(FlavourChoice more) {
         return new FlavourChoice(
-                both(flavours, more.flavours), both(images, more.images), both(operators, more.operators));
+                both(flavours, more.flavours),
+                both(images, more.images),
+                both(operators, more.operators),
+                more.chart.or(() -> chart));
     }
 
     private static Map<String, String> both(Map<String, String> one, Map<String, String> other) {

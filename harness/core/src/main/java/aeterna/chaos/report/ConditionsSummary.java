@@ -2,6 +2,7 @@ package aeterna.chaos.report;
 
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.HostSpeed;
+import aeterna.chaos.model.TestedRelease;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -27,7 +28,9 @@ public record ConditionsSummary(
         String stackFile,
         String context,
         List<String> notes,
-        HostSpeedSummary host) {
+        HostSpeedSummary host,
+        TestedRelease release,
+        int ratePercent) {
     /** The speed of the testbed's machine. */
     public record HostSpeedSummary(int cpus, Double freeCpus, long benchmarkMs) {
         static HostSpeedSummary of(HostSpeed speed) {
@@ -52,6 +55,8 @@ public record ConditionsSummary(
                 StringUtils.defaultIfEmpty(conditions.stackFile(), null),
                 StringUtils.defaultIfEmpty(conditions.context(), null),
                 VerdictConditions.notes(history),
-                conditions.host().map(HostSpeedSummary::of).orElse(null));
+                conditions.host().map(HostSpeedSummary::of).orElse(null),
+                conditions.release().product().isEmpty() ? null : conditions.release(),
+                conditions.ratePercent());
     }
 }

@@ -1,11 +1,10 @@
 package aeterna.chaos.report;
 
 import aeterna.chaos.model.Expectation;
+import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
-import aeterna.chaos.model.PromiseLabels;
-import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.SuggestedCommands;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
@@ -38,7 +37,7 @@ record ResultRows(Series series, History history, Explanation explanation, Optio
         expectation().ifPresent(rows::add);
         trials(rows);
         if (verdict == Verdict.VOID && !series.asExpected()) {
-            nextStep(history.judged().reason())
+            nextStep(history)
                     .map(SuggestedCommands.ofRun(setting)::complete)
                     .ifPresent(step -> rows.add(Row.prose("Next", step)));
         }
@@ -83,7 +82,7 @@ record ResultRows(Series series, History history, Explanation explanation, Optio
         var decisive = series.decisive();
         var lines = new ArrayList<>(List.of(expected.toString()));
         expected.brokenBesides(decisive)
-                .forEach(promise -> lines.add("Not accepted: " + PromiseLabels.of(promise) + "."));
+                .forEach(promise -> lines.add("Not accepted: " + decisive.promiseLabel(promise) + "."));
         expected.unacceptedEndings(decisive).forEach(hint -> lines.add(Words.sentence(hint)));
         if (decisive.judged().verdict() == Verdict.HELD) {
             lines.add("A trial was HELD, so the expectation is out of date.");
@@ -96,9 +95,10 @@ record ResultRows(Series series, History history, Explanation explanation, Optio
             var lines = new ArrayList<>(List.of(series.evidence().count()));
             series.measured()
                     .forEach((promise, times) -> Spread.of(times)
-                            .ifPresent(spread -> lines.add(PromiseLabels.of(promise) + ": median "
-                                    + Words.of(spread.median().at()) + ", p90 "
-                                    + Words.of(spread.p90().at()))));
+                            .ifPresent(
+                                    spread -> lines.add(series.representative().promiseLabel(promise) + ": median "
+                                            + Words.of(spread.median().at()) + ", p90 "
+                                            + Words.of(spread.p90().at()))));
             rows.add(Row.prose("Trials", String.join("\n", lines)));
         }
         series.histories().stream()
@@ -110,18 +110,30 @@ record ResultRows(Series series, History history, Explanation explanation, Optio
     }
 
     /** Empty where the reason's own text says what to do, or nothing general helps. */
-    private static Optional<String> nextStep(Reason reason) {
+    private static Optional<String> nextStep(History history) {
         return Optional.ofNullable(
-                switch (reason) {
+                switch (history.judged().reason()) {
                     case CPU_STARVED, PROBER_STALLED -> "Stop other programs, or use a host with more free CPUs.";
                     case IMMOVABLE_VOLUME ->
                         "If production volumes are node-local too, the miss is real. Otherwise, time a restart with kill-pod-gracefully.";
                     case UNSTEADY -> "The stack must be healthy before the fault. Check it with ./chaos status.";
+                    case OVERLOADED -> lessLoad(history.began().setting().conditions());
                     case TESTBED_LOST -> "Check the testbed with ./chaos status.";
                     case FAULT_MISSED, WATCH_GAP -> "This says nothing about the stack. Run the experiment again.";
                     case INTERRUPTED -> "Add --resume latest to the run's command to continue it.";
                     case HARNESS_ERROR -> "The harness failed, not the stack. The report has the evidence.";
                     default -> null;
                 });
+    }
+
+    private static String lessLoad(ExperimentConditions conditions) {
+        var half = conditions.ratePercent() / 2;
+        if (!conditions.stackFile().isEmpty()) {
+            return "Raise 'every' for the clients in the stack file, or give the stack more CPUs.";
+        }
+        return half < 10
+                ? "Use a host with more free CPUs."
+                : "Lower the request rates with --rate " + half
+                        + "% (Maven: -Dchaos.rate), or use a host with more free CPUs.";
     }
 }

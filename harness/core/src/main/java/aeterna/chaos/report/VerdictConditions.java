@@ -57,6 +57,7 @@ public final class VerdictConditions {
         var all = histories.stream()
                 .map(history -> history.began().setting().conditions())
                 .toList();
+        all.forEach(one -> addReleaseAndRate(parts, one));
         add(parts, "context", distinct(all, one -> List.of(one.context())));
         histories.stream()
                 .filter(history -> timers(history).isPresent())
@@ -136,6 +137,7 @@ public final class VerdictConditions {
     public static String of(Setting setting) {
         var conditions = setting.conditions();
         var parts = new ArrayList<String>();
+        addReleaseAndRate(parts, conditions);
         add(parts, "context", conditions.context());
         add(parts, "node timers", conditions.nodeTimers());
         add(parts, "substitutes", String.join(", ", conditions.substitutes()));
@@ -157,6 +159,16 @@ public final class VerdictConditions {
                 .filter(conditions -> !conditions.isEmpty())
                 .distinct()
                 .toList();
+    }
+
+    /** One sentence on the release that a run of the built-in stack tested; empty for a custom stack. */
+    public static Optional<String> release(List<History> histories) {
+        return histories.stream()
+                .map(history -> history.began().setting().conditions().release())
+                .filter(release -> !release.product().isEmpty())
+                .map(release -> release.title().orElse("No " + release.product() + " release") + " was tested.")
+                .distinct()
+                .reduce((one, other) -> one + " " + other);
     }
 
     /** The abbreviated ids of a run's images, by reference. */
@@ -184,6 +196,15 @@ public final class VerdictConditions {
         return images(histories).entrySet().stream()
                 .filter(image -> image.getValue().size() > 1)
                 .map(image -> "several builds of " + image.getKey() + ": " + String.join(", ", image.getValue()));
+    }
+
+    private static void addReleaseAndRate(Collection<String> parts, ExperimentConditions conditions) {
+        var release = conditions.release();
+        release.title().ifPresent(title -> parts.add(title + ", chart and values " + release.checksum()));
+        parts.addAll(release.caveats());
+        if (conditions.ratePercent() != ExperimentConditions.FULL_RATE) {
+            parts.add("request rates at " + conditions.ratePercent() + "%");
+        }
     }
 
     private static void add(Collection<String> parts, String name, String value) {

@@ -9,6 +9,7 @@ import aeterna.chaos.fault.OneShotFault;
 import aeterna.chaos.fault.SteppedFault;
 import aeterna.chaos.model.BlastRadiusLimit;
 import aeterna.chaos.model.Bound;
+import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.JudgeSettings;
 import aeterna.chaos.model.Nearest;
@@ -118,6 +119,14 @@ public final class Experiment {
     /** Additional clients that stop when the fault is removed. */
     public Experiment surge(Workload... clients) {
         return with(next -> next.surge = List.of(clients));
+    }
+
+    /** Scales the request rates of the clients. A surge keeps its rates, because it must reach an autoscaler's threshold. */
+    @API(status = API.Status.INTERNAL)
+    public Experiment atRate(int percent) {
+        return percent == ExperimentConditions.FULL_RATE
+                ? this
+                : under(workloads.stream().map(one -> one.atRate(percent)).toArray(Workload[]::new));
     }
 
     /** Sets a fault that is complete once injected, such as a pod kill. An experiment requires one fault. */

@@ -183,8 +183,33 @@ record WarmUp(Experiment experiment, Timekeeper time, RunRecorder notes, RunGuar
     private void require(Duration limit, String otherwise, Supplier<Optional<String>> obstacle) throws Exception {
         var why = remaining(limit, obstacle);
         if (why.isPresent()) {
-            throw new InconclusiveException(Reason.UNSTEADY, otherwise + ": " + why.get());
+            throw overloaded()
+                    ? new InconclusiveException(
+                            Reason.OVERLOADED,
+                            "the stack is overloaded: it was healthy until the clients started, and then " + why.get())
+                    : new InconclusiveException(Reason.UNSTEADY, otherwise + ": " + why.get());
         }
+    }
+
+    /** Whether most bad requests were only late. Errors that come at once, and a request that never works, have other causes. */
+    private boolean overloaded() {
+        var history = notes.history();
+        var late = 0;
+        var failed = 0;
+        var worked = false;
+        for (var client : history.externalClients()) {
+            var before = late;
+            for (var op : history.ops(client)) {
+                if (op.outcome() == Op.Outcome.SHED
+                        || op.ended() - op.scheduled() >= client.latencyLimit().toNanos()) {
+                    late++;
+                } else if (!op.ok()) {
+                    failed++;
+                }
+            }
+            worked |= late > before && history.ops(client).stream().anyMatch(Op::ok);
+        }
+        return worked && late > failed;
     }
 
     /** The obstacle that is left at the timeout; empty as soon as there is none. */

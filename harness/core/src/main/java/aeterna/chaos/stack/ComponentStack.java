@@ -14,6 +14,7 @@ import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.SteadyCheck;
+import aeterna.chaos.model.TestedRelease;
 import aeterna.chaos.model.testbed.Capability;
 import aeterna.chaos.observe.RoleWatch;
 import aeterna.chaos.time.Timekeeper;
@@ -142,6 +143,12 @@ public class ComponentStack {
     /** The flavour of each component's image; empty for a stack without flavours. */
     public SortedMap<String, String> flavours() {
         return new TreeMap<>();
+    }
+
+    /** What runs as the application of a built-in stack. The stack must be deployed. */
+    @API(status = INTERNAL)
+    public TestedRelease release() {
+        return TestedRelease.UNKNOWN;
     }
 
     /** The evidence that the components collect after an experiment. */
@@ -294,21 +301,37 @@ public class ComponentStack {
         var software = upstreamSoftware();
         var inventory = new Inventory(settings.testbed(), namespace(), settings.clock());
         var steps = installation();
-        var replacesList = inventory.exists() && (steps.isPresent() || !texts().isEmpty());
-        if (replacesList) {
-            deployer.removeRemains(inventory);
+        var manifests = ConfigurationChecksum.annotate(texts());
+        // A stack that deploys nothing tests what is there, so it must remove nothing.
+        if (steps.isPresent() || !manifests.isEmpty()) {
+            var hadSteps = inventory.exists();
+            if (hadSteps) {
+                deployer.removeRemains(inventory);
+            }
+            var outdated = steps.map(installation -> installation.outdated(inventory))
+                    .orElseGet(() -> hadSteps ? Optional.of("the deployment from a list or a chart") : outdated());
+            deployer.makeRoom(software, outdated, inventory);
         }
-        if (steps.isPresent()) {
-            deployer.makeRoom(software, steps.orElseThrow().outdated(inventory), inventory);
-            steps.orElseThrow().install(inventory, progress, timeout);
-            // Each step had its own time limit.
-            new StackDeployer(definition, settings, progress, timeout, known)
-                    .awaitSteady(components, usable(), steps.orElseThrow().scope());
+        if (steps.isEmpty()) {
+            requireAccepted();
+            deployer.carryOut(operatorManifests(), manifests, components, usable());
             return;
         }
-        deployer.makeRoom(software, replacesList ? Optional.of("the deployment from a list") : outdated(), inventory);
-        requireAccepted();
-        deployer.carryOut(operatorManifests(), ConfigurationChecksum.annotate(texts()), components, usable());
+        if (!manifests.isEmpty()) {
+            var earlier = components.stream()
+                    .takeWhile(component -> !(component instanceof HasInstallation))
+                    .toList();
+            var healthy = earlier.stream()
+                    .flatMap(component -> Stream.concat(
+                            component.endpoints().stream().map(SteadyChecks::open),
+                            required(component, own -> own.usable(profile))))
+                    .toList();
+            deployer.carryOut(operatorManifests(), manifests, earlier, healthy);
+        }
+        steps.orElseThrow().install(inventory, progress, timeout);
+        // Each step had its own time limit.
+        new StackDeployer(definition, settings, progress, timeout, known)
+                .awaitSteady(components, usable(), steps.orElseThrow().scope());
     }
 
     private Optional<Installation> installation() {

@@ -5,7 +5,7 @@ import aeterna.chaos.model.SteadyCheck;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The deployment of a custom stack, in steps. */
+/** A deployment in steps. */
 public interface Installation {
     /** Describes the current deployment, as "the deployment …", if it must be removed instead of updated. */
     Optional<String> outdated(Inventory inventory);

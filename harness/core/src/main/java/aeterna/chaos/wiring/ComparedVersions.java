@@ -60,6 +60,14 @@ final class ComparedVersions {
         } catch (Problem unavailable) {
             throw source.named(unavailable);
         }
+        for (var name : wanted.flavours().images().keySet()) {
+            var upstream = Image.UPSTREAM_PREFIX + name;
+            if (release.images().containsKey(upstream) && !reference.images().containsKey(upstream)) {
+                throw source.named(new Problem(
+                        "it would run a substitute for " + name + ", unlike the release",
+                        "Add --against-image " + name + "=REFERENCE."));
+            }
+        }
         setup.times().begin(Activity.TESTBED);
     }
 

@@ -3,14 +3,17 @@ package aeterna.chaos.wiring;
 import aeterna.chaos.image.BuildCache;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.plan.PlanContext;
+import aeterna.chaos.plan.ReleaseChart;
 import aeterna.chaos.plan.StackPlan;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.report.RoundsFile;
 import aeterna.chaos.stackfile.StackFile;
 import aeterna.chaos.wiring.session.GitRevision;
 import java.io.File;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -18,7 +21,7 @@ import java.util.TreeMap;
 /**
  * The version that {@code --against} names, read and checked without Docker.
  *
- * @param revision the copy that it was read from; empty for a stack file
+ * @param revision the copy that it was read from; empty for a stack file or a chart
  */
 record ReferenceStack(
         RoundsFile.MeasuredReference identity, StackRequest request, StackPlan plan, Optional<GitRevision> revision)
@@ -27,30 +30,41 @@ record ReferenceStack(
     static ReferenceStack read(RunRequest run, StackPlan release, Programs programs, Map<String, String> environment) {
         var wanted = run.trials().against().orElseThrow();
         requireDeployable(run.stack());
-        var own = run.stack()
+        var chart = run.stack().flavours().chart();
+        if (chart.isEmpty() && !wanted.values().isEmpty()) {
+            throw new Problem("--against-values needs --chart", "Add --chart PATH, or omit --against-values.");
+        }
+        // The file that describes the release. Without one, the harness's own manifests are compared.
+        var described = run.stack()
                 .own()
-                .map(custom -> Path.of(custom.file().location()).toAbsolutePath());
-        var isFile = new File(wanted.source()).isFile();
-        if (isFile && own.isEmpty()) {
+                .map(custom -> Path.of(custom.file().location()))
+                .or(() -> chart.map(ReleaseChart::path))
+                .map(path -> path.toAbsolutePath().normalize());
+        var isPath = new File(wanted.source()).isFile() || new File(wanted.source(), "Chart.yaml").isFile();
+        if (isPath && described.isEmpty()) {
             throw new Problem(
                     "--against names the file " + wanted.source() + ", but this run tests the built-in stack",
-                    "Add --stack FILE, or specify a git revision.");
+                    "Add --stack FILE or --chart PATH, or specify a git revision.");
         }
-        var revision = isFile
+        var revision = isPath
                 ? Optional.<GitRevision>empty()
                 : Optional.of(GitRevision.export(
                         wanted.source(),
-                        own.map(Path::getParent).orElse(run.home()),
+                        described
+                                .map(path -> Files.isDirectory(path) ? path : path.getParent())
+                                .orElse(run.home()),
                         BuildCache.of(environment).folder(),
                         programs));
         var identity = identity(wanted.source(), revision);
         try {
-            var home = own.isPresent()
+            var home = described.isPresent()
                     ? run.home()
                     : revision.orElseThrow().copyOf(run.home().resolve("stack")).getParent();
-            var request = own.map(file -> custom(
-                            run.stack(),
-                            revision.map(copy -> copy.copyOf(file)).orElseGet(() -> Path.of(wanted.source()))))
+            var request = described
+                    .map(path -> revision.map(copy -> copy.copyOf(path)).orElseGet(() -> Path.of(wanted.source())))
+                    .map(path -> chart.isPresent()
+                            ? otherChart(run.stack(), path, wanted.values())
+                            : custom(run.stack(), path))
                     .orElseGet(() -> builtIn(run.stack(), home))
                     .withImages(wanted.images());
             var context = Harness.of(run, programs, environment).planContext();
@@ -85,6 +99,11 @@ record ReferenceStack(
                 release.own().orElseThrow().faults(),
                 release.steadyWithin(),
                 release.keep());
+    }
+
+    private static StackRequest otherChart(StackRequest release, Path chart, List<Path> values) {
+        var files = values.isEmpty() ? release.flavours().chart().orElseThrow().values() : values;
+        return release.withChart(Optional.of(new ReleaseChart(chart, files)));
     }
 
     private static StackRequest builtIn(StackRequest release, Path home) {

@@ -4,6 +4,7 @@ import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Setting;
+import aeterna.chaos.model.TestedRelease;
 import aeterna.chaos.model.testbed.ImageIds;
 import aeterna.chaos.model.testbed.TopologyNames;
 import aeterna.chaos.report.RoundsFile;
@@ -51,6 +52,12 @@ record ResumedRun(RunDirectory folder, List<History> histories) {
                     setting.profile(),
                     request.stack().profile().name(),
                     "--profile");
+            requireSame(
+                    folder,
+                    "rate",
+                    setting.conditions().ratePercent() + "%",
+                    request.trials().ratePercent() + "%",
+                    "--rate");
         });
         return parts;
     }
@@ -90,6 +97,17 @@ record ResumedRun(RunDirectory folder, List<History> histories) {
         return Files.exists(folder.reference().history())
                 ? read(folder.reference())
                 : new ResumedRun(folder.reference(), List.of());
+    }
+
+    /** @throws Problem if an earlier part tested another chart or other values */
+    void requireSameRelease(TestedRelease now) {
+        if (setting()
+                .filter(before -> !before.conditions().release().checksum().equals(now.checksum()))
+                .isPresent()) {
+            throw new Problem(
+                    "the run " + folder.name() + " cannot be resumed, because it tested another chart or other values",
+                    "Omit --resume to start a new run.");
+        }
     }
 
     /** @throws Problem if an earlier part tested another build */

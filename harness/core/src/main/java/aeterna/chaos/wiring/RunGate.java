@@ -12,6 +12,7 @@ import aeterna.chaos.report.GateFile;
 import aeterna.chaos.report.Report;
 import aeterna.chaos.report.RoundsFile;
 import aeterna.chaos.report.ShardFile;
+import aeterna.chaos.report.VerdictConditions;
 import aeterna.chaos.report.output.GateText;
 import aeterna.chaos.report.output.ReportFiles;
 import java.util.ArrayList;
@@ -52,7 +53,9 @@ public record RunGate(GatePolicy policy, Console console) {
 
     /** Gates a stored run without changing it: a narrower or looser gate must not replace the result in its report. */
     public GateResult inspect(Report run, GateScope scope) {
-        return decide(run, scope, List.of());
+        var result = decide(run, scope, List.of());
+        VerdictConditions.release(run.histories()).ifPresent(console.out()::println);
+        return result;
     }
 
     /** Gates a run, keeps the objections of its shards' gates, and adds the result to its report. */
@@ -64,6 +67,7 @@ public record RunGate(GatePolicy policy, Console console) {
         GateFile.write(gated, result);
         ReportFiles.write(gated);
         RunReporter.printSummary(gated, console);
+        VerdictConditions.release(run.histories()).ifPresent(console.out()::println);
         return result;
     }
 

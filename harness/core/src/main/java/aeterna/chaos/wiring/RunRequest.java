@@ -2,6 +2,8 @@ package aeterna.chaos.wiring;
 
 import aeterna.chaos.cluster.TestbedRequest;
 import aeterna.chaos.image.ImageMode;
+import aeterna.chaos.model.ExperimentConditions;
+import aeterna.chaos.model.Problem;
 import aeterna.chaos.plan.FaultSelection;
 import aeterna.chaos.plan.StackPlan;
 import java.nio.file.Path;
@@ -36,6 +38,12 @@ public record RunRequest(
         typed = List.copyOf(typed);
         faults = List.copyOf(faults);
         planned = List.copyOf(planned);
+        if (trials.ratePercent() != ExperimentConditions.FULL_RATE
+                && stack.own().isPresent()) {
+            throw new Problem(
+                    "--rate is for the built-in stack, and cannot be used with --stack",
+                    "Set 'every' for the clients in the stack file.");
+        }
         if (trials.tryFix()) {
             FixTrials.requirePossible(stack, trials);
         }

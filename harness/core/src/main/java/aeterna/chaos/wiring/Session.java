@@ -163,12 +163,14 @@ public final class Session {
     /** Read once for each deployment, because they are also recorded after the testbed is lost. */
     private void readConditions() {
         conditions = setup.conditions(tested.stack())
+                .withRate(request.trials().ratePercent())
                 .withExperiments(request.stack()
                         .experiments()
                         .map(added -> added.file().section().file())
                         .orElse(""));
         earlier(deployed).requireSameFaults(conditions.faultRevision());
         earlier(deployed).requireSameImages(new ImageIds(conditions.images()));
+        earlier(deployed).requireSameRelease(conditions.release());
     }
 
     /** Whether the experiments must be run by {@link #runRounds}. */
@@ -412,7 +414,7 @@ public final class Session {
                         .check(setting.expected(), experiment.promises())
                         .ifPresent(warning -> console.err().println("chaos: warning: " + warning));
             }
-            return trials.healAfter().map(experiment::healAfter).orElse(experiment);
+            return trials.adjust(experiment);
         });
         var running = end.running(trials.dryRun() ? checked.dry() : checked);
         trialOfRound.ifPresent(any -> runnersOfTrial.add(running));
@@ -435,8 +437,7 @@ public final class Session {
                                 repeat.trial().folder()),
                         runProgress,
                         Repetition.of(1, trials.repeatVoid()))
-                .changing(experiment ->
-                        trials.healAfter().map(experiment::healAfter).orElse(experiment)));
+                .changing(trials::adjust));
     }
 
     /** Records how {@code --try-fix} runs a scenario again, with {@link #stack} and a new {@link #runner}. */

@@ -1,7 +1,9 @@
 package aeterna.chaos.wiring;
 
+import aeterna.chaos.model.Problem;
 import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.plan.FlavourChoice;
+import aeterna.chaos.plan.ReleaseChart;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.stackfile.StackFile;
 import java.nio.file.Path;
@@ -65,11 +67,22 @@ public record StackRequest(
     public StackRequest withImages(Map<String, String> images) {
         return new StackRequest(
                 profile,
-                new FlavourChoice(flavours.flavours(), images, flavours.operators()),
+                new FlavourChoice(flavours.flavours(), images, flavours.operators(), flavours.chart()),
                 steadyWithin,
                 keep,
                 own,
                 experiments);
+    }
+
+    /** A copy that installs this release of the built-in stack's application, if there is one. */
+    public StackRequest withChart(Optional<ReleaseChart> chart) {
+        if (chart.isPresent() && own.isPresent()) {
+            throw new Problem(
+                    "--chart is for the built-in stack, and cannot be used with --stack",
+                    "Name your chart under 'deploy' in the stack file.");
+        }
+        var choice = flavours.with(new FlavourChoice(Map.of(), Map.of(), Map.of(), chart));
+        return new StackRequest(profile, choice, steadyWithin, keep, own, experiments);
     }
 
     public StackRequest running(ExperimentsRequest declared) {

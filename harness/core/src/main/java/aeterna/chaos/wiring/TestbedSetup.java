@@ -255,7 +255,8 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
         return wanted.existingCluster()
                 .map(cluster -> cluster.conditions(ofStack))
                 .orElseGet(() -> RunConditions.onTestbed(testbed, ofStack).withHost(host().speed()))
-                .withImages(imageIds);
+                .withImages(imageIds)
+                .withRelease(stack.release());
     }
 
     @Override

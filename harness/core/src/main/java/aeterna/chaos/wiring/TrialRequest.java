@@ -2,10 +2,12 @@ package aeterna.chaos.wiring;
 
 import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.gate.ReferenceTrials;
+import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.results.Series;
 import aeterna.chaos.rounds.RoundRules;
+import aeterna.chaos.run.Experiment;
 import aeterna.chaos.run.Repetition;
 import aeterna.chaos.time.DurationText;
 import java.security.SecureRandom;
@@ -28,6 +30,7 @@ import java.util.function.Predicate;
  * @param runBudget the time for a whole gated run; empty for no limit
  * @param against the version that a gated run also measures
  * @param tryFix whether each BROKEN experiment is repeated with the patches of its fix
+ * @param ratePercent the clients' request rates, relative to those that the scenarios declare
  */
 public record TrialRequest(
         OptionalLong seed,
@@ -39,7 +42,8 @@ public record TrialRequest(
         Optional<GatePolicy> gate,
         Optional<Duration> runBudget,
         Optional<ReferenceRequest> against,
-        boolean tryFix) {
+        boolean tryFix,
+        int ratePercent) {
     private static final String AUTO = "auto";
 
     /** Enough for 30 trials of an experiment that takes 90 s. */
@@ -54,6 +58,32 @@ public record TrialRequest(
                     "--against needs at least " + ReferenceTrials.LEAST_PAIRS + " trials of each version",
                     "Omit --trials, or specify more.");
         }
+    }
+
+    /** Trials at the declared request rates. */
+    public TrialRequest(
+            OptionalLong seed,
+            int number,
+            boolean repeatVoid,
+            Optional<Duration> healAfter,
+            boolean dryRun,
+            Optional<Duration> budget,
+            Optional<GatePolicy> gate,
+            Optional<Duration> runBudget,
+            Optional<ReferenceRequest> against,
+            boolean tryFix) {
+        this(
+                seed,
+                number,
+                repeatVoid,
+                healAfter,
+                dryRun,
+                budget,
+                gate,
+                runBudget,
+                against,
+                tryFix,
+                ExperimentConditions.FULL_RATE);
     }
 
     /** Trials without a reference, and without a limit for the whole run. */
@@ -146,6 +176,23 @@ public record TrialRequest(
                     "Specify 60s or more.");
         }
         return given;
+    }
+
+    /** Parses {@code --rate}. The percent sign is required, because a plain number could mean requests per second. */
+    public static int ratePercent(String text) {
+        if (text.isEmpty()) {
+            return ExperimentConditions.FULL_RATE;
+        }
+        if (!text.matches("[1-9][0-9]{1,2} ?%")) {
+            throw new Problem("invalid rate '" + text + "'", "Specify a percentage from 10% to 999%, such as 25%.");
+        }
+        return Integer.parseInt(text.replace("%", "").strip());
+    }
+
+    /** The experiment with this run's request rates and fault duration. */
+    Experiment adjust(Experiment declared) {
+        var scaled = declared.atRate(ratePercent);
+        return healAfter.map(scaled::healAfter).orElse(scaled);
     }
 
     /** The given seed, or else the resumed run's, or else a random one. */

@@ -142,6 +142,11 @@ public final class Clients implements Workload {
             }
 
             @Override
+            public Workload atRate(int percent) {
+                return Clients.this.atRate(percent).withReads();
+            }
+
+            @Override
             public String toString() {
                 return Clients.this + " (with reads)";
             }
@@ -152,6 +157,13 @@ public final class Clients implements Workload {
     @API(status = INTERNAL)
     public Clients spaced(Function<Connection, Duration> times) {
         return new Clients(kind, endpoint, reader, times.andThen(Optional::of), deadline, latencyLimit, expiry);
+    }
+
+    @Override
+    @API(status = INTERNAL)
+    public Clients atRate(int percent) {
+        return spaced(connection ->
+                spacing(connection, endpoint.traits()).multipliedBy(100).dividedBy(percent));
     }
 
     Clients readBackBy(Reader other) {

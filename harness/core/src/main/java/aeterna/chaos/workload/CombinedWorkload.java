@@ -23,6 +23,12 @@ record CombinedWorkload(List<Workload> workloads) implements Workload {
     }
 
     @Override
+    public Workload atRate(int percent) {
+        return new CombinedWorkload(
+                workloads.stream().map(one -> one.atRate(percent)).toList());
+    }
+
+    @Override
     public String toString() {
         return workloads.stream().map(Workload::toString).collect(Collectors.joining(" and "));
     }

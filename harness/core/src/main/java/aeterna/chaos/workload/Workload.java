@@ -17,6 +17,12 @@ public interface Workload {
     @API(status = INTERNAL)
     Running start(Timekeeper time, Recorder recorder);
 
+    /** These clients at a percentage of their request rates. Only readers and writers are scaled, and no checks or background tasks. */
+    @API(status = INTERNAL)
+    default Workload atRate(int percent) {
+        return this;
+    }
+
     /** Combines several workloads. */
     static Workload together(Workload... workloads) {
         return new CombinedWorkload(List.of(workloads));

@@ -7,9 +7,11 @@ import aeterna.chaos.fakes.JudgedTrials;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.results.GateResult;
 import aeterna.chaos.model.results.Series;
+import aeterna.chaos.report.VerdictConditions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -143,5 +145,36 @@ class BaselineMatchTest {
         assertThat(gateSlowerRun(shipped(before)).exitCode()).isOne();
         assertRefused(byDefault(old), "fault revision '1', but this run has '2'");
         assertThatThrownBy(() -> old.and(recorded(now))).hasMessageContaining("fault revision");
+    }
+
+    @Test
+    void anotherRateIsNotCompared() {
+        now.rate(50);
+        assertRefused(byDefault(recorded(before)), "rate '100%', but this run has '50%'");
+    }
+
+    @Test
+    void aLostCapabilityFailsTheGateAndANewOneDoesNot() throws IOException {
+        var baseline = shipped(before.on(2, 2, 60).release("1", "storing memories"));
+        var poorer = recorded(now.on(2, 2, 60).release("2"));
+
+        for (var policy : List.of(byDefault(baseline), byDefault(poorer).against("1", before.histories()))) {
+            assertThat(policy.compare(now.histories(), GateScope.ALL).worse())
+                    .singleElement()
+                    .asString()
+                    .endsWith(": storing memories");
+            assertThat(policy.fails(new Series(now.histories()))).isTrue();
+        }
+        assertThat(byDefault(poorer).compare(before.histories(), GateScope.ALL).exitCode())
+                .isZero();
+    }
+
+    @Test
+    void theGateSaysWhetherItTestedARelease() {
+        assertThat(VerdictConditions.release(now.recovered(1).histories())).isEmpty();
+        assertThat(VerdictConditions.release(now.release("").recovered(1).histories()))
+                .contains("No Aeterna release was tested.");
+        assertThat(VerdictConditions.release(before.release("2").recovered(1).histories()))
+                .contains("Aeterna 2 was tested.");
     }
 }

@@ -10,6 +10,7 @@ import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.TestedRelease;
 import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.testbed.ImageIds;
@@ -98,5 +99,16 @@ class ResumedRunTest {
 
         resumed.requireSameFaults(1);
         assertThatThrownBy(() -> resumed.requireSameFaults(2)).hasMessageContaining("different faults");
+    }
+
+    @Test
+    void aRunOfAnotherReleaseIsNotResumed() {
+        var histories = new JudgedTrials("old", "A.a").release("1").recovered(1).histories();
+        var resumed = new ResumedRun(run, histories);
+
+        resumed.requireSameRelease(
+                histories.get(0).began().setting().conditions().release());
+        assertThatThrownBy(() -> resumed.requireSameRelease(TestedRelease.UNKNOWN))
+                .hasMessageContaining("another chart");
     }
 }

@@ -101,4 +101,15 @@ class ClientsTest {
                 .hasMessageContaining("exceeds its deadline of 2 s");
         assertThatThrownBy(() -> Reads.from(web).deadline(Duration.ZERO)).hasMessageContaining("must be above zero");
     }
+
+    @Test
+    void aRateScalesEveryReaderAndWriter() {
+        var declared = Workload.together(
+                Reads.through(database),
+                AckedWrites.to(web).every(ofMillis(200)).withReads());
+
+        assertThat(clients(declared.atRate(25)))
+                .map(client -> client.spacing().toMillis())
+                .containsExactly(400L, 200L, 800L, 800L, 800L, 800L);
+    }
 }

@@ -115,11 +115,16 @@ public class HttpEndpoint implements Endpoint {
 
     /** What an answer to a write means. */
     static Reply written(Response response, String body) {
+        return response.code() == 201 ? done(response) : notAcknowledged(response, body);
+    }
+
+    static Reply notAcknowledged(Response response, String body) {
         var code = response.code();
-        if (code == 201) {
-            return done(response);
-        }
         var error = HttpOnce.said(code, body);
+        // Aeterna answers 400 to every database error, including a connection that broke during the commit.
+        if (code == 400 && body.contains("tenant_create_failed")) {
+            return Reply.unknown(error);
+        }
         // The API's own 503 guarantees that nothing was written. Other 5xx responses and a proxy's 503 do not.
         var refused =
                 HttpOnce.refuses(code, body) || (code == 503 && body.startsWith("{") && body.contains("\"error\""));
@@ -141,7 +146,7 @@ public class HttpEndpoint implements Endpoint {
         return slug.group(1).equals(key) ? done(response).withFound(true) : Reply.wrong("the tenant " + slug.group(1));
     }
 
-    private static Reply done(Response response) {
+    static Reply done(Response response) {
         return Reply.ok(response.header("X-Pg-Instance", ""), number(response.header("X-Pg-Timeline", "0")));
     }
 

@@ -8,16 +8,17 @@ import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.Op;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import okhttp3.HttpUrl;
 import okhttp3.Request;
 import okhttp3.Response;
 import tools.jackson.core.JacksonException;
-import tools.jackson.databind.JsonNode;
 
 /**
- * The memory endpoint of the Aeterna API. A write adds a memory, and is acknowledged with 201 when PostgreSQL and Qdrant have stored it.
+ * The memory endpoint of the Aeterna API. A write adds a memory, and is acknowledged with 200 when PostgreSQL and Qdrant have stored it.
  * A read searches both.
  */
 public class MemoryEndpoint implements Endpoint {
@@ -31,6 +32,14 @@ public class MemoryEndpoint implements Endpoint {
     /** More than the longest run writes; the API refuses more than 100 000. */
     private static final int ALL = 100_000;
 
+    /** Aeterna's server lists no more than this, whatever the request's limit. */
+    private static final int UPSTREAM_LIST_LIMIT = 1000;
+
+    /** How Aeterna's server says that it has nowhere to store a memory. Its discovery endpoint lists the paths regardless. */
+    private static final List<String> UNSUPPORTED =
+            List.of("Embedding service not configured", "No provider for layer");
+
+    private final int listLimit;
     private final String name;
     private final HttpUrl memory;
 
@@ -39,11 +48,46 @@ public class MemoryEndpoint implements Endpoint {
      * @param address such as {@code http://127.0.0.1:30080}
      */
     public MemoryEndpoint(String name, String address) {
+        this(name, address, ALL);
+    }
+
+    private MemoryEndpoint(String name, String address, int listLimit) {
+        this.listLimit = listLimit;
         this.name = name;
         memory = HttpUrl.get(address)
                 .newBuilder()
                 .addPathSegments("api/v1/memory")
                 .build();
+    }
+
+    /** The endpoint of Aeterna's own server. */
+    public static MemoryEndpoint ofUpstream(String name, String address) {
+        return new MemoryEndpoint(name, address, UPSTREAM_LIST_LIMIT);
+    }
+
+    /**
+     * Adds a memory, to find out whether the server can.
+     *
+     * @throws IOException if the request fails in a way that an outage could explain
+     */
+    public boolean isSupported() throws IOException {
+        var refused = new AtomicBoolean();
+        try (var http = new HttpOnce(Op.Connection.NEW)) {
+            var reply = http.send(adding(LANDMARK), LISTING, (response, body) -> {
+                refused.set(UNSUPPORTED.stream().anyMatch(body::contains));
+                return added(response, body);
+            });
+            if (reply.outcome() != Op.Outcome.OK && !refused.get()) {
+                throw new IOException(reply.error());
+            }
+            return !refused.get();
+        }
+    }
+
+    private static Reply added(Response response, String body) {
+        return response.code() == 200 && body.contains("\"memoryId\"")
+                ? HttpEndpoint.done(response)
+                : HttpEndpoint.notAcknowledged(response, body);
     }
 
     /** Ensures that the search target exists. */
@@ -52,34 +96,32 @@ public class MemoryEndpoint implements Endpoint {
         try (var http = new HttpOnce(Op.Connection.NEW)) {
             // Concurrent clients may create duplicates, which is harmless.
             if (!landmarkIn(http.fetch(searching(), LISTING))) {
-                var made = http.send(adding(LANDMARK), LISTING, HttpEndpoint::written);
+                var made = http.send(adding(LANDMARK), LISTING, MemoryEndpoint::added);
                 if (made.outcome() != Op.Outcome.OK) {
                     throw new IOException("cannot create the memory that reads search for: " + made.error());
                 }
             }
         }
         return new HttpSession(
-                new HttpOnce(connection), this::adding, HttpEndpoint::written, this::searching, MemoryEndpoint::found);
+                new HttpOnce(connection), this::adding, MemoryEndpoint::added, this::searching, MemoryEndpoint::found);
     }
 
-    /** A key counts as stored only if both the database and the vector store have it. */
+    /** Only the substitute uses the prefix, to shorten its answer. A list that may be cut off is an error, and no proof of a loss. */
     @Override
     public Map<String, Integer> storedKeys(String prefix) throws IOException {
         try (var http = new HttpOnce(Op.Connection.NEW)) {
-            var listing = post("list", Map.of("layer", LAYER, "prefix", prefix, "limit", ALL));
+            var listing = post("list", Map.of("layer", LAYER, "prefix", prefix, "limit", listLimit));
             var keys = new TreeMap<String, Integer>();
-            HttpOnce.JSON.readTree(http.fetch(listing, LISTING)).get("items").forEach(item -> {
-                if (everywhere(item.get("stores"))) {
-                    keys.merge(item.get("content").asString(), 1, Integer::sum);
-                }
-            });
+            var items = HttpOnce.JSON.readTree(http.fetch(listing, LISTING)).get("items");
+            if (items.size() >= listLimit) {
+                throw new IOException("the API lists only " + listLimit + " memories, and may have more");
+            }
+            items.valueStream()
+                    .map(item -> item.get("content").asString())
+                    .filter(content -> content.startsWith(prefix))
+                    .forEach(key -> keys.merge(key, 1, Integer::sum));
             return keys;
         }
-    }
-
-    private static boolean everywhere(JsonNode stores) {
-        var names = stores.valueStream().map(JsonNode::asString).toList();
-        return names.contains("postgres") && names.contains("vector_store");
     }
 
     @Override
@@ -94,7 +136,7 @@ public class MemoryEndpoint implements Endpoint {
         }
     }
 
-    /** Deletes all memories that the harness wrote. */
+    /** Deletes all memories that the harness wrote. Only the substitute can. */
     public void deleteAll() throws IOException {
         try (var http = new HttpOnce(Op.Connection.NEW)) {
             var layer = memory.newBuilder().addQueryParameter("layer", LAYER).build();

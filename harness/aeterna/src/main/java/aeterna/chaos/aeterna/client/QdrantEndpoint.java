@@ -81,6 +81,11 @@ public class QdrantEndpoint implements Endpoint {
         return new QdrantEndpoint(name, points, dimensions, wait);
     }
 
+    /** A copy with another name in reports. */
+    public QdrantEndpoint named(String other) {
+        return new QdrantEndpoint(other, points, dimensions, waits);
+    }
+
     /** Ensures that the search target exists. */
     @Override
     public ClientSession open(Op.Connection connection) throws IOException {

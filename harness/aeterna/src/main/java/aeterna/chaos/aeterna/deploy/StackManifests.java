@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -28,9 +29,15 @@ import java.util.stream.Stream;
  * @param components the component ids in deployment order, including those that are left out
  * @param real the components that run upstream's software
  * @param values the template values
+ * @param replaced the objects that a release supplies instead, as {@code Kind/name}
  */
 public record StackManifests(
-        Path folder, List<String> components, Set<String> real, Profile profile, Map<String, String> values) {
+        Path folder,
+        List<String> components,
+        Set<String> real,
+        Profile profile,
+        Map<String, String> values,
+        Set<String> replaced) {
     private static final String BUILT = "/" + Image.Flavour.OFFLINE;
 
     /** Fills in for the images of a component that is left out. Its manifests are read, so that changes find them, but never applied. */
@@ -69,7 +76,14 @@ public record StackManifests(
         values.put("stack.leftOut", String.join(" ", new TreeSet<>(profile.leftOut())));
         values.put("stack.upstream", String.join(" ", software(upstream, images)));
         return new StackManifests(
-                folder, components.stream().map(ComponentSpec::id).toList(), real, profile, values);
+                folder, components.stream().map(ComponentSpec::id).toList(), real, profile, values, Set.of());
+    }
+
+    /** These manifests without the objects that the release supplies, if there is one. */
+    public StackManifests beside(Optional<AeternaRelease> release) {
+        return release.isEmpty()
+                ? this
+                : new StackManifests(folder, components, real, profile, values, AeternaRelease.REPLACED);
     }
 
     private static Stream<String> imageNames(ComponentSpec component, RealFlavours upstream) {
@@ -122,7 +136,9 @@ public record StackManifests(
         for (var change : changes()) {
             objects = change.in(objects);
         }
-        return objects;
+        return objects.stream()
+                .filter(object -> !replaced.contains(ManifestChange.id(object)))
+                .toList();
     }
 
     private List<Yaml> read(Stream<Path> parts) {

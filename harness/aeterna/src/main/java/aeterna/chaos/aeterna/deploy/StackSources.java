@@ -14,10 +14,17 @@ import java.util.Optional;
  *
  * @param folder the directory {@code stack/}
  * @param operators overrides for the sources of the operators' manifests, by component
+ * @param release takes the place of the API's manifests
+ * @param memories shared by all views of one deployed stack
  */
-public record StackSources(Path folder, Map<String, String> operators) {
+public record StackSources(
+        Path folder, Map<String, String> operators, Optional<AeternaRelease> release, MemorySupport memories) {
     public StackSources {
         operators = Map.copyOf(operators);
+    }
+
+    public StackSources(Path folder, Map<String, String> operators) {
+        this(folder, operators, Optional.empty(), new MemorySupport());
     }
 
     public static StackSources of(StackSettings settings) {

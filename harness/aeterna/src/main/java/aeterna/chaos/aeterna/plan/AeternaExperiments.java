@@ -140,7 +140,7 @@ record AeternaExperiments(List<ExperimentSpec> specs, String location) implement
                 .injectWhen(stack.postgres().operatorAtRest())
                 .under(
                         AckedWrites.to(stack.api()).every(ofMillis(200)).withReads(),
-                        AckedWrites.through(stack.api().memories(), ofMillis(200)),
+                        AckedWrites.through(stack.memoriesOrPoints(), ofMillis(200)),
                         AckedWrites.through(stack.pooler(), ofMillis(100)),
                         Reads.through(stack.qdrant().anyPeer(), ofMillis(200)),
                         Reads.through(stack.cache().direct(), ofMillis(200)),

@@ -5,6 +5,8 @@ import aeterna.chaos.aeterna.Api;
 import aeterna.chaos.aeterna.Cache;
 import aeterna.chaos.aeterna.PartialStack;
 import aeterna.chaos.aeterna.Qdrant;
+import aeterna.chaos.aeterna.deploy.AeternaRelease;
+import aeterna.chaos.aeterna.deploy.MemorySupport;
 import aeterna.chaos.aeterna.deploy.RealFlavours;
 import aeterna.chaos.aeterna.deploy.StackManifests;
 import aeterna.chaos.aeterna.deploy.StackSources;
@@ -29,9 +31,13 @@ import aeterna.chaos.stack.Profile;
 import aeterna.chaos.stack.StackDefinition;
 import aeterna.chaos.stackfile.ExperimentsFile;
 import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.yaml.Yaml;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,20 +64,44 @@ public final class AeternaPlan implements StackPlan {
             Map.entry(Cache.ID, "Dragonfly operator (over Redis)"),
             Map.entry(Qdrant.ID, "Qdrant server"));
 
+    /** Overrides {@code scenarios/expected.yaml}, which describes runs without a chart. */
+    private static final String UPGRADE_APPLIES = "HelmUpgradeScenario: {any: {any: HELD}}";
+
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(4);
 
     private final PlanContext context;
-    private final FlavourResolver flavours;
+    private final FlavourChoice choice;
     private final Path directory;
     private final ManifestAudit audit = new ManifestAudit(AuditRules.all());
     private final Optional<ExperimentsFile> experiments;
+    private AeternaRelease rendered;
 
     /** The experiments of a file, if there is one, replace the scenarios and the catalogue's faults. */
     public AeternaPlan(PlanContext context, FlavourChoice flavours, Optional<ExperimentsFile> experiments) {
         this.experiments = experiments;
         this.context = context;
-        this.flavours = FlavourResolver.of(flavours);
+        choice = flavours;
         directory = AeternaProvider.directory(context.home());
+    }
+
+    /** Rendered once, because a chart may generate new keys each time. */
+    private Optional<AeternaRelease> release() {
+        if (rendered == null && choice.chart().isPresent()) {
+            FlavourResolver.of(choice).check(upstream());
+            rendered = AeternaRelease.read(
+                    choice.chart().get(),
+                    Optional.ofNullable(choice.images().get(Api.ID)),
+                    directory,
+                    context.programs());
+        }
+        return Optional.ofNullable(rendered);
+    }
+
+    /** A chart names the API's image. */
+    private FlavourResolver flavours() {
+        var images = new TreeMap<>(choice.images());
+        release().ifPresent(release -> images.put(Api.ID, release.image()));
+        return new FlavourResolver(choice.flavours(), images, choice.operators());
     }
 
     @Override
@@ -81,7 +111,7 @@ public final class AeternaPlan implements StackPlan {
 
     @Override
     public void validate() {
-        flavours.check(upstream());
+        flavours().check(upstream());
     }
 
     @Override
@@ -106,13 +136,19 @@ public final class AeternaPlan implements StackPlan {
         return experiments
                 .map(file -> Expectations.ofStack(
                         AeternaExperiments.PREFIX, read(file).expected(), name -> name))
-                .orElseGet(Expectations::none);
+                .orElseGet(() -> choice.chart().isPresent()
+                        ? Expectations.of(Yaml.parse("--chart", UPGRADE_APPLIES))
+                        : Expectations.none());
     }
 
     @Override
     public Set<String> unusedComponents(Profile profile, Collection<String> used) {
+        var needed = new HashSet<>(used);
+        upstream().components().values().stream()
+                .filter(flavours()::hasNamedImage)
+                .forEach(component -> needed.add(component.id()));
         return PartialStack.leftOut(
-                used, profile, flavours.asksForUpstream(upstream().get(Api.ID), context.mode(), profile));
+                needed, profile, flavours().asksForUpstream(upstream().get(Api.ID), context.mode(), profile));
     }
 
     @Override
@@ -122,8 +158,8 @@ public final class AeternaPlan implements StackPlan {
 
     @Override
     public Collection<Image> expectedImages(Profile profile) {
-        return flavours.named(
-                        DEFINITION, directory, context.images().recipes(), context.mode(), profile, this::obtainable)
+        return flavours()
+                .named(DEFINITION, directory, context.images().recipes(), context.mode(), profile, this::obtainable)
                 .values();
     }
 
@@ -140,7 +176,17 @@ public final class AeternaPlan implements StackPlan {
 
     @Override
     public Map<String, Image> ensureImages(Profile profile, Progress progress) {
-        return flavours.ensure(DEFINITION, context, profile, progress);
+        var resolver = context.images().resolver();
+        var ofChart = new TreeMap<String, Image>();
+        for (var reference : release().map(AeternaRelease::images).orElse(Set.of())) {
+            resolver.obtain(reference, false, progress);
+            ofChart.put(reference, new Image(reference, Image.Flavour.REAL, reference));
+        }
+        // The server's image is stored under the API's name.
+        release().ifPresent(release -> ofChart.remove(release.image()));
+        var images = new LinkedHashMap<>(flavours().ensure(DEFINITION, context, profile, progress));
+        images.putAll(resolver.resolve(ofChart));
+        return images;
     }
 
     /** Only the API has an autoscaler. */
@@ -151,19 +197,22 @@ public final class AeternaPlan implements StackPlan {
 
     @Override
     public StackContents contents(Profile profile, Map<String, Image> images) {
-        return new StackContents(
-                StackManifests.of(DEFINITION, directory, profile, images).objects(), List.of());
+        var objects = new ArrayList<>(StackManifests.of(DEFINITION, directory, profile, images)
+                .beside(release())
+                .objects());
+        release().ifPresent(release -> objects.addAll(release.chart().objects()));
+        return new StackContents(objects, List.of());
     }
 
     @Override
     public ComponentStack on(Testbed testbed, Profile profile, Map<String, Image> images, Timekeeper time) {
-        return new AeternaStack(
-                new StackSources(directory, operators(images)).settings(testbed, profile, images, time));
+        return new AeternaStack(new StackSources(directory, operators(images), release(), new MemorySupport())
+                .settings(testbed, profile, images, time));
     }
 
     /** The sources of the operators' manifests that differ from the default. A locally built operator brings its own manifest. */
     private Map<String, String> operators(Map<String, Image> images) {
-        var operators = new TreeMap<>(flavours.operators());
+        var operators = new TreeMap<>(flavours().operators());
         upstream().components().keySet().forEach(id -> {
             var operator = images.get(RealFlavours.PREFIX + id + RealFlavours.OPERATOR);
             if (operator != null && operator.flavour() == Image.Flavour.OFFLINE) {
@@ -205,7 +254,8 @@ public final class AeternaPlan implements StackPlan {
 
     /** The manifests that would be deployed. Neither Docker nor a cluster is contacted. */
     public StackManifests manifests(Profile profile) {
-        return StackManifests.of(DEFINITION, directory, profile, flavours.named(DEFINITION, context, profile));
+        return StackManifests.of(DEFINITION, directory, profile, flavours().named(DEFINITION, context, profile))
+                .beside(release());
     }
 
     /** The findings in the manifests, compared with the profile's known issues. */
@@ -220,6 +270,10 @@ public final class AeternaPlan implements StackPlan {
 
     @Override
     public void requireKnownIssues(ComponentStack stack, Progress progress, Timekeeper time, Consumer<String> output) {
+        // A profile lists the issues of its own manifests. Those of a release must show in the verdicts.
+        if (choice.chart().isPresent()) {
+            return;
+        }
         var findings = IssueList.of(audit, (AeternaStack) stack, progress, time);
         findings.lines().forEach(output);
         findings.requireAsKnown(stack.profile().name());

@@ -15,6 +15,7 @@ import aeterna.chaos.stack.Profile;
 import aeterna.chaos.stack.StackDefinition;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -51,7 +52,11 @@ public record FlavourResolver(Map<String, String> flavours, Map<String, String> 
     /** Refuses components, flavours and images that do not exist. */
     public void check(RealFlavours upstream) {
         flavours.forEach((component, flavour) -> {
-            upstream.get(component);
+            if (hasNamedImage(upstream.get(component)) && flavour.equals("offline")) {
+                throw new Problem(
+                        "--flavor " + component + "=offline would ignore the image that is specified for " + component,
+                        "Remove --flavor, or remove --image or --chart.");
+            }
             if (!KNOWN.contains(flavour)) {
                 throw new Problem("unknown flavour '" + flavour + "' for " + component, Nearest.remedy(flavour, KNOWN));
             }
@@ -140,7 +145,8 @@ public record FlavourResolver(Map<String, String> flavours, Map<String, String> 
                     throw new Problem(
                             "the component " + id + " cannot run upstream images: " + obstacles.get(id),
                             "Load the missing images (docker load), specify another image (--image NAME=REFERENCE) or manifest (--operator "
-                                    + id + "=FILE), or build the images locally (--flavor " + id + "=auto).");
+                                    + id + "=FILE), or build the images locally (--flavor " + id + "=auto"
+                                    + (hasNamedImage(upstream.get(id)) ? ", without --image" : "") + ").");
                 });
         upstream.components().values().stream()
                 .filter(component -> !chosen.containsKey(component.id()))
@@ -210,6 +216,11 @@ public record FlavourResolver(Map<String, String> flavours, Map<String, String> 
         return !missing.isEmpty();
     }
 
+    /** Whether the user has named one of the component's images, which then must run. */
+    boolean hasNamedImage(UpstreamComponent component) {
+        return !Collections.disjoint(component.images().keySet(), images.keySet());
+    }
+
     /** Whether upstream images are explicitly requested for the component. */
     public boolean asksForUpstream(UpstreamComponent component, ImageMode mode, Profile profile) {
         return wish(component, mode, profile.flavours()).equals("real");
@@ -217,14 +228,14 @@ public record FlavourResolver(Map<String, String> flavours, Map<String, String> 
 
     private String wish(UpstreamComponent upstream, ImageMode mode, Map<String, String> profileWants) {
         var component = upstream.id();
-        var said = Optional.ofNullable(flavours.get(component));
+        var said = hasNamedImage(upstream) ? Optional.of("real") : Optional.ofNullable(flavours.get(component));
         var required = profileWants.get(component);
         if (required != null) {
             if (said.filter(flavour -> !flavour.equals("auto") && !flavour.equals(required))
                     .isPresent()) {
                 throw new Problem(
                         "the profile requires the flavour " + required + " for " + component,
-                        "Remove its --flavor option.");
+                        "Remove its --flavor, --image or --chart option.");
             }
             return required;
         }

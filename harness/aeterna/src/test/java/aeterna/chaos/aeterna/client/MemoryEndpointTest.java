@@ -3,6 +3,7 @@ package aeterna.chaos.aeterna.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import aeterna.chaos.aeterna.deploy.MemorySupport;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.model.Op.Connection;
 import aeterna.chaos.model.Op.Outcome;
@@ -13,6 +14,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -28,7 +30,7 @@ class MemoryEndpointTest {
     private final HttpServer server;
     private volatile int refusal;
     private volatile boolean forgetful;
-    private volatile List<String> stores = List.of("postgres", "vector_store");
+    private volatile String message = "no quorum";
 
     MemoryEndpointTest() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -48,20 +50,20 @@ class MemoryEndpointTest {
         var what = exchange.getRequestMethod() + " "
                 + exchange.getRequestURI().getPath().replace("/api/v1/memory", "");
         if (refusal != 0) {
-            reply(exchange, refusal, Map.of("error", "memory_failed", "message", "no quorum"));
+            reply(exchange, refusal, Map.of("error", "memory_failed", "message", message));
             return;
         }
         switch (what) {
             case "POST /add" -> {
                 contents.add(body.get("content").toString());
-                reply(exchange, 201, Map.of("memoryId", "1"));
+                reply(exchange, 200, Map.of("memoryId", "1"));
             }
             case "POST /search" ->
                 reply(
                         exchange,
                         200,
                         Map.of("items", forgetful ? List.of() : listed(String.valueOf(body.get("query")))));
-            case "POST /list" -> reply(exchange, 200, Map.of("items", listed(String.valueOf(body.get("prefix")))));
+            case "POST /list" -> reply(exchange, 200, Map.of("items", listed("")));
             case "DELETE " -> {
                 assertThat(exchange.getRequestURI().getQuery()).isEqualTo("layer=session");
                 contents.clear();
@@ -74,7 +76,7 @@ class MemoryEndpointTest {
     private List<Map<String, Object>> listed(String prefix) {
         return contents.stream()
                 .filter(content -> content.startsWith(prefix))
-                .map(content -> Map.<String, Object>of("content", content, "stores", stores))
+                .map(content -> Map.<String, Object>of("content", content))
                 .toList();
     }
 
@@ -103,13 +105,31 @@ class MemoryEndpointTest {
     }
 
     @Test
-    void whatTheVectorStoreLacksIsNotThere() throws Exception {
-        try (var clientSession = entrance().open(Connection.NEW)) {
-            clientSession.write("run-1", DEADLINE);
-        }
-        stores = List.of("postgres");
+    void aListThatTheServerMayHaveCutOffProvesNoLoss() throws Exception {
+        var upstream = MemoryEndpoint.ofUpstream(
+                "api", "http://127.0.0.1:" + server.getAddress().getPort());
+        contents.addAll(Collections.nCopies(999, "other"));
+        assertThat(upstream.storedKeys("run-")).isEmpty();
+        contents.add("other");
+        assertThatThrownBy(() -> upstream.storedKeys("run-")).hasMessageContaining("lists only 1000");
+    }
 
-        assertThat(entrance().storedKeys("run-")).isEmpty();
+    @Test
+    void anOutageIsNotTakenForAMissingCapability() throws Exception {
+        refusal = 500;
+        assertThatThrownBy(entrance()::isSupported).isInstanceOf(IOException.class);
+        message = "Embedding service not configured";
+        assertThat(entrance().isSupported()).isFalse();
+    }
+
+    @Test
+    void aCapabilityThatIsLostLaterIsStillTested() {
+        var support = new MemorySupport();
+        assertThat(support.of(entrance())).isTrue();
+        refusal = 500;
+        message = "No provider for layer Session";
+        assertThat(support.of(entrance())).isTrue();
+        assertThat(new MemorySupport().of(entrance())).isFalse();
     }
 
     @Test

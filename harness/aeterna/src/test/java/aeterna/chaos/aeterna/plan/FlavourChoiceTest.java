@@ -256,4 +256,17 @@ class FlavourChoiceTest {
                         FlavourResolver.of(FlavourChoice.none()).decide(UPSTREAM, ImageMode.AUTO, Map.of(), source))
                 .hasMessage("toomanyrequests");
     }
+
+    @Test
+    void aNamedImageIsUsedOrRefused() {
+        engine.add("mine/api:1");
+        var named = Map.of("api", "mine/api:1");
+        for (var mode : ImageMode.values()) {
+            UPSTREAM.components().keySet().forEach(this::there);
+            assertThat(choose(Map.of(), named, mode).get("real.api").reference())
+                    .isEqualTo("mine/api:1");
+        }
+        assertThatThrownBy(() -> choose(Map.of("api", "offline"), named, ImageMode.AUTO))
+                .hasMessageContaining("would ignore the image");
+    }
 }

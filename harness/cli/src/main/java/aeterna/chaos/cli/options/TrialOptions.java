@@ -5,6 +5,7 @@ import aeterna.chaos.wiring.GateRequest;
 import aeterna.chaos.wiring.ReferenceRequest;
 import aeterna.chaos.wiring.TrialRequest;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -68,7 +69,7 @@ public final class TrialOptions {
             names = "--against",
             paramLabel = "REF",
             description =
-                    "Also measure this git revision or stack file, in turns on the same testbed, and fail the gate if"
+                    "Also measure this git revision, stack file or chart, in turns on the same testbed, and fail the gate if"
                             + " the stack has become slower (docs/guides/release-gate.md).")
     private String against;
 
@@ -77,6 +78,20 @@ public final class TrialOptions {
             paramLabel = "NAME=REFERENCE",
             description = "Like --image, for the version that --against names.")
     private Map<String, String> againstImages = Map.of();
+
+    @Option(
+            names = "--against-values",
+            paramLabel = "FILE",
+            description = "Like --values, for the version that --against names (default: the release's files).")
+    private List<String> againstValues = List.of();
+
+    @Option(
+            names = "--rate",
+            paramLabel = "PERCENT",
+            defaultValue = "${sys:chaos.rate:-}",
+            description =
+                    "Scale the request rates of the scenarios' readers and writers, such as 25%% for a stack that they overload.")
+    private String rate = "";
 
     @Option(
             names = "--budget",
@@ -89,7 +104,7 @@ public final class TrialOptions {
     private GateOptions gate;
 
     public TrialRequest request(Path home, boolean dryRun) {
-        var reference = ReferenceRequest.of(against, againstImages, System.getProperties());
+        var reference = ReferenceRequest.of(against, againstImages, againstValues, System.getProperties());
         var limit = Optional.ofNullable(budget == null ? System.getProperty("chaos.budget") : budget)
                 .map(DurationText::parse);
         var policy = gate.request()
@@ -109,6 +124,7 @@ public final class TrialOptions {
                 policy,
                 limit,
                 reference,
-                tryFix || GateRequest.switchedOn(System.getProperties(), "chaos.tryFix"));
+                tryFix || GateRequest.switchedOn(System.getProperties(), "chaos.tryFix"),
+                TrialRequest.ratePercent(rate));
     }
 }

@@ -8,15 +8,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What Helm installs.
  *
  * @param arguments the chart and its values
- * @param postRenderer the program through which Helm passes the rendered objects
+ * @param postRenderer the program through which Helm passes the rendered objects; empty to leave them as they are
  */
-public record HelmChart(List<String> arguments, Invocation postRenderer) {
+public record HelmChart(List<String> arguments, Optional<Invocation> postRenderer) {
     private static final String PLUGIN = "aeterna-chaos";
+
+    public HelmChart(List<String> arguments, Invocation postRenderer) {
+        this(arguments, Optional.of(postRenderer));
+    }
 
     /** The same chart, as Helm should read it. A local chart has an absolute path. */
     HelmChart withoutReports(Path scratch) throws IOException {
@@ -34,7 +39,7 @@ public record HelmChart(List<String> arguments, Invocation postRenderer) {
 
     /** Adds the chart to a command of Helm 3, which takes any program as a post-renderer. */
     Invocation addTo(Invocation helm) {
-        return addTo(helm, postRenderer.program());
+        return postRenderer.map(program -> addTo(helm, program.program())).orElseGet(() -> helm.and(arguments));
     }
 
     /**
@@ -44,6 +49,9 @@ public record HelmChart(List<String> arguments, Invocation postRenderer) {
      * @param plugins the user's plugin path, which a download may need
      */
     Invocation addTo(Invocation helm, Path directory, String plugins) throws IOException {
+        if (postRenderer.isEmpty()) {
+            return addTo(helm);
+        }
         Files.writeString(
                 Files.createDirectory(directory.resolve("post.renderer")).resolve("plugin.yaml"),
                 """
@@ -53,18 +61,19 @@ public record HelmChart(List<String> arguments, Invocation postRenderer) {
                 version: 1.0.0
                 runtime: subprocess
                 runtimeConfig: {platformCommand: [{command: %s}]}
-                """.formatted(PLUGIN, YamlText.of(postRenderer.program())));
+                """.formatted(PLUGIN, YamlText.of(postRenderer.get().program())));
         return addTo(helm, PLUGIN).with("HELM_PLUGINS", directory + File.pathSeparator + plugins);
     }
 
     private Invocation addTo(Invocation helm, String renderer) {
+        var program = postRenderer.orElseThrow();
         var command = helm.and(arguments)
                 .and(List.of("--post-renderer", renderer))
-                .and(postRenderer.command().stream()
+                .and(program.command().stream()
                         .skip(1)
                         .map(argument -> "--post-renderer-args=" + argument)
                         .toList());
-        for (var variable : postRenderer.environment().entrySet()) {
+        for (var variable : program.environment().entrySet()) {
             command = command.with(variable.getKey(), variable.getValue());
         }
         return command;

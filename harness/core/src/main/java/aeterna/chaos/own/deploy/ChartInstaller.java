@@ -6,7 +6,9 @@ import aeterna.chaos.fault.change.HelmRelease;
 import aeterna.chaos.manifest.HelmHooks;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.process.Invocation;
 import aeterna.chaos.stack.Inventory;
+import aeterna.chaos.stack.StackSettings;
 import aeterna.chaos.stack.StepWait;
 import aeterna.chaos.stackfile.ManifestSource;
 import java.time.Duration;
@@ -21,7 +23,12 @@ import java.util.stream.Collectors;
  *
  * @param source the chart as {@code helm template} renders it
  */
-record ChartInstaller(OrderedInstallation stack, RenderedSource source, Inventory inventory, StepWait waiting) {
+record ChartInstaller(
+        StackSettings settings,
+        RenderedSource source,
+        Optional<Invocation> postRenderer,
+        Inventory inventory,
+        StepWait waiting) {
     /** The step's own limit ends Helm, because it excludes image pulls. */
     private static final Duration HELM_LIMIT = Duration.ofHours(24);
 
@@ -35,12 +42,12 @@ record ChartInstaller(OrderedInstallation stack, RenderedSource source, Inventor
     }
 
     private Cluster cluster() {
-        return stack.settings().testbed().cluster();
+        return settings.testbed().cluster();
     }
 
     /** Returns the source with the objects that Helm has installed. */
     RenderedSource install() {
-        var release = source.on(stack.settings().testbed(), HELM_LIMIT);
+        var release = source.on(settings.testbed(), HELM_LIMIT);
         var latest = release.latest();
         var deployed = latest.filter(HelmRelease.Revision::deployed);
         var again = deployed.isPresent() && inventory.isDone(mark(source, "ready"));
@@ -77,9 +84,7 @@ record ChartInstaller(OrderedInstallation stack, RenderedSource source, Inventor
                         && source.id(object).exists(cluster()))) {
             release.definitions(chart.location()).forEach(object -> cluster().apply(object.document()));
         }
-        var installed = new HelmChart(
-                chart.arguments(),
-                PostRenderer.invocation(stack.manifests().substitutes(), source.patches(), source.releaseNamespace()));
+        var installed = new HelmChart(chart.arguments(), postRenderer);
         var waits = source.step().helmWaits();
         try {
             run(() -> release.install(installed, waits), tasks(source, true));
@@ -121,7 +126,7 @@ record ChartInstaller(OrderedInstallation stack, RenderedSource source, Inventor
 
     /** Watches the hooks while Helm runs. Helm does not show the log of one that fails, and may delete it. */
     private void run(Runnable helm, List<RunningTask> hooks) {
-        var clock = stack.settings().clock();
+        var clock = settings.clock();
         var running = new FutureTask<>(helm, null);
         clock.at(clock.nanos(), running);
         try {

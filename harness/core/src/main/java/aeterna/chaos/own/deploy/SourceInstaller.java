@@ -36,7 +36,10 @@ record SourceInstaller(
                 .ifPresent(name -> cluster().apply(ObjectId.ofNamespace(name).manifest()));
         if (source.isChart()) {
             preflight();
-            stack.releases().put(source.place(), new ChartInstaller(stack, source, inventory, waiting).install());
+            var postRenderer = PostRenderer.invocation(
+                    stack.manifests().substitutes(), source.patches(), source.releaseNamespace());
+            var installer = new ChartInstaller(stack.settings(), source, Optional.of(postRenderer), inventory, waiting);
+            stack.releases().put(source.place(), installer.install());
         } else {
             applyManifests();
         }

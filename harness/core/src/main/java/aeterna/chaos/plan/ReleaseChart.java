@@ -1,0 +1,63 @@
+package aeterna.chaos.plan;
+
+import aeterna.chaos.model.Problem;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.stream.Stream;
+
+/**
+ * The Helm chart of a release of the built-in stack's application.
+ *
+ * @param path a directory or an archive
+ * @param values later files take precedence
+ */
+public record ReleaseChart(Path path, List<Path> values) {
+    public ReleaseChart {
+        values = List.copyOf(values);
+    }
+
+    /**
+     * Combines the options with their properties; empty if neither names a chart.
+     *
+     * @param option null if it is not set
+     */
+    public static Optional<ReleaseChart> of(String option, List<String> valuesOptions, Properties properties) {
+        var chart = option == null ? properties.getProperty("chaos.chart") : option;
+        var values = files(valuesOptions, properties.getProperty("chaos.values"));
+        if (chart == null) {
+            if (!values.isEmpty()) {
+                throw new Problem("--values needs --chart", "Add --chart PATH (Maven: -Dchaos.chart).");
+            }
+            return Optional.empty();
+        }
+        // An unset variable in a CI job must not select the substitute.
+        if (chart.isBlank() || !new File(chart).exists()) {
+            throw new Problem(
+                    "the chart '" + chart + "' does not exist",
+                    "Specify its directory or archive. Download a remote chart with `helm pull`.");
+        }
+        return Optional.of(new ReleaseChart(Path.of(chart), values));
+    }
+
+    /**
+     * The values files that a repeated option names, or else its property. Commas separate files, as in Helm.
+     *
+     * @param property null if it is not set
+     */
+    public static List<Path> files(List<String> options, String property) {
+        return (options.isEmpty() ? Stream.ofNullable(property) : options.stream())
+                .flatMap(names -> Stream.of(names.split(",", -1)))
+                .map(ReleaseChart::existing)
+                .toList();
+    }
+
+    private static Path existing(String name) {
+        if (!new File(name).isFile()) {
+            throw new Problem("the values file '" + name + "' does not exist", "Correct its path.");
+        }
+        return Path.of(name);
+    }
+}
