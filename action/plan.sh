@@ -5,6 +5,7 @@
 #   downloads/   one directory for each downloaded artifact
 #   notes        paragraphs for the summary
 #   result/      the artifact: the run's directory, `job` (a checksum of the job and its arguments), and `exit-code` once the harness exits
+# shellcheck disable=SC2153 # action.yml sets the INPUT_ variables.
 set -euo pipefail
 
 refuse() {
