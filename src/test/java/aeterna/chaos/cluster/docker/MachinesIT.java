@@ -294,4 +294,13 @@ class MachinesIT {
                   spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 16Mi}}}
             """.formatted(NAMESPACE, busybox);
     }
+
+    @Test
+    void poweringOnReconnectsANodeWhosePowerOffWasInterrupted() {
+        testbed.machines().cutOff(List.of("node-2"));
+
+        testbed.machines().powerOn(List.of("node-2"));
+
+        assertThat(testbed.machines().all()).allMatch(Machine::whole);
+    }
 }
