@@ -13,6 +13,12 @@ public interface Observer {
     @API(status = INTERNAL)
     Watch watch(Recorder recorder);
 
+    /** This observer at a percentage of its request rate, if it sends requests to the stack. */
+    @API(status = INTERNAL)
+    default Observer atRate(int percent) {
+        return this;
+    }
+
     /** A watch under way. */
     interface Watch extends AutoCloseable {
         /** Called once the fault's targets are chosen, just before it is injected. */

@@ -481,7 +481,9 @@ public final class Session {
         var watch = StackObservers.of(testbed(), stack, time);
         return new RunContext(
                 setting,
-                watch.observers(),
+                watch.observers().stream()
+                        .map(observer -> observer.atRate(request.trials().ratePercent()))
+                        .toList(),
                 stack.waits(time),
                 testbed().disposable() ? stack::repair : List::of,
                 watch.maskedEvidence(setup.mask()),

@@ -28,9 +28,16 @@ import java.util.TreeMap;
  * @param label a label of the pods to run in
  * @param value that label's value
  * @param services the requests to send
+ * @param spacing the request interval of each client
  */
 public record ZoneClients(
-        Testbed testbed, String namespace, String label, String value, List<AskedService> services, Timekeeper time)
+        Testbed testbed,
+        String namespace,
+        String label,
+        String value,
+        List<AskedService> services,
+        Timekeeper time,
+        Duration spacing)
         implements Observer {
     /** Short enough to detect an outage of one second. */
     private static final Duration SPACING = Duration.ofMillis(500);
@@ -46,6 +53,28 @@ public record ZoneClients(
 
     public ZoneClients {
         services = List.copyOf(services);
+    }
+
+    public ZoneClients(
+            Testbed testbed,
+            String namespace,
+            String label,
+            String value,
+            List<AskedService> services,
+            Timekeeper time) {
+        this(testbed, namespace, label, value, services, time, SPACING);
+    }
+
+    @Override
+    public ZoneClients atRate(int percent) {
+        return new ZoneClients(
+                testbed,
+                namespace,
+                label,
+                value,
+                services,
+                time,
+                spacing.multipliedBy(100).dividedBy(percent));
     }
 
     /**
@@ -148,13 +177,13 @@ public record ZoneClients(
         }
     }
 
-    private static Client client(Zone zone, AskedService service) {
+    private Client client(Zone zone, AskedService service) {
         var name = zone.name() + " " + service.name();
         return new Client(
                 name,
                 Op.Kind.READ,
                 Op.Connection.NEW,
-                SPACING,
+                spacing,
                 DEADLINE,
                 CAP,
                 zone.name(),

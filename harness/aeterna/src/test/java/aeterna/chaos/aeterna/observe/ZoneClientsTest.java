@@ -59,4 +59,9 @@ class ZoneClientsTest {
     private static Op op(Client client) {
         return new Op(client.name(), client.kind(), client.connection(), 1, 2, 3, Op.Outcome.OK, "", "", "", 0);
     }
+
+    @Test
+    void aLowerRateAlsoAppliesInTheZones() {
+        assertThat(clients.atRate(25).spacing()).isEqualTo(Duration.ofSeconds(2));
+    }
 }
