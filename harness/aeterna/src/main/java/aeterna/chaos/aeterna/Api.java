@@ -17,7 +17,7 @@ import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.cluster.state.Rollout;
 import aeterna.chaos.fault.HeldFault;
-import aeterna.chaos.fault.catalog.ChangeFault;
+import aeterna.chaos.fault.catalog.ChangeFaults;
 import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Probed;
 import aeterna.chaos.model.Problem;
@@ -36,7 +36,6 @@ import aeterna.chaos.stack.StackContext;
 import aeterna.chaos.stack.StackSettings;
 import aeterna.chaos.time.Timekeeper;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -67,7 +66,6 @@ public class Api extends ReplicatedComponent
     /** The components that only memories need: tenants are served without them. */
     static final List<String> MEMORY_STORES = List.of(Qdrant.ID, Cache.ID);
 
-    private static final Duration HOOK_TIMEOUT = Duration.ofMinutes(2);
     private static final int PORT = 8080;
     private static final String SCALED = "api: replicas match the autoscaler's desired count";
     private static final String NAME_LABEL = "app.kubernetes.io/name";
@@ -180,13 +178,12 @@ public class Api extends ReplicatedComponent
      * runs {@code helm rollback}. It is not applicable without a chart.
      */
     public HeldFault upgrade() {
-        return new ChangeFault(
+        return ChangeFaults.helmUpgrade(
                 "upgrade Aeterna with Helm",
-                HOOK_TIMEOUT,
-                (testbed, random) -> release()
+                (testbed, hookTimeout) -> release()
                         .orElseThrow(() -> new Problem("no chart of Aeterna is installed", "Add --chart PATH."))
                         .chart()
-                        .upgrade(testbed, HOOK_TIMEOUT, "aeterna.podAnnotations.chaos-upgrade=upgraded"));
+                        .upgrade(testbed, hookTimeout, "aeterna.podAnnotations.chaos-upgrade=upgraded"));
     }
 
     /** The same for a scenario that does not declare the stores of memories. */

@@ -52,10 +52,11 @@ class StackTemplatesTest {
         assertThat(checked).as("manifests checked").isGreaterThanOrEqualTo(8);
     }
 
-    /** Profiles and the patches of flavours are not Kubernetes objects. */
+    /** Profiles, Helm values and the patches of flavours are not Kubernetes objects. */
     private static boolean isManifest(Path file) {
         var flavours = HOME.resolve("stack/flavours");
         return !file.startsWith(HOME.resolve("stack/profiles"))
+                && !file.startsWith(HOME.resolve("stack/release"))
                 && (!file.startsWith(flavours) || flavours.relativize(file).getNameCount() == 3);
     }
 }

@@ -105,8 +105,12 @@ class CatalogueTest {
     @Test
     void theGateCoversTheMissionAndAcceptsNoBrokenPromise() {
         var expectations = Expectations.read(Path.of("scenarios/expected.yaml"));
+        // It needs a release, so the shipped baseline lacks it. ReleasePlanTest checks its expectation.
+        var upgrade = "HelmUpgradeScenario.isServedThroughout";
         assertThat(catalogue.chosen(List.of("gate")))
                 .extracting(Object::toString)
+                .contains(upgrade)
+                .filteredOn(name -> !name.equals(upgrade))
                 .containsExactlyInAnyOrder(
                         "AeternaPodLossScenario.theOthersServeOnWhenAPodDies",
                         "PostgresPrimaryLossScenario.aStandbyTakesOverFromADyingPrimary",

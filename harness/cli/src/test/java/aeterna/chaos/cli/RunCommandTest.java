@@ -113,6 +113,11 @@ class RunCommandTest {
                                 .flatMap(GatePolicy::reference)
                                 .map(ReferenceTrials::name),
                         Optional.of("main")),
+                fills("--rate=25%", request -> request.trials().ratePercent(), 25),
+                fills(
+                        "--chart=stack",
+                        request -> request.stack().flavours().chart().isPresent(),
+                        true),
                 fills("--seed=42", request -> request.trials().seed(), OptionalLong.of(42)),
                 fills("--trials=5", request -> request.trials().number(), 5),
                 fills("--no-repeat-void", request -> request.trials().repeatVoid(), false),
@@ -180,12 +185,27 @@ class RunCommandTest {
         // That it must be a run that is there is held where runs are made for a test.
         held.addAll(List.of("--resume", "--into"));
         // Each needs another option, and has a test of its own.
-        held.addAll(List.of("--trial-budget", "--against-image", "--try-fix"));
+        held.addAll(List.of("--trial-budget", "--against-image", "--try-fix", "--values", "--against-values"));
         assertThat(new CommandLine(new RunCommand(CliContext.ofProcess()))
                         .getCommandSpec()
                         .options())
                 .extracting(OptionSpec::longestName)
                 .containsExactlyInAnyOrderElementsOf(held);
+    }
+
+    @Test
+    void eachReleaseHasItsOwnValues() {
+        var run = request("--chart=stack", "--values=pom.xml,mvnw", "--against=main", "--against-values=chaos");
+        assertThat(run.stack().flavours().chart().orElseThrow().values())
+                .containsExactly(Path.of("pom.xml"), Path.of("mvnw"));
+        assertThat(run.trials().against().orElseThrow().values()).containsExactly(Path.of("chaos"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--chart=stack", "--rate=25%"})
+    void optionsOfTheBuiltInStackAreRefusedForACustomOne(String option) {
+        assertThatThrownBy(() -> request(option, "--stack=examples/website/stack.yaml"))
+                .hasMessageContaining("cannot be used with --stack");
     }
 
     @Test

@@ -183,11 +183,12 @@ record WarmUp(Experiment experiment, Timekeeper time, RunRecorder notes, RunGuar
     private void require(Duration limit, String otherwise, Supplier<Optional<String>> obstacle) throws Exception {
         var why = remaining(limit, obstacle);
         if (why.isPresent()) {
+            var because = otherwise + ": " + why.get();
             throw overloaded()
                     ? new InconclusiveException(
                             Reason.OVERLOADED,
-                            "the stack is overloaded: it was healthy until the clients started, and then " + why.get())
-                    : new InconclusiveException(Reason.UNSTEADY, otherwise + ": " + why.get());
+                            "the stack seems overloaded, because it was healthy until the clients started; " + because)
+                    : new InconclusiveException(Reason.UNSTEADY, because);
         }
     }
 

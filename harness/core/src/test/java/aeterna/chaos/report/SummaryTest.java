@@ -77,7 +77,7 @@ class SummaryTest {
               "reason": "late", "service": null,
                "conditions": {"node_timers": null, "stock_detection_adds_ms": null, "stock_eviction_adds_ms": null,
                 "flavours": {"postgres": "offline"}, "images": {}, "substitutes": [], "adaptations": [], "deployed": [], "left_out": [],
-                "stack_file": null, "context": null, "notes": [], "host": null},
+                "stack_file": null, "context": null, "notes": [], "host": null, "release": null, "rate_percent": 100},
                "symptom": "Promise 'recovery time at most 30 s': w was served again after 47.3 s.",
                "remarks": [], "events": [], "cause": null, "fix": null, "log_lines": []},
               {"name": "Other.died", "verdict": "VOID", "expected": "HELD",
@@ -96,7 +96,7 @@ class SummaryTest {
               "reason": "none", "service": null,
                "conditions": {"node_timers": null, "stock_detection_adds_ms": null, "stock_eviction_adds_ms": null,
                 "flavours": {"postgres": "offline"}, "images": {}, "substitutes": [], "adaptations": [], "deployed": [], "left_out": [],
-                "stack_file": null, "context": null, "notes": [], "host": null},
+                "stack_file": null, "context": null, "notes": [], "host": null, "release": null, "rate_percent": 100},
                "symptom": "The history ends before the verdict, in the phase: none.",
                "remarks": [], "events": [], "cause": null, "fix": null, "log_lines": []}]}
             """));

@@ -13,7 +13,7 @@ import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
 
 /** A change to the stack, which stays until the runner rolls it back. */
-public record ChangeFault(String words, Duration timeout, BiFunction<Testbed, RandomGenerator, ChangeAction> action)
+record ChangeFault(String words, Duration timeout, BiFunction<Testbed, RandomGenerator, ChangeAction> action)
         implements HeldFault {
     @Override
     public Set<Capability> requires() {

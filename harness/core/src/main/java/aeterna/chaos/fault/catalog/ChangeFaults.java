@@ -4,6 +4,7 @@ import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.extension.Key;
 import aeterna.chaos.extension.ValueType;
 import aeterna.chaos.fault.Fault;
+import aeterna.chaos.fault.HeldFault;
 import aeterna.chaos.fault.change.ChangeSource;
 import aeterna.chaos.fault.change.CommandChange;
 import aeterna.chaos.fault.change.HelmRelease;
@@ -18,6 +19,7 @@ import aeterna.chaos.model.Undo;
 import aeterna.chaos.process.SystemPrograms;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.BiFunction;
 
 /** The descriptors of the faults that change the stack. */
 public final class ChangeFaults {
@@ -92,6 +94,11 @@ public final class ChangeFaults {
             Key.optional("images", ValueType.listOf(REFERENCE), "The images that the command introduces."));
 
     private ChangeFaults() {}
+
+    /** An upgrade that a built-in stack prepares itself, given the limit of each hook. */
+    public static HeldFault helmUpgrade(String words, BiFunction<Testbed, Duration, HelmUpgrade> upgrade) {
+        return new ChangeFault(words, HOOKS, (testbed, random) -> upgrade.apply(testbed, HOOKS));
+    }
 
     public static void rollBack(Undo.RestoreObjects step, Testbed testbed) {
         new ObjectBackup(testbed.cluster(), step.tag()).restore();
