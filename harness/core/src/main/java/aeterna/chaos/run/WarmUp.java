@@ -192,25 +192,22 @@ record WarmUp(Experiment experiment, Timekeeper time, RunRecorder notes, RunGuar
         }
     }
 
-    /** Whether most bad requests were only late. Errors that come at once, and a request that never works, have other causes. */
+    /** An overloaded endpoint works, but is late for all its clients. Immediate errors and one stuck client have other causes. */
     private boolean overloaded() {
         var history = notes.history();
-        var late = 0;
-        var failed = 0;
-        var worked = false;
-        for (var client : history.externalClients()) {
-            var before = late;
-            for (var op : history.ops(client)) {
-                if (op.outcome() == Op.Outcome.SHED
-                        || op.ended() - op.scheduled() >= client.latencyLimit().toNanos()) {
-                    late++;
-                } else if (!op.ok()) {
-                    failed++;
-                }
-            }
-            worked |= late > before && history.ops(client).stream().anyMatch(Op::ok);
-        }
-        return worked && late > failed;
+        return history.externalClients().stream().collect(Collectors.groupingBy(Client::origin)).values().stream()
+                .anyMatch(clients -> clients.stream().allMatch(client -> mostlyLate(client, history.ops(client)))
+                        && clients.stream()
+                                .anyMatch(client -> history.ops(client).stream().anyMatch(Op::ok)));
+    }
+
+    /** Whether more requests were late than failed in time. */
+    private static boolean mostlyLate(Client client, List<Op> ops) {
+        var byLateness = ops.stream()
+                .collect(Collectors.partitioningBy(op -> op.outcome() == Op.Outcome.SHED
+                        || op.ended() - op.scheduled() >= client.latencyLimit().toNanos()));
+        return byLateness.get(true).size()
+                > byLateness.get(false).stream().filter(op -> !op.ok()).count();
     }
 
     /** The obstacle that is left at the timeout; empty as soon as there is none. */
