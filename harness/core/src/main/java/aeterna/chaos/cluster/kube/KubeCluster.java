@@ -445,7 +445,11 @@ public final class KubeCluster implements Cluster {
         var deleted = client.namespaces().withName(namespace);
         deleted.delete();
         // The pods' data is deleted too, so their grace periods would only delay the end.
-        client.pods().inNamespace(namespace).withGracePeriod(1).delete();
+        try {
+            client.pods().inNamespace(namespace).withGracePeriod(1).delete();
+        } catch (KubernetesClientException slow) {
+            // With many pods, this request can time out. The namespace's deletion removes them anyway.
+        }
         if (!time.eventually(Duration.ofMinutes(2), () -> deleted.get() == null)) {
             throw new Problem(
                     "namespace " + namespace + " was not deleted within 2 minutes",
