@@ -12,6 +12,7 @@ import static java.time.Duration.ofSeconds;
 
 import aeterna.chaos.aeterna.AeternaStack;
 import aeterna.chaos.aeterna.Api;
+import aeterna.chaos.aeterna.plan.ReleaseUpgrade;
 import aeterna.chaos.junit.ChaosScenario;
 import aeterna.chaos.junit.FromPage;
 import aeterna.chaos.junit.Uses;
@@ -37,7 +38,7 @@ class HelmUpgradeScenario {
         assertHeld(runner.run(Experiment.that("clients are served throughout a Helm upgrade and its migration hook")
                 .steadyWhen(stack.everythingReady())
                 .under(AckedWrites.through(stack.api(), ofMillis(200)), Reads.through(stack.api()))
-                .inject(stack.api().upgrade().untilServed())
+                .inject(ReleaseUpgrade.of(stack).untilServed())
                 .promise(
                         servedAgainWithin(ofSeconds(2)),
                         errorRateAtMost(0.01),

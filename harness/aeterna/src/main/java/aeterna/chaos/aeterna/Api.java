@@ -16,8 +16,6 @@ import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.cluster.state.Rollout;
-import aeterna.chaos.fault.HeldFault;
-import aeterna.chaos.fault.catalog.ChangeFaults;
 import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Probed;
 import aeterna.chaos.model.Problem;
@@ -171,19 +169,6 @@ public class Api extends ReplicatedComponent
                             settings,
                             settings.images().get(RealFlavours.PREFIX + ID).build());
         });
-    }
-
-    /**
-     * Runs {@code helm upgrade} with a new pod annotation, so that the migration hook runs and every pod is replaced. Removing the fault
-     * runs {@code helm rollback}. It is not applicable without a chart.
-     */
-    public HeldFault upgrade() {
-        return ChangeFaults.helmUpgrade(
-                "upgrade Aeterna with Helm",
-                (testbed, hookTimeout) -> release()
-                        .orElseThrow(() -> new Problem("no chart of Aeterna is installed", "Add --chart PATH."))
-                        .chart()
-                        .upgrade(testbed, hookTimeout, "aeterna.podAnnotations.chaos-upgrade=upgraded"));
     }
 
     /** The same for a scenario that does not declare the stores of memories. */
