@@ -160,9 +160,18 @@ final class BenchCrashCommand implements Callable<Integer> {
         return command;
     }
 
+    /** The relocation modules have no parent that would make Failsafe skip them. */
     private List<String> maven() {
         return List.of(
-                "mvn", "-q", "-B", "-f", cliContext.home().resolve("pom.xml").toString(), "-Ptestbed");
+                "mvn",
+                "-q",
+                "-B",
+                "-f",
+                cliContext.home().resolve("pom.xml").toString(),
+                "-Ptestbed",
+                "--projects",
+                ":aeterna-chaos-e2e",
+                "--also-make");
     }
 
     private void compileTests() {
