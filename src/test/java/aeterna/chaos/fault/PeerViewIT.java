@@ -134,6 +134,9 @@ class PeerViewIT {
         var targets = Targets.on(testbed);
         Target from = random -> BlastRadius.of(List.of(client.id()), List.of(), List.of());
         Target to = random -> BlastRadius.of(List.of(server.id()), List.of(), List.of());
+        if (name.equals("delay-dependency")) {
+            return DependencyFault.delay(from, to, Duration.ofMillis(50));
+        }
         return name.equals("cut-dependency")
                 ? DependencyFault.cut(from, to)
                 : new SampleTargets(
