@@ -38,8 +38,19 @@ public final class RequestLabel {
         return JSON.readValue(label, Topology.class);
     }
 
+    /** The directory of a topology file is left out, because its name depends on where the harness is installed and started. */
     public static String digest(TestbedRequest request, String fingerprint) {
-        return DigestUtils.sha256Hex(JSON.writeValueAsString(request) + fingerprint)
+        var topology = request.topology();
+        var comparable = new TestbedRequest(
+                request.name(),
+                new Topology(
+                        topology.name().replaceAll("^.*/|\\.yaml$", ""),
+                        topology.apiPort(),
+                        topology.nodes(),
+                        topology.ports()),
+                request.timers(),
+                request.provider());
+        return DigestUtils.sha256Hex(JSON.writeValueAsString(comparable) + fingerprint)
                 .substring(0, 16);
     }
 }

@@ -23,6 +23,16 @@ class RequestLabelTest {
         assertThat(RequestLabel.digest(three, "node:2")).isNotEqualTo(labels.get(Labels.REQUEST));
     }
 
+    @Test
+    void theInstallationDoesNotChangeTheDigest() {
+        var here = request("src/test/three-workers.yaml", "tuned");
+        var elsewhere = new TopologyFile(Path.of("src/test")).read("src/test/three-workers.yaml");
+
+        assertThat(elsewhere.name()).isNotEqualTo(here.topology().name());
+        assertThat(RequestLabel.digest(new TestbedRequest("t", elsewhere, here.timers(), "k3s"), ""))
+                .isEqualTo(RequestLabel.digest(here, ""));
+    }
+
     private static TestbedRequest request(String topology, String timers) {
         var folder = Path.of("kind-config");
         return new TestbedRequest(
