@@ -30,11 +30,17 @@ public final class CredentialForms {
     private static final Pattern HEADER = Pattern.compile(
             "(?i)(?:authorization[\\\\\"':= \\[]{1,8}(?:basic|token) |bearer (?!token\\b))([\\w.~+/=-]++)");
 
-    private static final List<Pattern> ALL = List.of(URL, GO_DSN, HEADER, ASSIGNMENT, FIELD);
+    /** Every cookie of a header, because any of them may be the session. */
+    private static final Pattern COOKIE = Pattern.compile(
+            "(?i)cookie[\\\\\"':= \\[]{1,8}[\\w.-]++=([^\\s;\"'\\\\]++(?:; [\\w.-]++=[^\\s;\"'\\\\]++)*+)");
+
+    private static final Pattern JWT = Pattern.compile("(?<![\\w-])(eyJ[\\w-]++\\.eyJ[\\w.-]++)");
+
+    private static final List<Pattern> ALL = List.of(URL, GO_DSN, HEADER, COOKIE, JWT, ASSIGNMENT, FIELD);
 
     /** Every form has one of these. Searching for them is many times faster than the patterns, and few lines have any. */
-    private static final List<String> HINTS =
-            List.of("@", "pass", "pwd", "secret", "token", "credentials", "key", "authorization", "bearer");
+    private static final List<String> HINTS = List.of(
+            "@", "pass", "pwd", "secret", "token", "credentials", "key", "authorization", "bearer", "cookie", ".eyj");
 
     private static final Pattern PLACEHOLDER = Pattern.compile("(?:true|false|null|YES|NO|PASSWORD|NAME)\\W*");
     private static final Pattern SENSITIVE = Pattern.compile("(?i)pass|pwd|secret|token|key|auth|credential|cookie");
