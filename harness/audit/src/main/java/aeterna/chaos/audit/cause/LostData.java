@@ -91,8 +91,10 @@ record LostData(Facts facts) {
 
     private Optional<FoundCause> withoutVolume(PodSet workload, List<Hop> path) {
         var pods = workload.written().orElseThrow();
+        // An application that calls another workload may keep its data there.
+        var calls = path.stream().anyMatch(hop -> hop.caller().equals(Optional.of(workload)));
         var served = path.stream()
-                .filter(hop -> hop.behind().contains(workload))
+                .filter(hop -> !calls && hop.behind().contains(workload))
                 .flatMap(hop -> hop.container(facts, workload).stream())
                 .findFirst();
         return pods.containers().stream()
