@@ -152,4 +152,21 @@ class ServedTimeTest {
         var planned = new Injected(BlastRadius.of(List.of(pod), List.of(), List.of()), List.of());
         return new StepEvent.StepBegan(ofSeconds(second).toNanos(), number, "a fault", planned, number == 1);
     }
+
+    @Test
+    void aConnectionErrorDoesNotShowTheNodePort() {
+        var failed = new Op(
+                "c",
+                Op.Kind.READ,
+                Op.Connection.NEW,
+                0,
+                0,
+                1,
+                Op.Outcome.FAIL,
+                "",
+                "not sent: ConnectException: Failed to connect to /127.0.0.1:30800",
+                "",
+                0);
+        assertThat(ClientSymptom.of(CLIENT, List.of(failed))).isEqualTo("GET / could not connect");
+    }
 }
