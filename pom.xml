@@ -13,6 +13,7 @@
         <module>harness/audit</module>
         <module>harness/core</module>
         <module>harness/drivers</module>
+        <module>harness/junit</module>
         <module>harness/aeterna</module>
         <module>harness/cli</module>
         <module>harness/bench</module>
@@ -138,6 +139,11 @@
                 <groupId>com.rabbitmq</groupId>
                 <artifactId>amqp-client</artifactId>
                 <version>5.38.0</version>
+            </dependency>
+            <dependency>
+                <groupId>com.jayway.jsonpath</groupId>
+                <artifactId>json-path</artifactId>
+                <version>3.0.0</version>
             </dependency>
             <dependency>
                 <groupId>org.jgrapht</groupId>
@@ -317,7 +323,7 @@
                             <include>harness/*/src/*/java/**/*.java</include>
                             <include>scenarios/java/**/*.java</include>
                             <include>src/test/java/**/*.java</include>
-                            <include>examples/maven-project/src/**/*.java</include>
+                            <include>examples/*/src/**/*.java</include>
                         </includes>
                         <palantirJavaFormat>
                             <version>2.90.0</version>

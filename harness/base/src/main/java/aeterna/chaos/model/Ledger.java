@@ -172,6 +172,19 @@ public record Ledger(
         });
     }
 
+    /** How many acknowledged writes the read-back found. */
+    public static long found(History history) {
+        var acknowledged = writes(history).filter(Op::acknowledged).map(Op::key).collect(Collectors.toSet());
+        return history.all(Entry.ReadBack.class)
+                .filter(Entry.ReadBack::authoritative)
+                .flatMap(read -> read.copies().entrySet().stream())
+                .filter(key -> key.getValue() > 0)
+                .map(Map.Entry::getKey)
+                .filter(acknowledged::contains)
+                .distinct()
+                .count();
+    }
+
     /** The last result for each of these clients on each Ready replica. */
     public static List<LedgerEvent.ReplicaRead> replicaReads(History history, Predicate<String> clients) {
         var latest = new LinkedHashMap<List<String>, LedgerEvent.ReplicaRead>();

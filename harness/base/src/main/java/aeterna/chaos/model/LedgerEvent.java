@@ -92,6 +92,22 @@ public sealed interface LedgerEvent extends Entry {
      */
     record OldLoss(long oldest, boolean likeExpiry, String partialSince) {}
 
+    /** How many acknowledged writes a HELD experiment read back. New in format 7. */
+    record WritesFound(long at, long count) implements LedgerEvent {}
+
+    /** What a client found out after the baseline, besides the results of its requests. New in format 7. */
+    record ClientNoticed(long at, String endpoint, Notice kind, String text) implements LedgerEvent {}
+
+    /** The subject of a {@link ClientNoticed}. */
+    enum Notice {
+        /** The client's own requests cannot work. The text has the remedy. */
+        MISTAKE,
+        /** The server rejected a session. */
+        SESSION_ENDED,
+        /** An answer lacks what all answers had before the fault. The text shows both. */
+        ANSWER_CHANGED
+    }
+
     /** How far the read-back of a replica has come. */
     enum ReplicaState {
         /** The missing keys may still arrive. */

@@ -18,6 +18,7 @@ import java.util.TreeMap;
  * @param sources the HA requirements of Aeterna that it tests, one line each
  * @param ownersEnd the command that stops the run in an existing cluster and removes its objects; empty on testbeds
  * @param options the options that selected the testbed and the stack, each as {@code --option=value}; empty in histories that lack them
+ * @param buildCommand the Maven or Gradle command that runs a scenario of another project; otherwise empty
  */
 public record Setting(
         String run,
@@ -32,8 +33,10 @@ public record Setting(
         List<String> sources,
         String ownersEnd,
         ExperimentConditions conditions,
-        List<String> options) {
+        List<String> options,
+        String buildCommand) {
     public Setting {
+        buildCommand = buildCommand == null ? "" : buildCommand;
         options = options == null ? List.of() : List.copyOf(options);
         conditions = conditions == null ? ExperimentConditions.UNKNOWN : conditions;
         ownersEnd = ownersEnd == null ? "" : ownersEnd;
@@ -70,6 +73,37 @@ public record Setting(
                 List.of());
     }
 
+    public Setting(
+            String run,
+            String scenario,
+            Trial trial,
+            long seed,
+            String provider,
+            String topology,
+            String profile,
+            SortedMap<String, String> flavours,
+            Expectation expected,
+            List<String> sources,
+            String ownersEnd,
+            ExperimentConditions conditions,
+            List<String> options) {
+        this(
+                run,
+                scenario,
+                trial,
+                seed,
+                provider,
+                topology,
+                profile,
+                flavours,
+                expected,
+                sources,
+                ownersEnd,
+                conditions,
+                options,
+                "");
+    }
+
     /** A copy with another run name. */
     public Setting in(String otherRun) {
         return copy(otherRun, trial, seed);
@@ -94,6 +128,7 @@ public record Setting(
                 sources,
                 ownersEnd,
                 conditions,
-                options);
+                options,
+                buildCommand);
     }
 }

@@ -26,6 +26,8 @@ public final class StoredEntries extends AbstractList<Entry> {
             RunEvent.RecoveryOverdue.class,
             RunEvent.CheckEvaluated.class,
             RunEvent.NotTested.class,
+            LedgerEvent.ClientNoticed.class,
+            LedgerEvent.WritesFound.class,
             RunEvent.ServiceMeasured.class);
 
     private final List<Entry> outline;

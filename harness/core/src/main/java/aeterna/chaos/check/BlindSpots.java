@@ -38,6 +38,7 @@ public final class BlindSpots {
         var notes = new ArrayList<>(UncheckedReads.notes(history));
         if (timed && !spots.events.isEmpty()) {
             var clients = ServedTime.of(history);
+            UnusedDependencies.note(history).ifPresent(notes::add);
             spots.errors(clients).ifPresent(notes::add);
             spots.slowResponses(clients).ifPresent(notes::add);
         }

@@ -9,9 +9,11 @@ public enum ClientOperation {
     /** Reads a key that was written. */
     READ_KEY,
     /** Writes a new key. */
-    WRITE;
+    WRITE,
+    /** Writes a key that is never read back. */
+    UNCHECKED_WRITE;
 
-    /** Whether it reads or writes. */
+    /** Only the writes that enter the ledger are recorded as writes. */
     public Op.Kind kind() {
         return this == WRITE ? Op.Kind.WRITE : Op.Kind.READ;
     }

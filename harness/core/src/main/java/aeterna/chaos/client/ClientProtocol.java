@@ -64,6 +64,12 @@ public interface ClientProtocol extends Descriptor {
         return features().contains(Feature.WRITES);
     }
 
+    /** Whether the stack file spells out a write, which is then sent even without a data check. */
+    @API(status = INTERNAL)
+    default boolean declaresWrite(Arguments client) {
+        return false;
+    }
+
     /** Whether any request of this client could change data. */
     @API(status = INTERNAL)
     default boolean mayChangeData(Arguments client) {

@@ -28,6 +28,16 @@ public interface ClientSession extends Session {
         return read(within);
     }
 
+    /** Writes a key that will not be read back. */
+    @API(status = INTERNAL)
+    default Reply writeUnchecked(String key, Duration within) {
+        return write(key, within);
+    }
+
+    /** The fault is about to be injected. The session may report to the listener until it is closed. */
+    @API(status = INTERNAL)
+    default void endBaseline(ClientNotices notices) {}
+
     /** Passes on the result of a request. A simulated session cannot block, so it completes the stage later instead. */
     @API(status = INTERNAL)
     default CompletionStage<Reply> deliver(Reply reply) {

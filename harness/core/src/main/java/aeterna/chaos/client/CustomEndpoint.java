@@ -75,4 +75,9 @@ public interface CustomEndpoint extends Endpoint {
 
     /** Closes the connections that it keeps outside its sessions. It is not used afterwards. */
     default void release() {}
+
+    /** A lookup at one pod that shares what this endpoint knows about its keys; empty if a new endpoint at that address does as well. */
+    default Optional<KeyLookup> lookupAt(String address) {
+        return Optional.empty();
+    }
 }

@@ -18,6 +18,38 @@ import org.apiguardian.api.API;
 @API(status = STABLE)
 public interface Endpoint extends Entrance {
     /**
+     * A client from your own code, for {@code AckedWrites.to}. Both functions are called from many threads, and must not retry.
+     * An exception or a failed assertion is a failed request.
+     *
+     * <pre>Endpoint.of("orders", key -> api.create(key).id(), id -> api.find(id).map(Order::title))</pre>
+     */
+    static Endpoint of(String name, RecordWriter write, RecordReader read) {
+        return new LambdaEndpoint(name, write, read);
+    }
+
+    /** Stores a record. */
+    @FunctionalInterface
+    interface RecordWriter {
+        /**
+         * Stores a record that contains the key, and returns the id by which it can be read. That may be the key itself.
+         *
+         * @throws Exception if the write was not acknowledged
+         */
+        Object write(String key) throws Exception;
+    }
+
+    /** Reads a record. */
+    @FunctionalInterface
+    interface RecordReader {
+        /**
+         * Returns the record's text, or the field that has its key. Empty means that the service answered "not found".
+         *
+         * @throws Exception if the service gave no definite answer
+         */
+        Optional<String> read(String id) throws Exception;
+    }
+
+    /**
      * Prepares the storage for writes, such as a table, and opens a session.
      *
      * @param connection whether each request opens a new connection or reuses one
@@ -52,6 +84,12 @@ public interface Endpoint extends Entrance {
     /** Looks keys up on whichever replica a new connection reaches; empty if the endpoint cannot. */
     @API(status = INTERNAL)
     default Optional<KeyLookup> lookup() {
+        return Optional.empty();
+    }
+
+    /** What its writes have saved for their reads; empty if a key is all that a read needs. */
+    @API(status = INTERNAL)
+    default Optional<SavedValues> savedValues() {
         return Optional.empty();
     }
 

@@ -29,6 +29,7 @@ import org.apiguardian.api.API;
  * @param secrets the values from Secrets, which are removed from errors because a server may quote them
  * @param routes reaches the addresses that the server advertises
  * @param sentinelCredentials the login of Redis Sentinel, if it has its own
+ * @param places the file and line of each key, for messages
  */
 @API(status = STABLE)
 public record EndpointSpec(
@@ -42,12 +43,42 @@ public record EndpointSpec(
         @API(status = INTERNAL) String arguments,
         @API(status = INTERNAL) List<String> secrets,
         @JsonIgnore Routes routes,
-        @API(status = INTERNAL) Optional<Credentials> sentinelCredentials) {
+        @API(status = INTERNAL) Optional<Credentials> sentinelCredentials,
+        @API(status = INTERNAL) Map<String, String> places) {
+    @API(status = INTERNAL)
     public EndpointSpec {
         headers = Map.copyOf(headers);
         secrets = List.copyOf(secrets);
         // A probe receives no routes, and needs none.
         routes = routes == null ? Routes.DIRECT : routes;
+    }
+
+    /** Without the places of its keys. */
+    public EndpointSpec(
+            String name,
+            String address,
+            String path,
+            Duration deadline,
+            Optional<Credentials> credentials,
+            Optional<TlsSettings> tls,
+            Map<String, String> headers,
+            String arguments,
+            List<String> secrets,
+            Routes routes,
+            Optional<Credentials> sentinelCredentials) {
+        this(
+                name,
+                address,
+                path,
+                deadline,
+                credentials,
+                tls,
+                headers,
+                arguments,
+                secrets,
+                routes,
+                sentinelCredentials,
+                Map.of());
     }
 
     /** With one login for all servers. */
@@ -124,7 +155,8 @@ public record EndpointSpec(
                 arguments,
                 secrets,
                 including,
-                sentinelCredentials);
+                sentinelCredentials,
+                places);
     }
 
     /** The same settings with other routes. */
@@ -141,7 +173,8 @@ public record EndpointSpec(
                 arguments,
                 secrets,
                 other,
-                sentinelCredentials);
+                sentinelCredentials,
+                places);
     }
 
     /** Omits the credentials. */

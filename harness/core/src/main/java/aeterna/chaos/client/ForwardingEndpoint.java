@@ -68,4 +68,9 @@ public interface ForwardingEndpoint extends Endpoint {
     default void forget(String prefix) {
         delegate().forget(prefix);
     }
+
+    @Override
+    default Optional<SavedValues> savedValues() {
+        return delegate().savedValues();
+    }
 }

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import okhttp3.Call;
 import okhttp3.ConnectionPool;
@@ -38,6 +39,7 @@ public final class HttpOnce implements AutoCloseable {
     private final OkHttpClient http;
     private final Optional<Http2Connections> http2;
     private final Redaction redaction;
+    private final UnaryOperator<Duration> connectTimeout;
     /** Clients by timeouts. Building one costs more than a request. */
     private final Map<List<Duration>, OkHttpClient> clients = new ConcurrentHashMap<>();
 
@@ -47,6 +49,16 @@ public final class HttpOnce implements AutoCloseable {
     }
 
     public HttpOnce(Op.Connection connection, HttpTransport transport) {
+        this(connection, transport, Timeouts::connect);
+    }
+
+    /** For a read-back, whose long timeout is for a busy server and not for one that is gone. */
+    static HttpOnce forReadBack(HttpTransport transport) {
+        return new HttpOnce(Op.Connection.REUSED, transport, any -> Timeouts.CONNECT);
+    }
+
+    private HttpOnce(Op.Connection connection, HttpTransport transport, UnaryOperator<Duration> connectTimeout) {
+        this.connectTimeout = connectTimeout;
         http2 = transport.http2() ? Optional.of(new Http2Connections(connection)) : Optional.empty();
         redaction = transport.redaction();
         // A pool of size 0 makes every request open a connection.
@@ -94,7 +106,7 @@ public final class HttpOnce implements AutoCloseable {
         var departure = new Departure();
         var request = bare.newBuilder().tag(Departure.class, departure).build();
         try {
-            return redaction.reply(call(within(within, Timeouts.connect(within)), request, response -> {
+            return redaction.reply(call(within(within, connectTimeout.apply(within)), request, response -> {
                 departure.status = response.code();
                 return reader.read(response);
             }));
@@ -124,20 +136,6 @@ public final class HttpOnce implements AutoCloseable {
                 throw unexpected(request, response.code(), text);
             }
             return text;
-        });
-    }
-
-    /** Returns the body of a 2xx response, or empty for 404 and 410. It throws in any other case. */
-    Optional<String> find(Request request, Duration within) throws IOException {
-        return call(within(within, Timeouts.CONNECT), request, response -> {
-            var text = response.body().string();
-            if (response.isSuccessful()) {
-                return Optional.of(text);
-            }
-            if (notFound(response.code())) {
-                return Optional.empty();
-            }
-            throw unexpected(request, response.code(), text);
         });
     }
 

@@ -2,9 +2,13 @@ package aeterna.chaos.client;
 
 import aeterna.chaos.model.Problem;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -18,7 +22,9 @@ public enum Placeholder {
     /** The key as a version 4 UUID, because some APIs accept no other version. */
     UUID,
     /** The key as 16 digits. It is below 2^53, so a parser that reads JSON numbers as doubles keeps it exact. */
-    INT;
+    INT,
+    /** The key as 16 lowercase letters, for fields such as a name. */
+    LETTERS;
 
     /** The {@link #VALUE} of any key. */
     static final Pattern ANY_VALUE = Pattern.compile("value-[0-9a-f]{26}");
@@ -27,6 +33,7 @@ public enum Placeholder {
     static final Pattern ANY_ID = Pattern.compile("chaos-[0-9a-f]{8}-[0-9a-z]{8}-[0-9]{8}");
 
     private static final Pattern ANY_UUID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+    private static final Pattern ANY_LETTERS = Pattern.compile("(?<![a-z])[a-p]{16}(?![a-z])");
     private static final Pattern ANY_INT = Pattern.compile("(?<![0-9])[0-9]{16}(?![0-9])");
 
     /** A second dollar sign makes it literal text, except before {@link #ID}, which released stack files may have after one. */
@@ -43,6 +50,7 @@ public enum Placeholder {
         }
         return switch (this) {
             case ID -> key;
+            case LETTERS -> letters(hash(key).getLeastSignificantBits());
             case VALUE -> "value-" + hash(key).toString().replace("-", "").substring(0, 26);
             case UUID ->
                 new StringBuilder(hash(key).toString()).replace(14, 15, "4").toString();
@@ -58,7 +66,16 @@ public enum Placeholder {
             case VALUE -> ANY_VALUE;
             case UUID -> ANY_UUID;
             case INT -> ANY_INT;
+            case LETTERS -> ANY_LETTERS;
         };
+    }
+
+    private static String letters(long bits) {
+        var letters = new StringBuilder();
+        for (var shift = 0; shift < Long.SIZE; shift += 4) {
+            letters.append((char) ('a' + ((bits >>> shift) & 15)));
+        }
+        return letters.toString();
     }
 
     private java.util.UUID hash(String key) {
@@ -67,9 +84,39 @@ public enum Placeholder {
 
     /** The template with the texts for a key. */
     public static String fill(String template, String key) {
+        return fill(template, key, Map.of(), (before, value) -> value);
+    }
+
+    /**
+     * The same with named values. A value is never searched for further placeholders.
+     *
+     * @param escape takes the template up to a named value, and that value
+     */
+    static String fill(String template, String key, Map<String, String> values, BinaryOperator<String> escape) {
         return FORM.matcher(template)
-                .replaceAll(found -> Matcher.quoteReplacement(
-                        named(found.group()).map(one -> one.of(key)).orElse(found.group(2))));
+                .replaceAll(found -> Matcher.quoteReplacement(named(found.group())
+                        .map(one -> one.of(key))
+                        .or(() -> nameIn(found.group())
+                                .map(values::get)
+                                .map(value -> escape.apply(template.substring(0, found.start()), value)))
+                        .orElse(found.group(2))));
+    }
+
+    /** The names in a template that are no constants of this type, such as {@code token}. */
+    public static List<String> names(String template) {
+        return FORM.matcher(template)
+                .results()
+                .map(MatchResult::group)
+                .filter(text -> named(text).isEmpty())
+                .flatMap(text -> nameIn(text).stream())
+                .distinct()
+                .toList();
+    }
+
+    private static Optional<String> nameIn(String form) {
+        return form.startsWith("${") && form.endsWith("}")
+                ? Optional.of(form.substring(2, form.length() - 1))
+                : Optional.empty();
     }
 
     /** Those in a template, in the order of their declaration. */
@@ -84,7 +131,16 @@ public enum Placeholder {
 
     /** Returns the template; throws a {@link Problem} if it has any other placeholder, which would be sent as it is. */
     public static String allowOnly(String template, Placeholder... allowed) {
-        var valid = Stream.of(allowed).map(Placeholder::toString).sorted().toList();
+        return allowOnly(template, List.of(allowed), List.of());
+    }
+
+    /** The same for a template that may also have these named values. */
+    public static String allowOnly(String template, List<Placeholder> allowed, Collection<String> names) {
+        var valid = Stream.concat(
+                        allowed.stream().map(Placeholder::toString),
+                        names.stream().map(name -> "${" + name + "}"))
+                .sorted()
+                .toList();
         for (var found : FORM.matcher(template).results().toList()) {
             var text = found.group();
             if (found.group(1) == null && !valid.contains(text)) {

@@ -1,12 +1,12 @@
 package aeterna.chaos.client;
 
-import aeterna.chaos.client.TemplateEndpoint.Write;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -25,17 +25,34 @@ final class RecordMatcher {
     /** Whether the read's path names the record, so that the status says whether it exists. */
     private final boolean addressed;
 
-    RecordMatcher(Write write) {
-        written = write.path() + " " + write.body();
+    RecordMatcher(HttpPlan plan) {
+        written = plan.write().stream().map(HttpStep::templates).collect(Collectors.joining(" "));
         var all = Placeholder.in(written);
+        var contents = plan.write().stream().map(HttpStep::content).collect(Collectors.joining(" "));
         keyForms = all.stream().filter(form -> form != Placeholder.VALUE).toList();
         // A key-value store returns the body, and not the path.
         proof = all.contains(Placeholder.VALUE)
                 ? Placeholder.VALUE
-                : Stream.concat(Placeholder.in(write.body()).stream(), all.stream())
+                : Stream.of(Placeholder.in(contents), all, plan.sentBy(plan.write()))
+                        .flatMap(List::stream)
                         .findFirst()
                         .orElse(Placeholder.ID);
-        addressed = !Placeholder.in(write.readBack().replaceFirst("\\?.*", "")).isEmpty();
+        addressed = !Placeholder.in(plan.read().orElseThrow().request().pathWithoutQuery())
+                .isEmpty();
+    }
+
+    /** The text that shows that a key is stored. */
+    String proofOf(String key) {
+        return proof.of(key);
+    }
+
+    /** Everything in a response that looks like the proof of a key, in its order. */
+    Set<String> proofs(String response) {
+        return proof.shape()
+                .matcher(comparable(response))
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /** @param response empty for "not found" */
@@ -72,12 +89,8 @@ final class RecordMatcher {
 
     /** The proof of another key in a response. Any UUID or number may be the service's own, so it must belong to a sent key. */
     Optional<String> otherRecord(String response, String key, Collection<String> sent) {
-        var others = proof.shape()
-                .matcher(comparable(response))
-                .results()
-                .map(MatchResult::group)
-                .filter(text -> !text.equals(proof.of(key)))
-                .collect(Collectors.toCollection(LinkedHashSet::new));
+        var others = proofs(response);
+        others.remove(proof.of(key));
         return others.isEmpty() || proof == Placeholder.ID || proof == Placeholder.VALUE
                 ? others.stream().findFirst()
                 : sent.stream().map(proof::of).filter(others::contains).findFirst();

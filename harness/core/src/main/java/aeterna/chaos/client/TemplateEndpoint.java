@@ -4,17 +4,15 @@ import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
 import aeterna.chaos.model.Op;
+import aeterna.chaos.time.Clock;
+import aeterna.chaos.time.Timekeeper;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import okhttp3.HttpUrl;
-import okhttp3.MediaType;
-import okhttp3.Request;
-import okhttp3.RequestBody;
-import okhttp3.Response;
 import org.apiguardian.api.API;
 
 /** An HTTP endpoint whose write and read-back requests are templates. It neither retries nor follows redirects. */
@@ -26,14 +24,16 @@ public final class TemplateEndpoint implements CustomEndpoint {
     /** A read-back is not measured, and a server answers more slowly while many keys are asked for. */
     private static final Duration READ_BACK = Duration.ofSeconds(20);
 
-    private static final int DEFAULT_CONCURRENCY = 32;
-
     private final String name;
-    private final HttpUrl root;
-    private final Dialogue dialogue;
+    private final HttpPlan plan;
     private final Duration timeout;
     private final HttpTransport transport;
+
+    private final HttpUser user;
+    private final UsualAnswers usual = new UsualAnswers();
+    private final Optional<HttpRecords> records;
     private final Optional<HttpReadBack> readBack;
+    private volatile boolean proven;
 
     /** @param address such as {@code http://127.0.0.1:30800} */
     public TemplateEndpoint(String name, String address, Dialogue dialogue) {
@@ -42,20 +42,20 @@ public final class TemplateEndpoint implements CustomEndpoint {
 
     /** @param deadline the client's deadline: steady checks wait at least that long for an answer */
     public TemplateEndpoint(String name, String address, Dialogue dialogue, Duration deadline) {
-        this(name, address, dialogue, deadline, HttpTransport.PLAIN);
+        this(name, address, HttpPlan.of(dialogue), deadline, HttpTransport.PLAIN, Timekeeper.system());
     }
 
     @API(status = INTERNAL)
     public TemplateEndpoint(
-            String name, String address, Dialogue dialogue, Duration deadline, HttpTransport transport) {
-        this.transport = transport;
+            String name, String address, HttpPlan plan, Duration deadline, HttpTransport transport, Clock clock) {
         this.name = name;
-        this.root = HttpUrl.get(address);
-        this.dialogue = dialogue;
+        this.plan = plan;
+        this.transport = transport;
+
         timeout = Timeouts.question(deadline);
-        readBack = dialogue.write()
-                .map(write -> new HttpReadBack(
-                        write, key -> readRequest(write, key), Timeouts.longer(READ_BACK, deadline), transport));
+        user = new HttpUser(plan, HttpUrl.get(address), transport, timeout, clock, usual);
+        records = plan.read().map(any -> new HttpRecords(plan, usual, Timeouts.longer(READ_BACK, deadline)));
+        readBack = plan.read().map(read -> new HttpReadBack(records.orElseThrow(), read.mentions()));
     }
 
     /**
@@ -124,32 +124,65 @@ public final class TemplateEndpoint implements CustomEndpoint {
 
     @Override
     public ClientSession open(Op.Connection connection) {
-        return new TemplateSession(new HttpOnce(connection, transport));
+        return new TemplateSession(new HttpOnce(connection, transport), usual);
+    }
+
+    /** The answers to steady checks are no baseline, because they include those of a service that is still starting. */
+    private TemplateSession forCheck() {
+        return new TemplateSession(new HttpOnce(Op.Connection.NEW, transport), new UsualAnswers());
     }
 
     @Override
     public Map<String, Integer> storedKeys(String prefix) throws IOException {
-        return storedKeys(prefix, key -> true, DEFAULT_CONCURRENCY);
+        return storedKeys(prefix, key -> true, ParallelReads.DEFAULT_CONCURRENCY);
     }
 
     /** A key that was found once is not asked for again. */
     @Override
     public Map<String, Integer> storedKeys(String prefix, Predicate<String> wanted, int concurrency)
             throws IOException {
-        return readBack.isPresent() ? readBack.get().storedKeys(prefix, wanted, concurrency) : Map.of();
+        try (var http = HttpOnce.forReadBack(transport)) {
+            return readBack.isPresent()
+                    ? readBack.get().storedKeys(source(user, http), prefix, wanted, concurrency)
+                    : Map.of();
+        }
     }
 
     @Override
     @API(status = INTERNAL)
     public boolean has(String key) throws IOException {
-        return readBack.isPresent() && readBack.get().mentions(key) > 0;
+        try (var http = HttpOnce.forReadBack(transport)) {
+            return readBack.isPresent() && readBack.get().names(source(user, http), key);
+        }
+    }
+
+    /** The first proof reads after a new login. Data that only its own session can see would look lost after each renewal. */
+    @Override
+    @API(status = INTERNAL)
+    public Reply prove(String written, String neverWritten) {
+        try (var session = forCheck()) {
+            var error = session.write(written, timeout).error();
+            if (!error.isEmpty()) {
+                return Reply.fail(plan.named("write") + " failed: " + error);
+            }
+        }
+        if (!proven) {
+            user.logOut();
+        }
+        return confirm(written, neverWritten);
     }
 
     @Override
     @API(status = INTERNAL)
     public Reply confirm(String written, String neverWritten) {
-        try {
-            return readBack.isPresent() ? readBack.get().confirm(written, neverWritten) : Reply.fail(NOT_FOUND);
+        try (var http = HttpOnce.forReadBack(transport)) {
+            var reply = readBack.isPresent()
+                    ? readBack.get().confirm(source(user, http), written, neverWritten)
+                    : Reply.fail(NOT_FOUND);
+            if (reply.error().isEmpty()) {
+                proven = true;
+            }
+            return reply;
         } catch (IOException unread) {
             return Reply.fail(String.valueOf(unread.getMessage()));
         }
@@ -164,20 +197,51 @@ public final class TemplateEndpoint implements CustomEndpoint {
     @Override
     @API(status = INTERNAL)
     public String describe(ClientOperation operation) {
-        var request = dialogue.write()
-                .filter(write -> operation != ClientOperation.READ)
-                .map(write -> operation == ClientOperation.WRITE
-                        ? write.method() + " " + write.path()
-                        : (write.readBody().isPresent() ? "POST " : "GET ") + write.readBack())
-                .orElse("GET " + dialogue.path());
-        // A query may contain a token.
-        return transport.redaction().of(request.replaceFirst("[?#].*", "").replace(ID, "{key}"));
+        var step =
+                switch (operation) {
+                    case READ -> Optional.<HttpStep>empty();
+                    case READ_KEY -> plan.read().map(HttpPlan.RecordRead::request);
+                    case WRITE, UNCHECKED_WRITE -> plan.write().stream().reduce((earlier, later) -> later);
+                };
+        return transport.redaction().of(step.orElse(plan.poll()).toString());
+    }
+
+    @Override
+    @API(status = INTERNAL)
+    public EndpointTraits traits() {
+        return new EndpointTraits(
+                EndpointTraits.DEFAULT.maxInFlight(), true, plan.savedForRead().isEmpty() ? "" : SavedValues.CAVEAT);
+    }
+
+    @Override
+    @API(status = INTERNAL)
+    public Optional<SavedValues> savedValues() {
+        return records.map(HttpRecords::saved);
     }
 
     @Override
     @API(status = INTERNAL)
     public Optional<KeyLookup> lookup() {
-        return readBack.map(reader -> keys -> reader.find(keys, DEFAULT_CONCURRENCY));
+        return lookupAs(user);
+    }
+
+    @Override
+    @API(status = INTERNAL)
+    public Optional<KeyLookup> lookupAt(String address) {
+        return lookupAs(user.at(HttpUrl.get(transport.url(address))));
+    }
+
+    private Optional<KeyLookup> lookupAs(HttpUser reader) {
+        return readBack.map(back -> keys -> {
+            try (var http = HttpOnce.forReadBack(transport)) {
+                return back.find(source(reader, http), keys);
+            }
+        });
+    }
+
+    private HttpRecords.RecordSource source(HttpUser reader, HttpOnce http) {
+        return (key, saved, within) ->
+                reader.send(http, List.of(plan.read().orElseThrow().request()), key, saved, within);
     }
 
     @Override
@@ -188,48 +252,9 @@ public final class TemplateEndpoint implements CustomEndpoint {
 
     @Override
     public Reply ping() {
-        try (var session = open(Op.Connection.NEW)) {
+        try (var session = forCheck()) {
             return session.read(timeout);
         }
-    }
-
-    private Request.Builder request(String path, String key) {
-        var url = root.resolve(Placeholder.fill(path, key));
-        if (url == null) {
-            throw new IllegalStateException("no path: " + path);
-        }
-        var request = new Request.Builder().url(url);
-        dialogue.headers().forEach(request::header);
-        return request;
-    }
-
-    private Request readRequest(Write write, String key) {
-        var request = request(write.readBack(), key);
-        write.readBody().ifPresent(template -> request.post(body(template, key)));
-        return request.build();
-    }
-
-    private RequestBody body(String template, String key) {
-        var body = Placeholder.fill(template, key);
-        var kind = body.startsWith("{") || body.startsWith("[") ? "application/json" : "text/plain";
-        // OkHttp would replace a Content-Type header with the type of the body.
-        var stated = dialogue.headers().keySet().stream().anyMatch("Content-Type"::equalsIgnoreCase);
-        return RequestBody.create(
-                body.getBytes(StandardCharsets.UTF_8), stated ? null : MediaType.get(kind + "; charset=utf-8"));
-    }
-
-    /** An answer that is neither the expected one nor a refusal, such as a redirect or a 5xx, may follow a write that was stored. */
-    private static Reply written(ExpectedAnswer expected, String key, int code, String body) {
-        return expected.mismatch(code, body, key)
-                .map(error -> HttpOnce.refuses(code, body) ? Reply.fail(error) : Reply.unknown(error))
-                .orElse(Reply.ok("", 0));
-    }
-
-    private Reply served(Response response, String body) {
-        return dialogue.expected()
-                .mismatch(response.code(), body, "")
-                .map(Reply::fail)
-                .orElse(Reply.ok("", 0));
     }
 
     @Override
@@ -239,36 +264,69 @@ public final class TemplateEndpoint implements CustomEndpoint {
 
     private final class TemplateSession implements ClientSession {
         private final HttpOnce http;
+        private final UsualAnswers baseline;
+        private volatile boolean measuring;
 
-        TemplateSession(HttpOnce http) {
+        TemplateSession(HttpOnce http, UsualAnswers baseline) {
             this.http = http;
+            this.baseline = baseline;
         }
 
         @Override
         public Reply write(String key, Duration within) {
-            var write =
-                    dialogue.write().orElseThrow(() -> new IllegalStateException(name + " defines no write request"));
-            readBack.orElseThrow().sent(key);
-            var request = request(write.path(), key)
-                    .method(write.method(), body(write.body(), key))
-                    .build();
-            return http.send(
-                    request, within, (response, answer) -> written(write.expected(), key, response.code(), answer));
+            var written = records.orElseThrow(() -> new IllegalStateException(name + " defines no write request"));
+            written.sent(key);
+            var sent = user.send(http, plan.write(), key, Map.of(), within);
+            var reply = compared(UsualAnswers.AnswerKind.WRITE, plan.write(), sent);
+            if (reply.outcome() == Op.Outcome.OK) {
+                written.acknowledged(key, sent.values().values());
+            }
+            return reply;
+        }
+
+        @Override
+        public Reply writeUnchecked(String key, Duration within) {
+            return compared(
+                    UsualAnswers.AnswerKind.WRITE, plan.write(), user.send(http, plan.write(), key, Map.of(), within));
         }
 
         @Override
         public Reply readKey(String key, Duration within) {
-            return readBack.orElseThrow().read(http, key, within).ofRead();
+            var written = records.orElseThrow();
+            return written.readable(key)
+                    ? written.read(source(user, http), key, within).ofRead()
+                    : read(within);
         }
 
         @Override
         public Reply read(Duration within) {
-            return http.send(request(dialogue.path(), "").get().build(), within, TemplateEndpoint.this::served)
+            var poll = List.of(plan.poll());
+            return compared(UsualAnswers.AnswerKind.POLL, poll, user.send(http, poll, "", Map.of(), within))
                     .ofRead();
+        }
+
+        private Reply compared(UsualAnswers.AnswerKind kind, List<HttpStep> steps, HttpConversation sent) {
+            if (sent.reply().outcome() != Op.Outcome.OK
+                    || steps.get(steps.size() - 1).expect().isPresent()) {
+                return sent.reply();
+            }
+            return baseline.mismatch(kind, AnswerTraits.of(sent.lastAnswer()), sent)
+                    .map(Reply::unknown)
+                    .orElse(sent.reply());
+        }
+
+        @Override
+        public void endBaseline(ClientNotices notices) {
+            measuring = true;
+            baseline.endBaseline(notices);
         }
 
         @Override
         public void close() {
+            if (measuring) {
+                measuring = false;
+                baseline.endExperiment();
+            }
             http.close();
         }
     }

@@ -126,6 +126,13 @@ public final class Arguments {
         return written;
     }
 
+    /** The file and line of each value that the user set. */
+    @API(status = INTERNAL)
+    public Map<String, String> places() {
+        return given.keySet().stream()
+                .collect(Collectors.toMap(key -> key, key -> mapping.key(key).place()));
+    }
+
     /** A value as one line of YAML. */
     @API(status = INTERNAL)
     public static String flow(Yaml value) {

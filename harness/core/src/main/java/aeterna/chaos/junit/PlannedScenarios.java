@@ -34,6 +34,9 @@ public final class PlannedScenarios
 
     @Override
     public void launcherSessionOpened(LauncherSession junit) {
+        if (!JUnitVersion.HAS_SESSION_STORE) {
+            return;
+        }
         tell = plan ->
                 ScenarioRun.plan(junit, planned(plan), experiments(plan), selection(plan), UsedComponents.of(plan));
         junit.getLauncher().registerLauncherDiscoveryListeners(this);

@@ -1,5 +1,6 @@
 package aeterna.chaos.junit;
 
+import aeterna.chaos.extension.LibraryConflict;
 import aeterna.chaos.fault.Targets;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Topology;
@@ -39,6 +40,14 @@ public final class ScenarioExtension implements ParameterResolver {
 
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+        try {
+            return resolve(parameter, context);
+        } catch (LinkageError conflict) {
+            throw LibraryConflict.of(conflict);
+        }
+    }
+
+    private static Object resolve(ParameterContext parameter, ExtensionContext context) {
         var scenario = context.getRequiredTestClass();
         var request = ScenarioRun.request(context);
         var about = scenario.getAnnotation(ChaosScenario.class);
@@ -72,6 +81,14 @@ public final class ScenarioExtension implements ParameterResolver {
         }
         // A scenario's own code may delete data, or use an earlier endpoint's name for another store.
         session.ledger().disturbed();
+        if (!scenario.getName().startsWith("aeterna.chaos.") && System.getProperty("chaos.command") == null) {
+            session.rerunBy(
+                    name(context),
+                    BuildCommand.of(
+                            scenario.getSimpleName(),
+                            context.getRequiredTestMethod().getName(),
+                            System.getProperties()));
+        }
         return session.runner(name(context), Catalogue.sources(scenario).toArray(String[]::new));
     }
 
@@ -126,7 +143,7 @@ public final class ScenarioExtension implements ParameterResolver {
     }
 
     /** JUnit closes it after the last scenario, which stores the run's result. */
-    private record OpenSession(Session session, Store run) implements AutoCloseable {
+    private record OpenSession(Session session, Store run) implements JUnitVersion.StoredResource {
         @Override
         public void close() {
             ScenarioRun.finish(run, session.finish(Catalogue.onClassPath().names()));

@@ -96,7 +96,10 @@ public final class ScenarioRun {
 
     /** The store with the request and the result. */
     static Store store(ExtensionContext context) {
-        return context.getStore(StoreScope.LAUNCHER_SESSION, ExtensionContext.Namespace.create(STORE));
+        var namespace = ExtensionContext.Namespace.create(STORE);
+        return JUnitVersion.HAS_SESSION_STORE
+                ? context.getStore(StoreScope.LAUNCHER_SESSION, namespace)
+                : context.getRoot().getStore(namespace);
     }
 
     /** The request that {@link #of} stored, or else the one from the {@code -Dchaos.…} properties. */
@@ -106,7 +109,8 @@ public final class ScenarioRun {
                 RunRequest.class,
                 key -> {
                     var selected = selected(store);
-                    return RunProperties.request(System.getProperties(), selected.planned(), selected.experiments());
+                    return JUnitVersion.supported(
+                            RunProperties.request(System.getProperties(), selected.planned(), selected.experiments()));
                 },
                 RunRequest.class);
     }

@@ -57,7 +57,7 @@ public final class TestbedExtension implements ParameterResolver {
     }
 
     /** Closed by JUnit with its store. */
-    private record KeptTestbed(TestbedSetup setup, Map<String, Image> images) implements AutoCloseable {
+    private record KeptTestbed(TestbedSetup setup, Map<String, Image> images) implements JUnitVersion.StoredResource {
         static KeptTestbed make(RunRequest request) {
             var environment = Environment.ofProcess();
             var programs = new SystemPrograms(environment.getOrDefault("PATH", ""));

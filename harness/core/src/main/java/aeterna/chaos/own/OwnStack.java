@@ -14,6 +14,7 @@ import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Target;
 import aeterna.chaos.own.connect.ConsistencyWorkloads;
 import aeterna.chaos.own.connect.NodePortClaims;
+import aeterna.chaos.own.connect.NodePortClients;
 import aeterna.chaos.own.connect.PodClients;
 import aeterna.chaos.own.connect.UserWorkloads;
 import aeterna.chaos.own.deploy.CustomManifests;
@@ -150,6 +151,18 @@ public final class OwnStack extends ComponentStack {
     /** The endpoint of a client in the stack file. */
     public Endpoint endpoint(String client) {
         return named(client, component().endpoints(), Endpoint::toString, "client");
+    }
+
+    /** The URL at which your own code reaches the Service of an HTTP client in the stack file, such as {@code http://127.0.0.1:30800}. */
+    public String url(String client) {
+        var spec = named(client, file.clients(), ClientSpec::name, "client");
+        if (!(component().clientSide() instanceof NodePortClients ports)) {
+            throw new Problem(
+                    client + " is reachable only from inside the cluster",
+                    "Use the clients of the stack file: .under(stack.clients()).");
+        }
+        return (spec.tls().isPresent() ? "https://" : "http://")
+                + ports.address(file.clients().indexOf(spec));
     }
 
     /**

@@ -85,6 +85,9 @@ record ProbeClock(long ahead, Duration error) {
                     got.redelivered(),
                     got.draining());
         }
+        if (entry instanceof LedgerEvent.ClientNoticed notice) {
+            return new LedgerEvent.ClientNoticed(notice.at() - ahead, notice.endpoint(), notice.kind(), notice.text());
+        }
         if (entry instanceof LedgerEvent.QueueDrained drained) {
             return new LedgerEvent.QueueDrained(drained.at() - ahead, drained.endpoint());
         }

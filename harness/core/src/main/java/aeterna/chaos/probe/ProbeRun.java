@@ -48,6 +48,11 @@ final class ProbeRun implements AutoCloseable {
         return writer.isPresent() ? Reply.ok("", 0) : Reply.fail("no client writes to " + endpoint);
     }
 
+    Reply endBaseline() {
+        clients.parts().forEach(Workload.Running::endBaseline);
+        return Reply.ok("", 0);
+    }
+
     /** The entries from that number on, and whether they are the last. */
     RunAnswer entries(long from, boolean stop) {
         if (stop) {

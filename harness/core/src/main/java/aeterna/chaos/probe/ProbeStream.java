@@ -91,9 +91,16 @@ final class ProbeStream implements Workload.Running {
 
     /** Gives the readers of an endpoint keys that it wrote in earlier experiments. */
     void shareOldKeys(String endpoint, List<String> keys) {
-        var refusal = insist("share", number, endpoint, String.join(",", keys))
-                .reply()
-                .error();
+        order("share", number, endpoint, String.join(",", keys));
+    }
+
+    @Override
+    public void endBaseline() {
+        order("baseline", number);
+    }
+
+    private void order(Object... request) {
+        var refusal = insist(request).reply().error();
         if (!refusal.isEmpty()) {
             lose("reported an error: " + refusal);
         }

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /** Handles a probe's requests. The harness repeats a request whose response was lost. Thread-safe. */
 final class ProbeWorker implements AutoCloseable {
     /** Changes with the plan and the requests: an older image would ignore what it does not know, such as an expected answer. */
-    static final String VERSION = "10";
+    static final String VERSION = "11";
 
     private final String process = UUID.randomUUID().toString();
     private final ProbePlan plan;
@@ -69,6 +69,7 @@ final class ProbeWorker implements AutoCloseable {
             case "share" ->
                 answer(run(arguments.get(0))
                         .shareOldKeys(arguments.get(1), List.of(arguments.get(2).split(",", -1))));
+            case "baseline" -> answer(run(arguments.get(0)).endBaseline());
             case "entries" ->
                 answer(run(arguments.get(0))
                         .entries(Long.parseLong(arguments.get(1)), Boolean.parseBoolean(arguments.get(2))));

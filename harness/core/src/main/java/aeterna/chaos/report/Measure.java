@@ -2,6 +2,7 @@ package aeterna.chaos.report;
 
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.LedgerEvent;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One promise in a few words, such as {@code recovery 0.3 s of 10 s}.
@@ -18,8 +20,10 @@ import java.util.Optional;
  */
 public record Measure(String text, boolean missed, double share) {
     static List<Measure> of(History history) {
-        return history.all(Finding.class)
-                .flatMap(finding -> of(finding).stream())
+        var readBack = history.all(LedgerEvent.WritesFound.class)
+                .map(found -> new Measure(
+                        found.count() + (found.count() == 1 ? " write" : " writes") + " read back", false, 0));
+        return Stream.concat(history.all(Finding.class).flatMap(finding -> of(finding).stream()), readBack)
                 .toList();
     }
 

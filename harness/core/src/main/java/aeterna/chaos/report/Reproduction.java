@@ -19,9 +19,17 @@ public final class Reproduction {
 
     /** The command that runs this one experiment again, as it was. */
     public static String command(Setting setting) {
+        if (!setting.buildCommand().isEmpty()) {
+            return setting.buildCommand() + " -Dchaos.seed=" + setting.seed();
+        }
         var commands = SuggestedCommands.ofRun(setting);
         // The stored name of a topology file is not a path from the user's directory.
         return commands.complete(again(setting, commands.given("--topology").orElse(setting.topology())));
+    }
+
+    /** The same command, which also tries the fix. */
+    static String tryingFix(Setting setting) {
+        return command(setting) + (setting.buildCommand().isEmpty() ? " --try-fix" : " -Dchaos.tryFix=true");
     }
 
     private static String again(Setting setting, String topology) {

@@ -5,6 +5,7 @@ import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.LedgerEvent;
 import aeterna.chaos.model.SuggestedCommands;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
@@ -30,6 +31,10 @@ record ResultRows(Series series, History history, Explanation explanation, Optio
         history.all(Finding.class)
                 .flatMap(finding -> finding.transactionProof().stream())
                 .forEach(proof -> rows.add(Row.prose("Proof", String.join("\n", proof.lines()))));
+        history.all(LedgerEvent.ClientNoticed.class)
+                .filter(notice -> notice.kind() == LedgerEvent.Notice.ANSWER_CHANGED)
+                .findFirst()
+                .ifPresent(notice -> rows.add(Row.literal("Answers", notice.text())));
         if (verdict == Verdict.BROKEN) {
             explain(rows);
         }
@@ -42,7 +47,7 @@ record ResultRows(Series series, History history, Explanation explanation, Optio
                     .ifPresent(step -> rows.add(Row.prose("Next", step)));
         }
         if (fixTried.isEmpty() && FixTrial.isPossible(history)) {
-            rows.add(Row.literal("Try fix", Reproduction.command(setting) + " --try-fix"));
+            rows.add(Row.literal("Try fix", Reproduction.tryingFix(setting)));
         } else if (verdict != Verdict.HELD && !series.asExpected()) {
             rows.add(Row.literal("Rerun", Reproduction.command(setting)));
         }

@@ -3,6 +3,7 @@ package aeterna.chaos.report;
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.LedgerEvent;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Words;
@@ -31,6 +32,9 @@ public final class VerdictConditions {
     public static List<String> notes(History history) {
         return Stream.of(
                         history.all(RunEvent.NotTested.class).map(RunEvent.NotTested::what),
+                        history.all(LedgerEvent.ClientNoticed.class)
+                                .filter(notice -> notice.kind() == LedgerEvent.Notice.SESSION_ENDED)
+                                .map(notice -> "client " + notice.endpoint() + " " + notice.text()),
                         sparedMounts(history).stream(),
                         timers(history).stream(),
                         caveats(history).stream())
@@ -125,7 +129,8 @@ public final class VerdictConditions {
                 .collect(Collectors.groupingBy(
                         Client::caveat,
                         LinkedHashMap::new,
-                        Collectors.mapping(Client::name, Collectors.toCollection(LinkedHashSet::new))))
+                        Collectors.mapping(
+                                client -> client.origin().endpoint(), Collectors.toCollection(LinkedHashSet::new))))
                 .entrySet()
                 .stream()
                 .map(caveat -> (caveat.getValue().size() == 1 ? "client " : "clients ")

@@ -10,6 +10,8 @@ import aeterna.chaos.journal.Journal;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.Hold;
+import aeterna.chaos.model.Ledger;
+import aeterna.chaos.model.LedgerEvent;
 import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Progress;
@@ -423,6 +425,10 @@ final class Run {
         judgement.findings().forEach(notes::record);
         judgement.notTested().ifPresent(what -> notes.record(new RunEvent.NotTested(time.nanos(), what)));
         if (judgement.verdict() == Verdict.HELD) {
+            var found = Ledger.found(history);
+            if (found > 0) {
+                notes.record(new LedgerEvent.WritesFound(time.nanos(), found));
+            }
             BlindSpots.notes(history, judgement.findings(), !safetyOnly())
                     .forEach(what -> notes.record(new RunEvent.NotTested(time.nanos(), what)));
         }

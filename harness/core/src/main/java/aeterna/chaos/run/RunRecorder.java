@@ -3,6 +3,7 @@ package aeterna.chaos.run;
 import aeterna.chaos.history.Recording;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.LedgerEvent;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Reason;
@@ -28,6 +29,7 @@ final class RunRecorder implements Recorder {
 
     private final Timekeeper time;
     private volatile boolean timing = true;
+    private volatile boolean clientMistaken;
     private final AtomicReference<Entry.Voided> workloadFailure = new AtomicReference<>();
 
     RunRecorder(Recording recording, Timekeeper time) {
@@ -39,11 +41,23 @@ final class RunRecorder implements Recorder {
     @Override
     public void record(Entry entry) {
         recording.record(entry);
+        if (entry instanceof LedgerEvent.ClientNoticed notice && notice.kind() == LedgerEvent.Notice.MISTAKE) {
+            clientMistaken = true;
+            record(new Entry.Voided(
+                    notice.at(),
+                    "the client '" + notice.endpoint() + "' cannot test the stack: " + notice.text(),
+                    Reason.CLIENT_FAILED));
+        }
 
         if (entry instanceof Entry.Voided voided
                 && (voided.reason() == Reason.CLIENT_FAILED || voided.reason() == Reason.LOAD_FAILED)) {
             workloadFailure.compareAndSet(null, voided);
         }
+    }
+
+    /** Whether a client has found that its own requests cannot work. */
+    boolean clientMistaken() {
+        return clientMistaken;
     }
 
     /** Ends the run once a container client or a load has failed, because waiting for a recovery is then pointless. */

@@ -56,6 +56,7 @@ final class RunningClients {
                 experiment.timeout(),
                 () -> workload = Workload.together(checked, surge).start(time, notes));
         new WarmUp(experiment, time, notes, guard).await(started, previous);
+        workload.parts().forEach(Workload.Running::endBaseline);
         evaluate();
     }
 
@@ -172,7 +173,7 @@ final class RunningClients {
 
     private void read(Workload.Running clients, Duration timeout) throws InterruptedException {
         try (var reader = LedgerReader.start(clients, time, notes, timeout)) {
-            if (!reader.await()) {
+            if (!reader.await(notes::clientMistaken)) {
                 notes.trouble("workload", "the ledger could not be read back within " + Words.of(timeout));
             }
         }

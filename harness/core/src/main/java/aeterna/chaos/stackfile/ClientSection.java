@@ -47,10 +47,6 @@ public final class ClientSection {
             "latencyLimit",
             ValueType.duration(),
             "A slower response counts as a bad request. The deadline is its default and its maximum.");
-    static final Key<Duration> EXPIRY = Key.optional(
-            "expiry",
-            ValueType.duration(),
-            "How long the store keeps a write, if it deletes data by design. Needs `noDataLoss`.");
 
     private static final List<Key<?>> CREDENTIALS = List.of(
             ClientKeys.SECRET,
@@ -65,7 +61,7 @@ public final class ClientSection {
             Feature.HEADERS,
             InstancesSpec.INSTANCES,
             Feature.REGISTERS,
-            EXPIRY,
+            ClientKeys.EXPIRY,
             Feature.WRITES);
 
     /** The keys that belong to no single protocol. */
@@ -74,7 +70,7 @@ public final class ClientSection {
                             EVERY,
                             DEADLINE,
                             LATENCY_LIMIT,
-                            EXPIRY,
+                            ClientKeys.EXPIRY,
                             ClientKeys.TLS,
                             ClientHeader.HEADERS,
                             InstancesSpec.INSTANCES),
@@ -140,7 +136,7 @@ public final class ClientSection {
                     "Remove it. To skip verification, use tls: {verify: false}.");
         }
         validateCredentials(client, protocol, tls);
-        ClientHeader.validate(client);
+        ClientHeader.validate(client, protocol);
         ValueType.checkAt(place, () -> protocol.validate(address.path(), client));
         var deadline = deadline(client);
         return new ClientSpec(

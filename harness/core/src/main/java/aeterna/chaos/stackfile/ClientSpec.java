@@ -95,7 +95,7 @@ public record ClientSpec(
 
     /** How long the store keeps a write, if not for ever. */
     public Optional<Duration> expiry() {
-        return arguments.find(ClientSection.EXPIRY);
+        return arguments.find(ClientKeys.EXPIRY);
     }
 
     /** The pods that must have its writes, if they can be more than those that its Service selects. */

@@ -1,6 +1,7 @@
 package aeterna.chaos.stackfile;
 
 import aeterna.chaos.client.ClientProtocol.Feature;
+import aeterna.chaos.client.protocol.ClientKeys;
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.JudgeSettings;
 import aeterna.chaos.model.Nearest;
@@ -171,7 +172,7 @@ final class PromiseClients {
                                     "'instances' has no effect, because no promise is about the reads of '" + name
                                             + "'",
                                     "Name the client under staleReads, monotonicReads or noSeenValueLost, or remove 'instances'."));
-            client.at(ClientSection.EXPIRY.name())
+            client.at(ClientKeys.EXPIRY.name())
                     .filter(expiry -> !writes)
                     .ifPresent(expiry -> objections.add(
                             expiry,

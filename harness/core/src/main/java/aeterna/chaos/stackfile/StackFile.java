@@ -159,14 +159,16 @@ public record StackFile(
                 "`./chaos list --stack FILE` lists the stack's faults.");
     }
 
-    /** Every client reads during a fault. One that is listed under {@code noDataLoss} also writes. */
+    /** Every client reads during a fault. One that is listed under {@code noDataLoss}, or has a {@code write}, also writes. */
     public ClientWork work(ClientSpec client) {
+        var checked = promises.noDataLoss().contains(client.name());
         return new ClientWork(
-                promises.noDataLoss().contains(client.name()),
+                checked,
                 client.every(),
                 client.deadline(),
                 client.latencyLimit(),
-                client.expiry());
+                client.expiry(),
+                !checked && client.protocol().declaresWrite(client.arguments()));
     }
 
     /**

@@ -49,6 +49,7 @@ import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -68,6 +69,7 @@ public final class Session {
     private final long began = time.nanos();
     private final Progress progress;
     private final RunRequest request;
+    private final Map<String, String> buildCommands = new HashMap<>();
     private final RunExpectations expectations;
     private final RunReporter reporter;
     private final ResumedRun earlier;
@@ -445,6 +447,11 @@ public final class Session {
         fixes.register(scenario, again);
     }
 
+    /** Names the command that runs a scenario which the launcher does not have. */
+    public void rerunBy(String scenario, String buildCommand) {
+        buildCommands.put(scenario, buildCommand);
+    }
+
     /** The expected verdict of a scenario on this testbed. */
     public Expectation expectation(String scenario) {
         return expectations.of(scenario, tested.stack().profile().name(), testbed());
@@ -465,7 +472,8 @@ public final class Session {
                 Stacks.requirementTexts(request.home(), sources),
                 stack.clientRunLabel().map(ExistingClusterRun::end).orElse(""),
                 conditions,
-                SuggestedCommands.ofProcess(request.typed()).options());
+                SuggestedCommands.ofProcess(request.typed()).options(),
+                buildCommands.getOrDefault(scenario, ""));
     }
 
     /** Each trial has its own seed, so that it can be reproduced alone. */

@@ -12,11 +12,17 @@ import java.util.Optional;
  * @param deadline the request timeout
  * @param latencyLimit a slower response counts as bad; at most the deadline
  * @param expiry how long the store keeps a write, if not for ever
+ * @param uncheckedWrites true to write beside the reads, without a data check
  */
 public record ClientWork(
-        boolean writes, Duration every, Duration deadline, Duration latencyLimit, Optional<Duration> expiry) {
+        boolean writes,
+        Duration every,
+        Duration deadline,
+        Duration latencyLimit,
+        Optional<Duration> expiry,
+        boolean uncheckedWrites) {
     public ClientWork(boolean writes, Duration every, Duration deadline, Duration latencyLimit) {
-        this(writes, every, deadline, latencyLimit, Optional.empty());
+        this(writes, every, deadline, latencyLimit, Optional.empty(), false);
     }
 
     public ClientWork(boolean writes, Duration every) {
@@ -29,6 +35,9 @@ public record ClientWork(
                 .every(every)
                 .deadline(deadline)
                 .latencyLimit(latencyLimit);
+        if (uncheckedWrites) {
+            return Workload.together(clients, clients.uncheckedWrites());
+        }
         return writes ? expiry.map(clients::expiry).orElse(clients).withReads() : clients;
     }
 }

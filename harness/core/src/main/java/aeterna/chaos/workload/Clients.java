@@ -3,6 +3,7 @@ package aeterna.chaos.workload;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
+import aeterna.chaos.client.ClientNotices;
 import aeterna.chaos.client.ClientOperation;
 import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.Endpoint;
@@ -10,6 +11,7 @@ import aeterna.chaos.client.EndpointTraits;
 import aeterna.chaos.client.KeyLookup;
 import aeterna.chaos.client.Replicas;
 import aeterna.chaos.client.Reply;
+import aeterna.chaos.client.SavedValues;
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Op.Connection;
 import aeterna.chaos.model.Op.Kind;
@@ -170,6 +172,12 @@ public final class Clients implements Workload {
         return new Clients(kind, endpoint, Optional.of(other), spacing, deadline, latencyLimit, expiry);
     }
 
+    /** Clients with the same timing, whose writes are measured and not read back. */
+    Workload uncheckedWrites() {
+        return (time, recorder) -> streams(ClientOperation.UNCHECKED_WRITE, endpoint.traits(), UnaryOperator.identity())
+                .start(time, recorder);
+    }
+
     /** Only the client that reuses connections, with that number appended to its name. */
     Workload reusing(int number) {
         return one(operation(), Connection.REUSED, " " + number, endpoint.traits(), UnaryOperator.identity());
@@ -275,8 +283,9 @@ public final class Clients implements Workload {
             UnaryOperator<Connector> keys) {
         var every = spacing(connection, traits);
         var cap = Math.min(traits.maxInFlight(), cap(deadline, every));
+        var shown = operation == ClientOperation.UNCHECKED_WRITE ? Kind.WRITE : operation.kind();
         var client = new Client(
-                name(operation.kind(), connection) + suffix,
+                name(shown, connection) + suffix,
                 operation.kind(),
                 connection,
                 every,
@@ -289,7 +298,7 @@ public final class Clients implements Workload {
                 endpoint.describe(operation),
                 expiry,
                 endpoint.clientOrigin(),
-                endpoint.clientOrigin().clientLabel(operation.kind(), connection),
+                endpoint.clientOrigin().clientLabel(shown, connection),
                 traits.reportsDisconnects());
         return new OpenLoop(
                 client,
@@ -307,7 +316,13 @@ public final class Clients implements Workload {
 
         // Reads at least twice as fast as the keys were written, even if every answer takes the whole deadline.
         var concurrency = (int) Math.min(MOST_READ_BACK_REQUESTS, 2 * (deadline.dividedBy(every) + 1));
+        var saved = endpoint.savedValues();
         return new Reader() {
+            @Override
+            public Optional<SavedValues> savedValues() {
+                return saved;
+            }
+
             @Override
             public List<Found> read(String prefix) throws Exception {
                 return found(endpoint, prefix, key -> true);
@@ -381,10 +396,17 @@ public final class Clients implements Workload {
                 var reply =
                         switch (operation) {
                             case WRITE -> clientSession.write(key, deadline);
+                            case UNCHECKED_WRITE ->
+                                clientSession.writeUnchecked(key, deadline).ofRead();
                             case READ_KEY -> clientSession.readKey(key, deadline);
                             case READ -> clientSession.read(deadline);
                         };
                 return clientSession.deliver(reply).thenApply(Clients::answer);
+            }
+
+            @Override
+            public void endBaseline(ClientNotices notices) {
+                clientSession.endBaseline(notices);
             }
 
             @Override

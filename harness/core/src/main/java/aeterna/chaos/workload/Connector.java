@@ -1,5 +1,6 @@
 package aeterna.chaos.workload;
 
+import aeterna.chaos.client.ClientNotices;
 import aeterna.chaos.model.Disconnect;
 import aeterna.chaos.model.Op.Outcome;
 import aeterna.chaos.model.Op.ReadResult;
@@ -29,6 +30,9 @@ public interface Connector extends AutoCloseable {
 
     /** Passes keys of earlier experiments to the readers of this writer's keys, if it has any. */
     default void shareOldKeys(List<String> keys) {}
+
+    /** As {@link aeterna.chaos.client.ClientSession#endBaseline}. */
+    default void endBaseline(ClientNotices notices) {}
 
     /** Closes the connections. */
     @Override

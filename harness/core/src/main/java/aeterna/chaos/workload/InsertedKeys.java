@@ -76,4 +76,17 @@ record InsertedKeys(Client writer, LedgerKeys own, ClientLedger ledger, Reader r
     public void forget() {
         reader.forget(own.prefix());
     }
+
+    @Override
+    public LedgerKey handOver(LedgerKey key) {
+        return reader.savedValues()
+                .map(saved -> new LedgerKey(
+                        key.key(), key.allowed(), key.acknowledged(), key.origin(), saved.take(key.key())))
+                .orElse(key);
+    }
+
+    @Override
+    public void recall(LedgerKey key) {
+        reader.savedValues().ifPresent(saved -> saved.recall(key.key(), key.saved()));
+    }
 }

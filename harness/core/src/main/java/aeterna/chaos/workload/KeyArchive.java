@@ -6,6 +6,8 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Words;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -55,6 +57,7 @@ final class KeyArchive {
         var lines = new StringBuilder();
         keys.forEach(key -> {
             lines.append(key.key()).append('\t').append(key.acknowledged());
+            lines.append('\t').append(URLEncoder.encode(key.saved(), UTF_8));
             key.allowed().forEach(value -> lines.append('\t').append(value));
             lines.append('\n');
         });
@@ -201,9 +204,10 @@ final class KeyArchive {
                 .map(line -> line.split("\t", -1))
                 .map(fields -> new LedgerKey(
                         fields[0],
-                        Stream.of(fields).skip(2).map(Long::valueOf).collect(Collectors.toUnmodifiableSet()),
+                        Stream.of(fields).skip(3).map(Long::valueOf).collect(Collectors.toUnmodifiableSet()),
                         Long.parseLong(fields[1]),
-                        segment.origin()))
+                        segment.origin(),
+                        URLDecoder.decode(fields[2], UTF_8)))
                 .toList();
     }
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 
 /**
  * Reads the writes of stopped clients back in the background, each client independently of the others. Every result is recorded at
@@ -67,8 +68,16 @@ public final class LedgerReader implements AutoCloseable {
 
     /** Waits for every client's final result. False if the limit has passed. */
     public boolean await() throws InterruptedException {
+        return await(() -> false);
+    }
+
+    /** The same, but once reading has become pointless for one client, the others get the time of only one more attempt. */
+    public boolean await(BooleanSupplier pointless) throws InterruptedException {
         while (!done() && time.nanos() < end) {
-            time.until(Duration.ofNanos(end - time.nanos()), POLL, this::done);
+            if (pointless.getAsBoolean()) {
+                return time.until(ATTEMPT, POLL, this::done);
+            }
+            time.until(Duration.ofNanos(end - time.nanos()), POLL, () -> done() || pointless.getAsBoolean());
         }
         return done();
     }

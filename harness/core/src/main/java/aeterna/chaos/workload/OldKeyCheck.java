@@ -161,6 +161,7 @@ final class OldKeyCheck implements Workload.Running {
             var count = Math.min(MOST_OPEN - doubtful.size(), Math.max(required - taken, affordable));
             for (; count > 0 && !upcoming.isEmpty(); count--, taken++) {
                 var key = upcoming.remove();
+                data.recall(key);
                 unanswered.put(key.key(), key);
             }
         }

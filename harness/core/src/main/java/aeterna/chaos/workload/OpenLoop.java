@@ -194,6 +194,12 @@ public final class OpenLoop implements Workload {
         }
 
         @Override
+        public void endBaseline() {
+            connection.endBaseline((kind, text) -> recorder.record(
+                    new LedgerEvent.ClientNoticed(time.nanos(), client.origin().endpoint(), kind, text)));
+        }
+
+        @Override
         public boolean mayFindMore() {
             return ledger.unfinished();
         }

@@ -2,6 +2,7 @@ package aeterna.chaos.workload;
 
 import aeterna.chaos.client.KeyLookup;
 import aeterna.chaos.client.Replicas;
+import aeterna.chaos.client.SavedValues;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -31,6 +32,11 @@ public interface Reader {
 
     /** Looks keys up over a new connection; empty if the replicas cannot be sampled. */
     default Optional<KeyLookup> lookup() {
+        return Optional.empty();
+    }
+
+    /** As {@link aeterna.chaos.client.Endpoint#savedValues}. */
+    default Optional<SavedValues> savedValues() {
         return Optional.empty();
     }
 

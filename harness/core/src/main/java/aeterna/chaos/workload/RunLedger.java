@@ -103,7 +103,9 @@ public final class RunLedger {
                 if (archive.unwatched() || (disturbed && !safetyOnly)) {
                     confirm(data, archive, time, recorder);
                 }
-                part.shareOldKeys(archive.reserveSample().stream()
+                var shared = archive.reserveSample();
+                shared.forEach(data::recall);
+                part.shareOldKeys(shared.stream()
                         .filter(key -> !data.expired(key.acknowledged(), time.nanos() + SHARED_LIFE.toNanos()))
                         .map(LedgerKey::key)
                         .toList());
@@ -213,6 +215,7 @@ public final class RunLedger {
             archive.add(
                     origin,
                     client.data().expected().stream()
+                            .map(client.data()::handOver)
                             .filter(key -> client.ownRead() || key.acknowledged() < doubtfulSince)
                             .toList());
             client.data().forget();

@@ -66,6 +66,10 @@ public interface Workload {
         @API(status = INTERNAL)
         default void shareOldKeys(List<String> keys) {}
 
+        /** Tells this part that the fault is about to be injected. */
+        @API(status = INTERNAL)
+        default void endBaseline() {}
+
         /** Stops and closes all connections. Requests in flight are abandoned. */
         @Override
         void close();

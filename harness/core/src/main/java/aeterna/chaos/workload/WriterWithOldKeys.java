@@ -53,6 +53,11 @@ final class WriterWithOldKeys implements Workload.Running {
     }
 
     @Override
+    public void endBaseline() {
+        part.endBaseline();
+    }
+
+    @Override
     public void stop() {
         part.stop();
     }

@@ -36,8 +36,17 @@ public interface WrittenData {
         return List.of();
     }
 
+    /** The key as the archive keeps it: with its saved value, which the client then forgets. */
+    default LedgerKey handOver(LedgerKey key) {
+        return key;
+    }
+
+    /** Returns an archived key's saved value to the client, so that it can read the key. */
+    default void recall(LedgerKey key) {}
+
     /** Whether one read finds none of these keys wrong. */
     default boolean holds(List<LedgerKey> keys) throws Exception {
+        keys.forEach(this::recall);
         var answers = new ConcurrentHashMap<String, Long>();
         read(keys.stream().map(LedgerKey::key).toList(), answers::put);
         if (answers.isEmpty()) {

@@ -1,5 +1,6 @@
 package aeterna.chaos.workload;
 
+import aeterna.chaos.client.ClientNotices;
 import aeterna.chaos.model.Op;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -135,6 +136,11 @@ public final class WrittenKeys {
             @Override
             public void shareOldKeys(List<String> keys) {
                 addOld(keys);
+            }
+
+            @Override
+            public void endBaseline(ClientNotices notices) {
+                owner.endBaseline(notices);
             }
 
             @Override

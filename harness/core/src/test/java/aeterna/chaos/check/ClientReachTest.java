@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import aeterna.chaos.check.ClientReach.UnreachedTargets;
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.model.BlastRadius;
+import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Injected;
+import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.RunEvent.ConnectionsSeen;
 import aeterna.chaos.model.RunEvent.WorkloadsHit;
 import aeterna.chaos.model.StepEvent;
 import aeterna.chaos.model.Undo;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -157,5 +160,23 @@ class ClientReachTest {
         promises.add(Promises.noCollateralRestarts());
 
         assertThat(outcome()).isEqualTo("noted");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, OK, true", "2, OK, false", "1, FAIL, false"})
+    void aDatabaseThatWasDownUnnoticedIsNamed(int replicas, Op.Outcome outcome, boolean named) {
+        var client = new Client(
+                "web read new", Op.Kind.READ, Op.Connection.NEW, Duration.ofSeconds(1), Duration.ofSeconds(1), 1);
+        entries.add(new Entry.ClientBegan(1, client));
+        for (var number = 0; number < replicas; number++) {
+            entries.add(new Entry.PodSeen(
+                    1, "shop/db-" + number, "uid-" + number, 0, "StatefulSet/db", "node-2", true, false));
+        }
+        hitPods("shop/db");
+        entries.add(new Entry.PodSeen(4, "shop/db-0", "uid-0", 0, "StatefulSet/db", "node-2", false, false));
+        entries.add(new Op(client.name(), client.kind(), client.connection(), 5, 5, 6, outcome, "", "", "", 0));
+
+        assertThat(UnusedDependencies.note(new History(entries)).orElse(""))
+                .isEqualTo(named ? "no request failed while db had no Ready pod, so the clients may not use it" : "");
     }
 }

@@ -62,7 +62,7 @@ class HttpLookupTest {
                     shop.endpoint(new TemplateEndpoint.Write("PUT", "/keys/${id}?token=secret", "", "/keys?id=${id}"));
 
             assertThat(Stream.of(ClientOperation.values()).map(endpoint::describe))
-                    .containsExactly("GET /", "GET /keys", "PUT /keys/{key}");
+                    .containsExactly("GET /", "GET /keys", "PUT /keys/{key}", "PUT /keys/{key}");
         }
     }
 }

@@ -180,6 +180,8 @@ class HistoryFileTest {
                 .add(new LedgerEvent.ConsumerFailed(10, "jobs", "reset"))
                 .add(new LedgerEvent.Delivered(10, "jobs", "c-1", 2, 7, true, false))
                 .add(new LedgerEvent.QueueDrained(10, "jobs"))
+                .add(new LedgerEvent.WritesFound(10, 3))
+                .add(new LedgerEvent.ClientNoticed(10, "user", LedgerEvent.Notice.SESSION_ENDED, "logged in again"))
                 .add(new LedgerEvent.AnsweredLate(10, "c", "c-1", Op.Outcome.OK, "db-1", 1))
                 .add(new LedgerEvent.OldKeysRead(
                         10,

@@ -65,6 +65,8 @@ final class ProbeRig implements AutoCloseable {
     /** Between two requests of each client: they are real ones, while the clocks only seem to run. */
     Duration every = Duration.ofMillis(250);
 
+    volatile String contentType = "text/plain";
+
     /** Whether the API server passes nothing on. */
     boolean away;
 
@@ -77,6 +79,7 @@ final class ProbeRig implements AutoCloseable {
             try (exchange) {
                 // On a connection that stays open, this server delays each response body by 40 ms.
                 exchange.getResponseHeaders().add("Connection", "close");
+                exchange.getResponseHeaders().add("Content-Type", contentType);
                 var body = exchange.getRequestBody().readAllBytes();
                 var key = exchange.getRequestURI().getPath().substring(1);
                 if (exchange.getRequestMethod().equals("POST")) {

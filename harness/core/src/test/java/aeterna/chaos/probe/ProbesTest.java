@@ -114,6 +114,19 @@ class ProbesTest {
     }
 
     @Test
+    void probesCompareAnswersWithThoseOfTheBaseline() throws Exception {
+        try (var running = start(rig.opened())) {
+            rig.time.pass(Duration.ofSeconds(2));
+            running.parts().forEach(Workload.Running::endBaseline);
+            rig.contentType = "text/html";
+            finish(running, Duration.ofSeconds(1));
+            running.readBack();
+        }
+        assertThat(rig.ops()).extracting(Op::error).contains("expected the content type text/plain, got HTTP 200");
+        assertThat(rig.entries).hasAtLeastOneElementOfType(LedgerEvent.ClientNoticed.class);
+    }
+
+    @Test
     void probesCheckTheKeysOfEarlierExperiments() throws Exception {
         var probes = rig.opened();
         var ledger = new RunLedger();

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.client.ExpectedAnswer;
-import aeterna.chaos.client.FakeShop;
+import aeterna.chaos.client.HttpStep;
+import aeterna.chaos.client.HttpTransport;
 import aeterna.chaos.client.TemplateEndpoint;
 import aeterna.chaos.client.protocol.TcpEndpoint.TcpExchange;
 import aeterna.chaos.client.protocol.TestClients;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.workload.ClientWork;
 import aeterna.chaos.yaml.Yaml;
 import java.nio.file.Path;
@@ -58,7 +60,13 @@ class ClientSpecTest {
         try (var server = new MockWebServer()) {
             server.start();
             server.enqueue(new MockResponse.Builder().build());
-            try (var session = new TemplateEndpoint("form", server.url("/").toString(), TestClients.dialogue(form))
+            try (var session = new TemplateEndpoint(
+                            "form",
+                            server.url("/").toString(),
+                            TestClients.plan(form),
+                            ofSeconds(3),
+                            HttpTransport.of(TestClients.spec(form, "unused:1"), false),
+                            Timekeeper.system())
                     .open(Op.Connection.NEW)) {
                 session.write("key", ofSeconds(30));
             }
@@ -70,13 +78,15 @@ class ClientSpecTest {
 
     @Test
     void expectedAnswersAreRead() {
-        var web = TestClients.dialogue(client(
+        var web = TestClients.plan(client(
                 "http: 'web:80/', expect: {status: 200, body: pong}, write: {post: '${id}', expect: {status: 201}},"
                         + " read: '/${id}', mentions: 2"));
 
-        assertThat(web.expected()).isEqualTo(ExpectedAnswer.status(200).containing("pong"));
+        assertThat(web.poll().expect().orElseThrow().answer())
+                .isEqualTo(ExpectedAnswer.status(200).containing("pong"));
         assertThat(web.write())
-                .contains(FakeShop.WRITE.expecting(ExpectedAnswer.status(201)).mentioned(2));
+                .containsExactly(HttpStep.of("POST", "/", Optional.of("${id}"), ExpectedAnswer.status(201)));
+        assertThat(web.read().orElseThrow().mentions()).isEqualTo(2);
         assertThat(TestClients.exchange(
                         client("tcp: 'queue:1', send: \"PING\\x00\\x7f\\x85\\x9f\\xff\\r\\n\", expect: PONG")))
                 .isEqualTo(new TcpExchange("PING\0\177\205\237\377\r\n", "PONG"));
@@ -150,7 +160,7 @@ class ClientSpecTest {
         http: 'web:80//other/'                      | invalid path                  | single slash
         http: 'web:80/${id}/other'                  | invalid path                  | single slash
         http: 'web:80/${id}'                        | does not write                | Add 'write'
-        http: web, read: /health                    | no effect without 'write'     | path in its address
+        http: web, read: /a, expect: {body: ok}     | 'expect' has no effect        | Move it into 'read'
         postgres: 'postgres://a:b@db/shop'          | contains credentials          | secret: NAME
         postgres: 'db/shop?host=other'              | cannot change the host        | SERVICE:PORT/DATABASE
         redis: 'cache:6379/2'                       | only database 0               | SERVICE:PORT
@@ -161,7 +171,7 @@ class ClientSpecTest {
         http: web, headers: {'X Name': a}           | invalid header name           | letters
         http: web, headers: {a: b, A: c}            | set twice                     | Keep one
         http: web, headers: {Content-Length: 1}     | sets the header               | Remove it
-        http: web, headers: {X-Id: '${id}'}         | not replaced in headers       | body
+        sse: web, headers: {X-Id: '${id}'}          | not replaced in headers       | HTTP clients
         http: a, secret: b, headers: {Authorization: c} | both 'secret' and         | Keep one
         """)
     void badValuesAreRefusedWithTheirLineAndAFix(String client, String cause, String fix) {

@@ -127,7 +127,7 @@ class ReplicaCheckTest {
     }
 
     private Finding run(boolean named) throws InterruptedException {
-        try (var running = new ClientWork(true, ofMillis(200), ofSeconds(2), ofSeconds(2), expiry)
+        try (var running = new ClientWork(true, ofMillis(200), ofSeconds(2), ofSeconds(2), expiry, false)
                 .through(new Store(named))
                 .start(time, entries::add)) {
             time.pass(ofSeconds(60));

@@ -6,6 +6,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.check.Promises;
+import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.KeyLookup;
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.fakes.Reasons;
@@ -30,6 +31,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -113,6 +115,32 @@ class RunLedgerTest {
         };
         var client = new Client("db write new", Op.Kind.WRITE, Op.Connection.NEW, ofMillis(50), ofSeconds(1), 24);
         return Promises.noAcknowledgedWriteLost().judge(experiment(new OpenLoop(client, () -> writer, reader), fault));
+    }
+
+    @Test
+    void theIdsOfEarlierExperimentsReachANewClient() {
+        var stored = new ArrayList<String>();
+        var lost = new HashSet<Integer>();
+        Supplier<Workload> client = () -> AckedWrites.to(Endpoint.of(
+                        "api",
+                        key -> {
+                            stored.add(key);
+                            return "row\t" + (stored.size() - 1);
+                        },
+                        id -> Optional.of(Integer.valueOf(id.substring(4)))
+                                .filter(row -> !lost.contains(row))
+                                .map(stored::get)))
+                .withReads();
+        var promise = Promises.noAcknowledgedWriteLost();
+
+        assertThat(promise.judge(experiment(client.get(), () -> {})).verdict()).isEqualTo(Verdict.HELD);
+        assertThat(promise.judge(experiment(client.get(), () -> {})).verdict()).isEqualTo(Verdict.HELD);
+        var oldLoss = promise.judge(experiment(client.get(), () -> lost.add(7)));
+        assertThat(oldLoss.verdict()).isEqualTo(Verdict.BROKEN);
+        assertThat(oldLoss.toString()).contains(stored.get(7));
+        assertThat(promise.judge(experiment(client.get(), () -> lost.add(stored.size() - 1)))
+                        .because())
+                .startsWith("1 of ");
     }
 
     private Finding overwrites(Runnable fault) {

@@ -1,6 +1,7 @@
 package aeterna.chaos.bench.clients;
 
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * A single server, and the client that is measured against it.
@@ -9,8 +10,13 @@ import java.util.List;
  * @param ports the first is the client's; the server may advertise any
  * @param client its keys in a stack file
  * @param script starts the server; the password of the user {@code bench} is in {@code $PASSWORD}
+ * @param rate operations a second
  */
-public record BenchServer(String name, String image, List<Integer> ports, String client, String script) {
+public record BenchServer(String name, String image, List<Integer> ports, String client, String script, int rate) {
+    BenchServer(String name, String image, List<Integer> ports, String client, String script) {
+        this(name, image, ports, client, script, ClientThroughput.RATE);
+    }
+
     /** An echo and a ticker on Uvicorn, which OPAL's image has. */
     private static final String STREAMS = """
     exec python3 - <<'END'
@@ -31,7 +37,42 @@ public record BenchServer(String name, String image, List<Integer> ports, String
     END
     """;
 
+    /** An API that assigns ids, and whose tokens expire after 10 s. It speaks HTTP itself, because a framework would need most of a CPU. */
+    private static final String API = """
+            exec python3 - <<'END'
+            import asyncio, re, secrets, time
+            items, tokens = [], {}
+            def answer(path, token, body):
+                if path == b"/login":
+                    token = secrets.token_hex().encode()
+                    tokens[token] = time.monotonic() + 10
+                    return 200, b'{"token": "%s", "expires_in": 10}' % token
+                if not token or tokens.get(token[1], 0) < time.monotonic():
+                    return 401, b"{}"
+                if body:
+                    items.append(body)
+                    return 201, b'{"id": %d}' % len(items)
+                return 200, items[int(path[1:]) - 1] if path[1:] else b"{}"
+            async def serve(reader, writer):
+                try:
+                    while head := await reader.readuntil(b"\\r\\n\\r\\n"):
+                        length = re.search(b"Content-Length: ([0-9]+)", head)
+                        body = await reader.readexactly(int(length[1])) if length else b""
+                        status, text = answer(head.split()[1], re.search(b"Bearer ([0-9a-f]+)", head), body)
+                        writer.write(b"HTTP/1.1 %d -\\r\\nContent-Length: %d\\r\\n\\r\\n%s" % (status, len(text), text))
+                except (EOFError, OSError):
+                    writer.close()
+            async def main():
+                await (await asyncio.start_server(serve, "0.0.0.0", 8080, backlog=1024)).serve_forever()
+            asyncio.run(main())
+            END
+            """;
+
     public static final List<BenchServer> ALL = List.of(
+            new BenchServer("http", "opal", List.of(8080), """
+    http: api, login: {post: bench, to: /login, save: {token: $.token}}, headers: {Authorization: 'Bearer ${token}'},
+    write: {post: '{"title": "${id}", "done": false}', save: {item: $.id}}, read: '/${item}'
+    """, API, 2 * ClientThroughput.RATE),
             new BenchServer("mysql", "mariadb", List.of(3306), "mysql: db/bench, secret: login", """
     mariadb-install-db --user=mysql --datadir=/var/lib/mysql --skip-test-db
     printf '%s;\\n' 'CREATE DATABASE bench' "GRANT ALL ON bench.* TO bench IDENTIFIED BY '$PASSWORD'" >/run/init.sql

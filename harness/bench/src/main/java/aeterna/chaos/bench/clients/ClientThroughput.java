@@ -22,9 +22,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * What one client achieved under the load generator.
  *
  * @param ops the requests that were due in the measured period
+ * @param target operations a second
  */
-public record ClientThroughput(List<Op> ops, Duration period, Ledger ledger) {
-    /** Operations a second. */
+public record ClientThroughput(List<Op> ops, Duration period, Ledger ledger, int target) {
+    /** The usual target. */
     public static final int RATE = 500;
 
     private static final Duration WARM_UP = Duration.ofSeconds(5);
@@ -54,12 +55,12 @@ public record ClientThroughput(List<Op> ops, Duration period, Ledger ledger) {
      * @param fresh how many of each second's operations open a new connection
      */
     public static ClientThroughput measure(
-            CustomEndpoint endpoint, boolean writes, int fresh, Duration period, Timekeeper time)
+            CustomEndpoint endpoint, boolean writes, int target, int fresh, Duration period, Timekeeper time)
             throws InterruptedException {
         // A client that writes sends as many reads.
         var clients = (writes ? AckedWrites.to(endpoint) : Reads.from(endpoint))
                 .spaced(connection -> Duration.ofSeconds(writes ? 2 : 1)
-                        .dividedBy(connection == Op.Connection.NEW ? fresh : RATE - fresh));
+                        .dividedBy(connection == Op.Connection.NEW ? fresh : target - fresh));
         var entries = new ConcurrentLinkedQueue<Entry>();
         entries.add(Trials.began(time, endpoint.toString()));
         try (var running = (writes ? clients.withReads() : clients).start(time, entries::add)) {
@@ -75,7 +76,7 @@ public record ClientThroughput(List<Op> ops, Duration period, Ledger ledger) {
                     // A consumer's requests only wait for messages, so they are no load.
                     .filter(op -> !op.client().endsWith(" deliveries"))
                     .filter(op -> op.scheduled() >= from && op.scheduled() < from + period.toNanos());
-            return new ClientThroughput(measured.toList(), period, Ledger.of(history));
+            return new ClientThroughput(measured.toList(), period, Ledger.of(history), target);
         }
     }
 
@@ -85,7 +86,7 @@ public record ClientThroughput(List<Op> ops, Duration period, Ledger ledger) {
 
     /** Whether 99 % of the rate succeeded, and every acknowledged write was read back once. */
     public boolean sustained() {
-        return rate() >= 0.99 * RATE
+        return rate() >= 0.99 * target
                 && ledger.complete()
                 && ledger.lost().isEmpty()
                 && ledger.duplicated().isEmpty();

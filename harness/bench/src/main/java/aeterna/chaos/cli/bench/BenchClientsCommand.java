@@ -28,7 +28,8 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Needs Linux and Docker on this machine, and builds the offline images of the servers. Each client takes 20 s after its"
-                    + " server has started. Half of a store's operations are writes. Targets: 495 operations a second succeed,"
+                    + " server has started. Half of a store's operations are writes. The http client logs in, saves ids, and"
+                    + " sends twice as many. Targets: 99 % of the operations succeed,"
                     + " every acknowledged write is read back, and the peak resident memory stays under 512 MB. The clients share one"
                     + " process, so each peak includes the earlier clients.",
             "Exit code: 0 all targets are met, 1 a target is missed, 2 usage or environment error."
@@ -43,7 +44,7 @@ final class BenchClientsCommand implements Callable<Integer> {
             paramLabel = "CLIENT",
             arity = "0..*",
             description =
-                    "mysql, mongodb, kafka, amqp, redis-sentinel, redis-cluster, websocket or sse (default: all).")
+                    "http, mysql, mongodb, kafka, amqp, redis-sentinel, redis-cluster, websocket or sse (default: all).")
     private List<String> names = List.of();
 
     @Option(
@@ -114,7 +115,8 @@ final class BenchClientsCommand implements Callable<Integer> {
             var endpoint = ExtensionEndpoint.of(client.protocol(), container.endpoint(client));
             try {
                 ClientThroughput.awaitServer(endpoint, client.writes(), cliContext.clock());
-                return ClientThroughput.measure(endpoint, client.writes(), fresh, period, cliContext.clock());
+                return ClientThroughput.measure(
+                        endpoint, client.writes(), server.rate(), fresh, period, cliContext.clock());
             } finally {
                 endpoint.release();
             }

@@ -1,5 +1,7 @@
 package aeterna.chaos.client.protocol;
 
+import aeterna.chaos.client.ClientProtocol;
+import aeterna.chaos.client.Placeholder;
 import aeterna.chaos.extension.Arguments;
 import aeterna.chaos.extension.Key;
 import aeterna.chaos.extension.ValueType;
@@ -47,7 +49,11 @@ public record ClientHeader(String text, Optional<Arguments> source) {
     }
 
     /** Rejects the headers that no protocol can send. */
-    public static void validate(Arguments client) {
+    public static void validate(Arguments client, ClientProtocol protocol) {
+        validate(client, protocol instanceof HttpProtocol);
+    }
+
+    static void validate(Arguments client, boolean placeholders) {
         var seen = new HashSet<String>();
         of(client).forEach((name, header) -> {
             var key = client.place(HEADERS).key(name);
@@ -60,15 +66,17 @@ public record ClientHeader(String text, Optional<Arguments> source) {
                         "Percent-encode other characters, and remove line breaks.");
             }
             var placeholder = PLACEHOLDER.matcher(header.text());
-            if (placeholder.find()) {
+            if (!placeholders && placeholder.find()) {
                 throw key.problem(
                         placeholder.group() + " is not replaced in headers",
-                        "Use it in the body or the path of the write. For a value from a Secret, write {secret: NAME}.");
+                        "Only HTTP clients do that. For a value from a Secret, write {secret: NAME}.");
             }
             if (!seen.add(name.toLowerCase(Locale.ROOT))) {
                 throw key.problem("the header '" + name + "' is set twice", "Keep one. Header names ignore case.");
             }
-            if (client.has(ClientKeys.SECRET) && name.equalsIgnoreCase("Authorization")) {
+            if (client.has(ClientKeys.SECRET)
+                    && name.equalsIgnoreCase("Authorization")
+                    && Placeholder.names(header.text()).isEmpty()) {
                 throw key.problem("both 'secret' and the header '" + name + "' are set", "Keep one of them.");
             }
         });

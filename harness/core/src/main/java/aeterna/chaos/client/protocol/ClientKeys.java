@@ -5,11 +5,12 @@ import aeterna.chaos.extension.Key;
 import aeterna.chaos.extension.ValueType;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.yaml.Yaml;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The keys for credentials and TLS, which several protocols take. */
+/** The keys that several protocols take. */
 public final class ClientKeys {
     static final ValueType<String> SECRET_NAME = unquoted(
             "([a-z0-9][a-z0-9-]*/)?[a-z0-9][a-z0-9.-]*",
@@ -34,6 +35,11 @@ public final class ClientKeys {
             "sentinelUsername", ValueType.text(), "The user name for Sentinel, unless it is the default user.");
     public static final Key<String> SENTINEL_PASSWORD_KEY =
             secretKey("sentinelPasswordKey", "Sentinel's password", "password");
+
+    public static final Key<Duration> EXPIRY = Key.optional(
+            "expiry",
+            ValueType.duration(),
+            "How long the store keeps a write, if it deletes data by design. Needs `noDataLoss`.");
 
     public static final Key<Boolean> RISK_REPLICATION = Key.optional(
                     "riskReplication",

@@ -14,6 +14,7 @@ import aeterna.chaos.client.MessageQueue;
 import aeterna.chaos.client.Redaction;
 import aeterna.chaos.client.Reply;
 import aeterna.chaos.client.Timeouts;
+import aeterna.chaos.extension.LibraryConflict;
 import aeterna.chaos.extension.Registry;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Problem;
@@ -175,6 +176,10 @@ public final class ExtensionEndpoint implements ForwardingEndpoint, CustomEndpoi
         } catch (Exception | LinkageError failed) {
             if (failed instanceof InterruptedException) {
                 Thread.currentThread().interrupt();
+            }
+            if (failed instanceof LinkageError conflict) {
+                var problem = LibraryConflict.of(conflict);
+                throw new IOException(redaction.of(problem.getMessage()) + ". " + problem.remedy());
             }
             throw new IOException(redaction.of(failed.getClass().getSimpleName() + ": " + failed.getMessage()));
         }

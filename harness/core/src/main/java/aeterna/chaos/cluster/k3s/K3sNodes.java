@@ -6,6 +6,7 @@ import aeterna.chaos.cluster.docker.testbed.ApiServerArguments;
 import aeterna.chaos.cluster.docker.testbed.Blueprint;
 import aeterna.chaos.model.Node;
 import aeterna.chaos.model.testbed.Image;
+import com.github.dockerjava.api.command.InspectContainerResponse;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -51,7 +52,13 @@ final class K3sNodes {
     }
 
     private GenericContainer<?> controlPlane(Node node) {
-        var server = new K3sContainer(imageName(materials.node().reference()));
+        var server = new K3sContainer(imageName(materials.node().reference())) {
+            @Override
+            protected void containerIsStarted(InspectContainerResponse started) {
+                // The harness reads the kubeconfig itself. The module's parser fails with Spring Boot 3's
+                // Testcontainers.
+            }
+        };
         // Testcontainers would otherwise publish a second port on all host addresses.
         server.setExposedPorts(List.of(K3s.API_PORT));
         server.withCommand(serverCommand(node)).waitingFor(new ServerStart());

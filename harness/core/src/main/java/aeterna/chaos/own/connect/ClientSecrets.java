@@ -75,7 +75,8 @@ public final class ClientSecrets {
                 client.arguments().toString(),
                 hidden,
                 Routes.DIRECT,
-                sentinel);
+                sentinel,
+                client.arguments().places());
     }
 
     private Optional<Credentials> sentinelCredentials(Arguments keys) {

@@ -70,4 +70,9 @@ public final class NodePortClients implements ClientPlacement {
                 .flatMap(advertised -> advertised.check().stream())
                 .toList();
     }
+
+    /** The host and port of the client with that index in the stack file. */
+    public String address(int client) {
+        return endpoints.get(client).address();
+    }
 }

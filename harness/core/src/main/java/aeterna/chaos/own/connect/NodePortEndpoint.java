@@ -94,6 +94,10 @@ final class NodePortEndpoint implements ForwardingEndpoint, CustomEndpoint {
         }
     }
 
+    String address() {
+        return address;
+    }
+
     /** Throws a {@link Problem} if a NetworkPolicy blocks the client. */
     void requireAdmitted() {
         ClientPolicies.requireAdmitted(objects, client, this, false);
@@ -144,7 +148,7 @@ final class NodePortEndpoint implements ForwardingEndpoint, CustomEndpoint {
 
     @Override
     public Optional<Replicas> replicas() {
-        return lookup().map(supported -> new PodReplicas(this::pods, this::lookupAt));
+        return lookup().map(supported -> new PodReplicas(this::pods, this::podLookup));
     }
 
     /** A database's standbys must have the writes too. Any other pod outside the Service may rightly be without data. */
@@ -155,16 +159,16 @@ final class NodePortEndpoint implements ForwardingEndpoint, CustomEndpoint {
                 .resolve(testbed, objects.namespace(), client.serviceRef());
     }
 
-    private synchronized KeyLookup lookupAt(String pod) {
+    private synchronized KeyLookup podLookup(String pod) {
         var spec = openedFrom.through(routes).at(pod);
-        return keys -> {
+        return opened.lookupAt(pod).orElse(keys -> {
             var endpoint = ExtensionEndpoint.of(client.protocol(), spec);
             try {
                 return endpoint.lookup().orElseThrow().find(keys);
             } finally {
                 endpoint.release();
             }
-        };
+        });
     }
 
     @Override

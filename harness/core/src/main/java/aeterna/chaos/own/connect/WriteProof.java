@@ -49,7 +49,13 @@ public final class WriteProof implements SteadyCheck {
         }
         return error.isEmpty()
                 ? new Look(true, "written and read back")
-                : new Look(false, client.place().place() + ": " + error);
+                : new Look(false, client.place().place() + ": " + error + (invisible ? readAdvice() : ""));
+    }
+
+    private String readAdvice() {
+        return client.protocol().declaresWrite(client.arguments())
+                ? " ('read' must find it even in a long list, and after a new login)"
+                : "";
     }
 
     private boolean onlyLags(LedgerKeys latest) {

@@ -46,7 +46,8 @@ record ClientSelfTest(String name, Timekeeper time) {
             throw problem(
                     "does not find the key " + written + " within " + Words.of(LedgerReader.LONGEST_LAG)
                             + " of writing it",
-                    "'find' must look the key up in the service. " + PROTOCOL);
+                    "'find' must look the key up in the service. If it needs an id, 'write' can return that as 'saved'. "
+                            + PROTOCOL);
         }
         var prefix = written.substring(0, written.length() - 1);
         for (var other : List.of(prefix + "z", prefix)) {

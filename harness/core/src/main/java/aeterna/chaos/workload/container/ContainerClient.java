@@ -1,5 +1,6 @@
 package aeterna.chaos.workload.container;
 
+import aeterna.chaos.client.SavedValues;
 import aeterna.chaos.cluster.UserProgram;
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.ClientOrigin;
@@ -84,41 +85,50 @@ public record ContainerClient(String name, Client client, UserProgram program) i
         }
     }
 
-    private ClientProcess instance(Timekeeper time) {
-        return new ClientProcess(program, client.deadline(), time);
+    private ClientProcess instance(Timekeeper time, SavedValues saved) {
+        return new ClientProcess(program, client.deadline(), time, saved);
     }
 
     /** A writer reads with {@code find}, which every writer implements. A second instance does that, so reads never queue behind writes. */
     private Workload selfTested(Timekeeper time, List<ClientProcess> started) throws InterruptedException {
+        var saved = new SavedValues();
         var test = new ClientSelfTest(name, time);
-        var first = instance(time);
+        var first = instance(time, saved);
         started.add(first);
         if (client.kind() == Op.Kind.READ) {
             test.operate(first, ClientProcess.READ);
-            return requests(client, first, ClientProcess.READ, UnaryOperator.identity());
+            return requests(client, first, saved, ClientProcess.READ, UnaryOperator.identity());
         }
         var written = test.operate(first, ClientProcess.WRITE);
-        var second = instance(time);
+        var second = instance(time, saved);
         started.add(second);
         test.find(second, written);
+        var limits =
+                CAVEAT + saved.of(written).map(any -> "; " + SavedValues.CAVEAT).orElse("");
         var longest =
                 Collections.max(List.of(LONGEST_READ_INTERVAL, client.spacing().multipliedBy(2)));
         var sustained =
                 test.findInterval(second, client.latencyLimit()).filter(interval -> interval.compareTo(longest) <= 0);
         if (sustained.isEmpty()) {
             second.close();
-            var caveat = CAVEAT + "; reads are not measured, because 'find' is too slow";
+            var caveat = limits + "; reads are not measured, because 'find' is too slow";
             return requests(
                     like(Op.Kind.WRITE, client.spacing(), caveat),
                     first,
+                    saved,
                     ClientProcess.WRITE,
                     UnaryOperator.identity());
         }
         var interval = Collections.max(List.of(sustained.get(), client.spacing(), SHORTEST_READ_INTERVAL));
         var keys = new WrittenKeys();
         return Workload.together(
-                requests(client, first, ClientProcess.WRITE, keys::writing),
-                requests(like(Op.Kind.READ, interval, FIND_CAVEAT), second, ClientProcess.FIND, keys::reading));
+                requests(
+                        saved.of(written).isPresent() ? like(Op.Kind.WRITE, client.spacing(), limits) : client,
+                        first,
+                        saved,
+                        ClientProcess.WRITE,
+                        keys::writing),
+                requests(like(Op.Kind.READ, interval, FIND_CAVEAT), second, saved, ClientProcess.FIND, keys::reading));
     }
 
     private Client like(Op.Kind kind, Duration spacing, String caveat) {
@@ -126,7 +136,8 @@ public record ContainerClient(String name, Client client, UserProgram program) i
                 .expiring(client.expiry());
     }
 
-    private Workload requests(Client schedule, ClientProcess process, String verb, UnaryOperator<Connector> keys) {
+    private Workload requests(
+            Client schedule, ClientProcess process, SavedValues saved, String verb, UnaryOperator<Connector> keys) {
         var writes = schedule.kind() == Op.Kind.WRITE;
         return (time, recorder) -> {
             if (!recorder.judgesTiming()) {
@@ -134,7 +145,7 @@ public record ContainerClient(String name, Client client, UserProgram program) i
             }
             process.measure(why -> recorder.record(new Entry.Voided(
                     time.nanos(), "the container client '" + name + "' " + why, Reason.CLIENT_FAILED)));
-            var reader = new ContainerReader(() -> instance(time), time);
+            var reader = new ContainerReader(() -> instance(time, saved), saved, time);
             Connector connector = (key, deadline) -> {
                 if (writes) {
                     reader.sent(key);

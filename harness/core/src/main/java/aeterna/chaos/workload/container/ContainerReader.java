@@ -1,6 +1,7 @@
 package aeterna.chaos.workload.container;
 
 import aeterna.chaos.client.KeyLookup;
+import aeterna.chaos.client.SavedValues;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.workload.Reader;
 import aeterna.chaos.workload.process.ClientProcess;
@@ -22,6 +23,7 @@ final class ContainerReader implements Reader, AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(20);
 
     private final Supplier<ClientProcess> instances;
+    private final SavedValues saved;
     private final Timekeeper time;
     private final List<String> sent = new ArrayList<>();
     private ClientProcess process;
@@ -29,7 +31,8 @@ final class ContainerReader implements Reader, AutoCloseable {
     private int started;
     private boolean abandoned;
 
-    ContainerReader(Supplier<ClientProcess> instances, Timekeeper time) {
+    ContainerReader(Supplier<ClientProcess> instances, SavedValues saved, Timekeeper time) {
+        this.saved = saved;
         this.instances = instances;
         this.time = time;
     }
@@ -47,6 +50,11 @@ final class ContainerReader implements Reader, AutoCloseable {
     @Override
     public List<Found> readAgain(String prefix, Set<String> missing) throws Exception {
         return find(prefix, missing);
+    }
+
+    @Override
+    public Optional<SavedValues> savedValues() {
+        return Optional.of(saved);
     }
 
     /** Only a new instance is certain to open a new connection. */

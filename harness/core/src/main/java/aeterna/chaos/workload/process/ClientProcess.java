@@ -1,5 +1,6 @@
 package aeterna.chaos.workload.process;
 
+import aeterna.chaos.client.SavedValues;
 import aeterna.chaos.cluster.UserProgram;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
@@ -52,6 +53,7 @@ public final class ClientProcess implements AutoCloseable {
     private final Timekeeper time;
     private final Duration responseTimeout;
     private final ProgramOutput output;
+    private final SavedValues saved;
     private final Map<String, PendingRequest> pending = new LinkedHashMap<>();
     private final UserProgram.RunningProgram program;
     private final Timekeeper.Repeating watchdog;
@@ -62,6 +64,12 @@ public final class ClientProcess implements AutoCloseable {
     private long lastLine = Long.MIN_VALUE;
 
     public ClientProcess(UserProgram client, Duration deadline, Timekeeper time) {
+        this(client, deadline, time, new SavedValues());
+    }
+
+    /** @param saved shared by the instances of one client: it takes what a write saves, and gives it to each {@code find} of that key */
+    public ClientProcess(UserProgram client, Duration deadline, Timekeeper time, SavedValues saved) {
+        this.saved = saved;
         this.time = time;
         responseTimeout = deadline.plus(GRACE);
         output = new ProgramOutput(client, this::printed, (code, how) -> fail(how));
@@ -102,7 +110,8 @@ public final class ClientProcess implements AutoCloseable {
         }
         var request = new PendingRequest(verb, key, time.nanos(), new CompletableFuture<>());
         pending.put(key, request);
-        program.send(verb + " " + key + words.stream().map(word -> " " + word).collect(Collectors.joining()));
+        var arguments = verb.equals(FIND) ? saved.of(key).stream() : words.stream();
+        program.send(verb + " " + key + arguments.map(word -> " " + word).collect(Collectors.joining()));
         return request.result();
     }
 
@@ -126,6 +135,7 @@ public final class ClientProcess implements AutoCloseable {
             fail("printed an invalid line: " + invalid.getMessage() + ": " + output.quoted(text));
             return;
         }
+        line.saved().ifPresent(value -> saved.put(line.key(), value));
         violation.ifPresentOrElse(this::fail, () -> request.result().complete(line));
     }
 
@@ -150,6 +160,9 @@ public final class ClientProcess implements AutoCloseable {
         }
         if (line.reads().isPresent() != (line.ok() && request.verb().equals(TXN))) {
             throw new IllegalArgumentException("'reads' is required for a successful txn, and invalid otherwise");
+        }
+        if (line.saved().isPresent() && !(line.ok() && request.verb().equals(WRITE))) {
+            throw new IllegalArgumentException("'saved' is valid only for a successful write");
         }
         if (line.took().compareTo(RESOLUTION.plusNanos(now - request.sent())) > 0) {
             throw new IllegalArgumentException(

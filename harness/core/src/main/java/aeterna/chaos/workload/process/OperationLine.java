@@ -23,6 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param value the value of the key; only in the result of a successful {@code get}
  * @param swapped whether the key was changed; only in the result of a successful {@code cas} or {@code delete}
  * @param reads the list that each read returned; only in the result of a successful {@code txn}
+ * @param saved what {@code find} needs besides the key; only in the result of a successful {@code write}
  */
 public record OperationLine(
         String key,
@@ -32,9 +33,10 @@ public record OperationLine(
         OptionalInt copies,
         OptionalLong value,
         Optional<Boolean> swapped,
-        Optional<List<List<Long>>> reads) {
+        Optional<List<List<Long>>> reads,
+        Optional<String> saved) {
     private static final Set<String> FIELDS =
-            Set.of("key", "start", "end", "outcome", "error", "copies", "value", "swapped", "reads");
+            Set.of("key", "start", "end", "outcome", "error", "copies", "value", "swapped", "reads", "saved");
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
@@ -76,6 +78,12 @@ public record OperationLine(
                 "'value' must be an integer of -1 or more");
         var swapped = json.path("swapped");
         require(!json.hasNonNull("swapped") || swapped.isBoolean(), "'swapped' must be true or false");
+        var saved = Optional.of(json.path("saved"))
+                .filter(any -> json.hasNonNull("saved"))
+                .map(word -> word.asString(""));
+        require(
+                saved.stream().allMatch(word -> word.matches("[!-~]{1,1024}")),
+                "'saved' must be a number, or 1 to 1024 ASCII characters without spaces");
         return new OperationLine(
                 json.get("key").asString(),
                 Duration.ofNanos((long) (seconds * 1e9)),
@@ -84,7 +92,8 @@ public record OperationLine(
                 copies.isInt() ? OptionalInt.of(copies.asInt()) : OptionalInt.empty(),
                 value.isNumber() ? OptionalLong.of(value.asLong()) : OptionalLong.empty(),
                 swapped.isBoolean() ? Optional.of(swapped.asBoolean()) : Optional.empty(),
-                json.hasNonNull("reads") ? Optional.of(lists(json.get("reads"))) : Optional.empty());
+                json.hasNonNull("reads") ? Optional.of(lists(json.get("reads"))) : Optional.empty(),
+                saved);
     }
 
     private static List<List<Long>> lists(JsonNode reads) {

@@ -105,7 +105,7 @@ class HttpRecordsTest {
                 "write: {put: '${uuid}'}, read: {post: all} | does not contain ${uuid}",
                 "write: {put: '${value}'}, read: '/${id}' | the write does not contain",
                 "expect: {body: '${uuid}'} | cannot be used here",
-                "headers: {Token: '${TOKEN}'} | not replaced in headers"
+                "headers: {Token: '${TOKEN}'} | unknown placeholder ${TOKEN}"
             })
     void aPlaceholderThatCannotWorkIsRefused(String keys, String message) {
         assertThatThrownBy(() -> TestClients.parse("web", "http: web, " + keys)).hasMessageContaining(message);

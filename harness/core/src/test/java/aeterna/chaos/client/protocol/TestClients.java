@@ -1,7 +1,7 @@
 package aeterna.chaos.client.protocol;
 
 import aeterna.chaos.client.EndpointSpec;
-import aeterna.chaos.client.TemplateEndpoint.Dialogue;
+import aeterna.chaos.client.HttpPlan;
 import aeterna.chaos.client.protocol.TcpEndpoint.TcpExchange;
 import aeterna.chaos.own.connect.ClientSecrets;
 import aeterna.chaos.stackfile.ClientSection;
@@ -26,9 +26,9 @@ public final class TestClients {
     }
 
     /** The requests of an http client, as a probe receives them. */
-    public static Dialogue dialogue(ClientSpec client) {
+    public static HttpPlan plan(ClientSpec client) {
         var spec = spec(client, "unused:1");
-        return HttpProtocol.dialogue(spec.path(), spec.read(client.protocol().keys()), spec.headers());
+        return HttpPlanKeys.plan(spec, spec.read(ClientSection.keysOf(client.protocol())));
     }
 
     /** The bytes of a tcp client, as a probe receives them. */

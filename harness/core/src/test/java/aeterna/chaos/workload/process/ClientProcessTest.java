@@ -8,6 +8,7 @@ import aeterna.chaos.cluster.UserProgram;
 import aeterna.chaos.time.SimulatedTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -111,5 +112,19 @@ class ClientProcessTest {
         process.close();
 
         assertThat(failures).isEmpty();
+    }
+
+    @Test
+    void aFindGetsWhatItsWriteSaved() {
+        var write = process.ask(ClientProcess.WRITE, "a");
+        output.stdout(line("a", 0, "'ok','saved':42"));
+        var find = process.ask(ClientProcess.FIND, "a");
+        var other = process.ask(ClientProcess.WRITE, "b");
+        output.stdout(line("b", 0, "'ok','saved':'two words'"));
+
+        assertThat(write.join().ok()).isTrue();
+        assertThat(input).containsExactly("write a", "find a 42", "write b");
+        assertThat(List.of(find, other)).allMatch(CompletableFuture::isCompletedExceptionally);
+        assertThat(failures).singleElement().asString().contains("without spaces");
     }
 }

@@ -41,6 +41,7 @@ class OperationLineTest {
                         OptionalInt.empty(),
                         OptionalLong.empty(),
                         Optional.empty(),
+                        Optional.empty(),
                         Optional.empty()));
     }
 

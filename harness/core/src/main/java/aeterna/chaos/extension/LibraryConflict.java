@@ -1,0 +1,17 @@
+package aeterna.chaos.extension;
+
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Words;
+
+/** Explains a missing class or method. In another project's build, that project selects the versions of the harness's libraries. */
+public final class LibraryConflict {
+    private LibraryConflict() {}
+
+    public static Problem of(LinkageError error) {
+        return new Problem(
+                "a library is missing, or has another version than the harness needs: " + Words.withCause(error),
+                "Set its version to that in the POM of aeterna-chaos-parent, or keep the scenarios in a module of their own."
+                        + " See docs/guides/spring-boot.md.",
+                error);
+    }
+}

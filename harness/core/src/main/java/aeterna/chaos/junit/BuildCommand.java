@@ -1,0 +1,39 @@
+package aeterna.chaos.junit;
+
+import aeterna.chaos.model.Shell;
+import java.util.Properties;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The command with which a project's build tool runs one of its scenarios. */
+final class BuildCommand {
+    /** The properties that select the stack and the testbed. */
+    private static final Pattern REPEATED = Pattern.compile(
+            "chaos\\.(stack|testbed|topology|timers|provider|images|profile|chart|values|rate|healAfter|(image|flavou?r)\\..+)");
+
+    /** Gradle gives each test task a directory with its name. */
+    private static final Pattern GRADLE_TASK = Pattern.compile("([^/]+)/work$");
+
+    private BuildCommand() {}
+
+    static String of(String testClass, String method, Properties properties) {
+        return selecting(testClass, method, properties)
+                + properties.stringPropertyNames().stream()
+                        .filter(REPEATED.asMatchPredicate())
+                        .filter(name -> !properties.getProperty(name).isEmpty())
+                        .sorted()
+                        .map(name -> " -D" + name + "=" + Shell.quote(properties.getProperty(name)))
+                        .collect(Collectors.joining());
+    }
+
+    private static String selecting(String testClass, String method, Properties properties) {
+        if (properties.containsKey("org.gradle.test.worker")) {
+            var task = GRADLE_TASK.matcher(properties.getProperty("org.gradle.internal.worker.tmpdir", ""));
+            return "gradle " + (task.find() ? task.group(1) : "test") + " --rerun --tests "
+                    + Shell.quote(testClass + "." + method);
+        }
+        // These are the names that Surefire runs by default.
+        return (testClass.matches("Test.*|.*Test(s|Case)?") ? "mvn test -Dtest=" : "mvn verify -Dit.test=")
+                + Shell.quote(testClass + "#" + method);
+    }
+}
