@@ -10,6 +10,7 @@ import aeterna.chaos.fakes.Rig;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
+import aeterna.chaos.model.LedgerEvent;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Observation.Extent;
 import aeterna.chaos.model.Problem;
@@ -365,5 +366,17 @@ class NothingProvenTest extends RunnerRig {
                 .timeout(Duration.ofSeconds(10)));
         assertThat(result.verdict()).isEqualTo(Verdict.VOID);
         assertThat(result.because()).contains("quitter stopped sending requests before the observation ended");
+    }
+
+    @Test
+    void aClientsOwnMistake() {
+        rig.observers.add(recorder -> {
+            recorder.record(new LedgerEvent.ClientNoticed(
+                    rig.time.nanos(), "user", LedgerEvent.Notice.MISTAKE, "the token has expired"));
+            return () -> {};
+        });
+
+        assertThat(runVoid(rig.experiment().inject(rig.fault)).because())
+                .isEqualTo("the client 'user' cannot test the stack: the token has expired");
     }
 }

@@ -181,4 +181,11 @@ class ClientSpecTest {
                         problem -> assertThat(problem.getMessage() + " " + problem.remedy())
                                 .contains("shop.yaml:4: ", cause, fix));
     }
+
+    @Test
+    void aWriteIsSentWithoutAPromiseAboutData() {
+        var file = file("http: web, write: {post: vote}");
+
+        assertThat(file.work(file.clients().get(0)).uncheckedWrites()).isTrue();
+    }
 }

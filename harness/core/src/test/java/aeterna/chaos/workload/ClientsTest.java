@@ -112,4 +112,14 @@ class ClientsTest {
                 .map(client -> client.spacing().toMillis())
                 .containsExactly(400L, 200L, 800L, 800L, 800L, 800L);
     }
+
+    @Test
+    void uncheckedWritesAreMeasuredOutsideTheLedger() {
+        var work = new ClientWork(false, ofSeconds(1), ofSeconds(2), ofSeconds(2), Optional.empty(), true);
+
+        assertThat(clients(work.through(web)))
+                .allMatch(client -> client.kind() == Op.Kind.READ)
+                .extracting(Client::name)
+                .containsExactlyInAnyOrder("web read new", "web read reused", "web write new", "web write reused");
+    }
 }

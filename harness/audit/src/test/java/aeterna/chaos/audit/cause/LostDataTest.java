@@ -58,4 +58,9 @@ class LostDataTest {
     void aLossDespiteAClaimHasNoCause() {
         noCause(replaced(MOUNT, CLAIM).lost(-5, 0));
     }
+
+    @Test
+    void anApplicationWithADatabaseNeedsNoVolume() {
+        noCause(replaced().workload("db", 1).calls("web", "db").lost(-5, 0));
+    }
 }
