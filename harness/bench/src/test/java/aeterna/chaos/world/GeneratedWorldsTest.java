@@ -264,4 +264,22 @@ class GeneratedWorldsTest {
                 .as("%s: %s", judged.summary(), judged.reasons())
                 .isFalse();
     }
+
+    @Test
+    void aShortGapInAYoungStoreIsSeen() {
+        assertRightVerdict(new World(
+                12303825L,
+                5,
+                new World.WorldClient(World.ClientType.CONCURRENT_CONTAINER, true, 4, 2, 2, 0.003),
+                new World.FaultPlan(World.PlanType.KILLS, List.of(new World.PlanStep(0, 0, false))),
+                List.of(
+                        new Trait.RecoveryLimit(20, false),
+                        new Trait.ErrorRateLimit(0.01),
+                        new Trait.Disruption(
+                                Trait.Symptom.NOT_FOUND,
+                                new Trait.ActivePeriod(0, Trait.Anchor.INJECTION, 0, 5, 0, 0),
+                                Trait.Victims.ALL,
+                                1,
+                                false))));
+    }
 }

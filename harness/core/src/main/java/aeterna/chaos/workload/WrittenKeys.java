@@ -30,6 +30,17 @@ public final class WrittenKeys {
     private static final class Generation {
         final List<String> keys = new ArrayList<>();
         int next;
+        private boolean opposite;
+
+        /**
+         * A generation that still grows runs away from its readers, which would get only young keys for seconds. Those may be missing
+         * because of lag, so every second key is from the opposite half.
+         */
+        String nextKey(boolean growing) {
+            opposite = growing && !opposite;
+            next = (next + (opposite ? 0 : 1)) % keys.size();
+            return keys.get((next + (opposite ? keys.size() / 2 : 0)) % keys.size());
+        }
     }
 
     /** The same connector, which also notes each key that it has written. */
@@ -112,8 +123,7 @@ public final class WrittenKeys {
             var level = (int) ((turn + skipped) % count);
             var generation = level < generations.size() ? generations.get(level) : earlierExperiments;
             for (var tried = 0; tried < generation.keys.size(); tried++) {
-                generation.next = (generation.next + 1) % generation.keys.size();
-                var key = generation.keys.get(generation.next);
+                var key = generation.nextKey(level > 0 && level == generations.size() - 1);
                 if (inFlight.add(key)) {
                     return Optional.of(key);
                 }
