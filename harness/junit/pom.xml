@@ -40,10 +40,17 @@
                 </exclusion>
             </exclusions>
         </dependency>
+        <!-- A testbed publishes the ports of the built-in stack, so it could not be shared with the command line without it. -->
         <dependency>
             <groupId>aeterna</groupId>
-            <artifactId>aeterna-chaos-audit</artifactId>
+            <artifactId>aeterna-chaos-aeterna</artifactId>
             <version>${project.version}</version>
+            <exclusions>
+                <exclusion>
+                    <groupId>redis.clients</groupId>
+                    <artifactId>jedis</artifactId>
+                </exclusion>
+            </exclusions>
         </dependency>
         <!-- Jackson's older version would otherwise be nearer. -->
         <dependency>
