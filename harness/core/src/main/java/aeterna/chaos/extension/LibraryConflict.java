@@ -10,8 +10,8 @@ public final class LibraryConflict {
     public static Problem of(LinkageError error) {
         return new Problem(
                 "a library is missing, or has another version than the harness needs: " + Words.withCause(error),
-                "Set its version to that in the POM of aeterna-chaos-parent, or keep the scenarios in a module of their own."
-                        + " See docs/guides/spring-boot.md.",
+                "With Spring Boot, depend on aeterna-chaos-junit. Otherwise use the version in the harness's POM, or keep the"
+                        + " scenarios in a module of their own. See docs/guides/spring-boot.md.",
                 error);
     }
 }
