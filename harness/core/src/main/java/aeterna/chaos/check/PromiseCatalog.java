@@ -40,7 +40,7 @@ public final class PromiseCatalog {
             new PromiseReference(
                             "noDataLoss",
                             "Every acknowledged write must survive (RPO of zero). It must have its value, also on each Ready replica."
-                                    + " Only the listed clients write.",
+                                    + " Only listed clients are checked.",
                             "No write was acknowledged")
                     .clientKey(IMPLICIT, "[app]", PromiseKeys.CLIENTS, PromiseKeys::noDataLoss),
             new PromiseReference(
