@@ -233,7 +233,7 @@ public final class ServedTime {
                         // seen.
                         requests.firstLoss().isPresent()
                                 ? requests.firstLoss().getAsLong()
-                                        + 2 * settings.quiet().toNanos()
+                                        + 3 * settings.quiet().toNanos()
                                 : event)
                 .max()
                 .orElseThrow();

@@ -30,16 +30,14 @@ public final class WrittenKeys {
     private static final class Generation {
         final List<String> keys = new ArrayList<>();
         int next;
-        private boolean opposite;
-
+        
         /**
-         * A generation that still grows runs away from its readers, which would get only young keys for seconds. Those may be missing
-         * because of lag, so every second key is from the opposite half.
+         * A generation that still grows is read backwards. Otherwise it would run away from its readers, which would get only young keys
+         * for seconds. Those may be missing because of lag.
          */
         String nextKey(boolean growing) {
-            opposite = growing && !opposite;
-            next = (next + (opposite ? 0 : 1)) % keys.size();
-            return keys.get((next + (opposite ? keys.size() / 2 : 0)) % keys.size());
+            next = Math.floorMod(next + (growing ? -1 : 1), keys.size());
+            return keys.get(next);
         }
     }
 
