@@ -70,9 +70,23 @@ final class Marks {
             case DETECT -> detected(before);
             case DECIDE -> decided();
             case PROMOTE -> promoted();
-            case PUBLISH -> promoted().isPresent() ? published() : returned().or(this::published);
+            case PUBLISH ->
+                promoted().isPresent()
+                        ? published().filter(this::followsElection)
+                        : returned().or(this::published);
             case RECONNECT -> throw new IllegalArgumentException("it ends with the outage");
         };
+    }
+
+    /** A Service of all members drops a dead one at once, which does not end an election. */
+    private boolean followsElection(StageMark published) {
+        return promoted().orElseThrow().at() <= published.at()
+                || RelevantRoutes.of(history)
+                        .filter(route -> route.at() == published.at())
+                        .anyMatch(route -> RelevantRoutes.of(history)
+                                .noneMatch(earlier -> earlier.at() < act
+                                        && earlier.service().equals(route.service())
+                                        && earlier.ready().containsAll(route.ready())));
     }
 
     /** The names of all pods that were hit, those on nodes that were hit among them. */

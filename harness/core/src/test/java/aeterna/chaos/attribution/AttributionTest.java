@@ -238,4 +238,14 @@ class AttributionTest {
                                 ? service + " routes to postgres-1 again, without a failover"
                                 : "group routes to postgres-2");
     }
+
+    @Test
+    void droppingADeadMemberDoesNotEndTheElection() {
+        route(1, "all", "postgres-1", "postgres-2").before();
+        histories.pod(10_100, "aeterna/postgres-1", "u1", 0, "StatefulSet/x", false, true);
+        route(10.2, "all", "postgres-2").role(21, "postgres", "postgres-2", "primary", "replica");
+
+        assertThat(words(split(22)))
+                .containsExactly("detect 200", "decide + promote 10900", "publish endpoints + reconnect 1000");
+    }
 }
