@@ -33,6 +33,8 @@ type waitReport struct {
 	Saturated bool `json:"saturated"`
 	// Pods is keyed by uid.
 	Pods map[string]int64 `json:"pods"`
+	// Throttled is how long its own CPU limits held each pod back.
+	Throttled map[string]int64 `json:"throttled,omitempty"`
 	// Daemons are the tasks of a node outside its pods, keyed by the node's container.
 	Daemons map[string]int64 `json:"daemons"`
 	// Host is present if the waits include only the part that the host caused.
@@ -124,6 +126,7 @@ type waitSampler struct {
 	counters, before map[string]int64
 	at, elapsed      int64
 	ticks            cpuTicks
+	throttledPods    map[string]int64
 }
 
 func newWaitSampler(proc string) *waitSampler {
@@ -133,7 +136,7 @@ func newWaitSampler(proc string) *waitSampler {
 // sample reports on the time since the last call. The first call only reads the counters, and its report means nothing.
 func (s *waitSampler) sample(now int64) waitReport {
 	report := waitReport{BeganNanos: s.at, EndedNanos: now, Pods: map[string]int64{}, Daemons: map[string]int64{}}
-	s.at, s.elapsed = now, now-s.at
+	s.at, s.elapsed, s.throttledPods = now, now-s.at, nil
 	s.before, s.counters = s.counters, make(map[string]int64, len(s.counters))
 	ticks := readCPUTicks(s.proc)
 	shares := ticks.since(s.ticks)
@@ -153,6 +156,7 @@ func (s *waitSampler) sample(now int64) waitReport {
 	}
 	s.addHostWaits(&report, nodes, ticks.cpus, 1-shares.Idle)
 	s.threads.forgetUnseen()
+	report.Throttled = s.throttledPods
 	return report
 }
 
@@ -172,15 +176,25 @@ func (s *waitSampler) waitOutsidePods(cgroup string, throttled int64, pods map[s
 		found := podUID.FindStringSubmatch(path.Base(child))
 		if found == nil {
 			wait = max(wait, s.waitOutsidePods(child, throttled, pods))
-		} else if podWait := s.significant(s.podWait(child) - throttled); podWait > 0 {
-			pods[strings.ReplaceAll(found[1], "_", "-")] = podWait
+			continue
+		}
+		uid := strings.ReplaceAll(found[1], "_", "-")
+		podWait, limited := s.podWait(child)
+		if podWait = s.significant(podWait - throttled); podWait > 0 {
+			pods[uid] = podWait
+		}
+		if limited = s.significant(limited); limited > 0 {
+			if s.throttledPods == nil {
+				s.throttledPods = map[string]int64{}
+			}
+			s.throttledPods[uid] = limited
 		}
 	}
 	return wait
 }
 
 // podWait prefers cpu.pressure, which is wall-clock time and includes tasks that ended during the interval.
-func (s *waitSampler) podWait(pod string) int64 {
+func (s *waitSampler) podWait(pod string) (wait, throttled int64) {
 	wait, hasPressure := s.pressure(pod)
 	throttled, maximum := s.throttled(pod), s.unusedLimit(pod)
 	for _, container := range childCgroups(pod) {
@@ -190,7 +204,7 @@ func (s *waitSampler) podWait(pod string) int64 {
 			wait = max(wait, s.longestThreadWait(container))
 		}
 	}
-	return min(wait-throttled, maximum)
+	return min(wait-throttled, maximum), throttled
 }
 
 // longestThreadWait is a lower bound of the time in which some task of the cgroup waited. A sum would count threads that wait at

@@ -12,6 +12,17 @@ spec:
           image: busybox:1.37.0
           command: [sh, -c, {{ ternary .Values.migration "true" .Release.IsUpgrade | quote }}]
 ---
+# Its template is immutable, but in production it has expired before an upgrade.
+apiVersion: batch/v1
+kind: Job
+metadata: {name: warm-up}
+spec:
+  ttlSecondsAfterFinished: 5
+  template:
+    spec:
+      restartPolicy: Never
+      containers: [{name: warm-up, image: "busybox:1.37.0", command: [echo, {{ .Values.version | quote }}]}]
+---
 # Its name differs from that in `helm template`.
 apiVersion: helm.test/v1
 kind: Note

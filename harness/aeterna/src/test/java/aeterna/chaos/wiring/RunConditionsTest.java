@@ -56,7 +56,8 @@ class RunConditionsTest {
                         of(
                                 aeterna.with(aeterna.profile().without(Set.of("opal", "cache", "monitoring"))),
                                 Set.of("postgres", "api", "qdrant"),
-                                Set.of("api", "real.qdrant"))))
+                                Set.of("api", "real.qdrant")),
+                        List.of()))
                 .isEqualTo(new ExperimentConditions(
                                 "tuned",
                                 Duration.ofSeconds(40),
@@ -72,7 +73,7 @@ class RunConditionsTest {
 
     @Test
     void aCustomStackHasItsFileAndStockTimersAddNothing() {
-        assertThat(RunConditions.onTestbed(madeWith("stock"), of(custom(WEBSITE), Set.of("api"), Set.of())))
+        assertThat(RunConditions.onTestbed(madeWith("stock"), of(custom(WEBSITE), Set.of("api"), Set.of()), List.of()))
                 .isEqualTo(new ExperimentConditions(
                                 "stock", Duration.ZERO, Duration.ZERO, List.of(), WEBSITE.toString(), "")
                         .withFaultRevision(2));

@@ -9,7 +9,10 @@ import aeterna.chaos.yaml.Yaml;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -60,6 +63,19 @@ public record HelmTemplate(
                 .flatMap(file -> Yaml.parseAll(chart, file).stream())
                 .toList()));
         return withOwn.equals(capabilities) ? text : run(chart, command, withOwn, advice);
+    }
+
+    /** The objects of a rendering, by the file that has them. Its path is relative to the chart. */
+    public static Map<String, List<Yaml>> byFile(String rendered) {
+        var files = new LinkedHashMap<String, List<Yaml>>();
+        NEXT_FILE.splitAsStream(rendered).forEach(text -> {
+            var name = text.lines().findFirst().orElse("").replaceFirst("^# Source: (?:(?!crds/)[^/]+/)?", "");
+            KubeObjects.flatten(Yaml.parseAll(name, text)).stream()
+                    .filter(Yaml::isMapping)
+                    .forEach(object -> files.computeIfAbsent(name, any -> new ArrayList<>())
+                            .add(object));
+        });
+        return files;
     }
 
     /**

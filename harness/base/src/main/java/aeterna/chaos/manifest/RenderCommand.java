@@ -6,8 +6,8 @@ import aeterna.chaos.process.Invocation;
 import aeterna.chaos.process.Programs;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /** Runs the programs that render manifests. */
 public final class RenderCommand {
@@ -43,10 +43,20 @@ public final class RenderCommand {
         if (!output.ok()) {
             throw HelmTemplate.secretsIn(invocation.command())
                     .of(new Problem(
-                            program + " failed to render " + source + ": "
-                                    + output.err().lines().limit(ERROR_LINES).collect(Collectors.joining("\n    ")),
+                            program + " failed to render " + source + ": " + shortened(output.err()),
                             remedy.apply(output.err())));
         }
         return output.out();
+    }
+
+    /** Helm 4 gives the reason last, after the templates that led to it. */
+    private static String shortened(String errors) {
+        var lines =
+                new ArrayList<>(errors.lines().filter(line -> !line.isBlank()).toList());
+        if (lines.size() > ERROR_LINES + 1) {
+            lines.subList(ERROR_LINES / 2, lines.size() - ERROR_LINES / 2).clear();
+            lines.add(ERROR_LINES / 2, "…");
+        }
+        return String.join("\n    ", lines);
     }
 }

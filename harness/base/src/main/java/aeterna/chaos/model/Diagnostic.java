@@ -1,6 +1,10 @@
 package aeterna.chaos.model;
 
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 
 /** Evidence for the {@link Explanation} of a result. Verdicts never depend on it. */
 public sealed interface Diagnostic extends Entry {
@@ -38,7 +42,36 @@ public sealed interface Diagnostic extends Entry {
      * @param first when it was first written
      * @param last when such a line was last written
      */
-    record LogLine(long first, long last, int count, String text) {}
+    record LogLine(long first, long last, int count, String text) {
+        /** A line tells more the more often it is repeated, and ten times as much if it reads like an error. */
+        public static final Comparator<LogLine> MOST_TELLING_FIRST =
+                Comparator.comparingLong(line -> line.count * (alarms(line.text) ? -10L : -1L));
+
+        /** A word with a digit: a time, an address, an id or a count. An HTTP status is kept, because it tells an error from a success. */
+        private static final Pattern VARIABLE = Pattern.compile("(?<![\\w.:-])(?![45]\\d\\d )[\\w.:-]*\\d[\\w.:-]*");
+
+        private static final Pattern ALARMING = Pattern.compile(
+                "(?i)error|fatal|panic|exception|fail|refused|timed? ?out|warn|unable|cannot|denied|reset|lost|exhaust|exceed|too many");
+
+        /** What similar lines have in common. */
+        public static String shape(String text) {
+            return VARIABLE.matcher(text).replaceAll("#");
+        }
+
+        public static boolean alarms(String text) {
+            return ALARMING.matcher(text).find();
+        }
+    }
+
+    /** An observation in another namespace of the stack than its main one. Promises are about the main namespace only. */
+    record InNamespace(long at, String namespace, Entry seen) implements Diagnostic {}
+
+    /**
+     * How long their CPU limits held pods back in about the last second.
+     *
+     * @param pods by the pod's uid
+     */
+    record CpuThrottled(long at, Map<String, Duration> pods) implements Diagnostic {}
 
     /**
      * The connections that a pod still had, after the experiment, to a pod that had lost them with its node.

@@ -25,6 +25,7 @@ import java.util.TreeMap;
  * @param images the ids of the stack's images by reference; empty if unknown, as in an existing cluster
  * @param host the speed of the testbed's machine; empty for an existing cluster, and in histories that lack it
  * @param adaptations what the testbed supplied because manifests need it, such as a StorageClass
+ * @param assumed the names of the supplied classes, labels and capacity that the stack file does not list under {@code productionHas}
  * @param faultRevision {@link #TESTBED_FAULTS} at the time of the run; 1 for an existing cluster, and in histories that lack it
  * @param release what ran as the built-in stack's application
  * @param ratePercent the clients' request rates, relative to those that the scenario declares
@@ -44,6 +45,7 @@ public record ExperimentConditions(
         Map<String, String> images,
         Optional<HostSpeed> host,
         List<String> adaptations,
+        List<String> assumed,
         Integer faultRevision,
         TestedRelease release,
         Integer ratePercent) {
@@ -69,6 +71,7 @@ public record ExperimentConditions(
         experimentsFile = experimentsFile == null ? "" : experimentsFile;
         images = images == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(images));
         adaptations = adaptations == null ? List.of() : List.copyOf(adaptations);
+        assumed = assumed == null ? List.of() : List.copyOf(assumed);
         faultRevision = faultRevision == null ? 1 : faultRevision;
         release = release == null ? TestedRelease.UNKNOWN : release;
         ratePercent = Objects.requireNonNullElse(ratePercent, FULL_RATE);
@@ -98,6 +101,7 @@ public record ExperimentConditions(
                 Map.of(),
                 Optional.empty(),
                 List.of(),
+                List.of(),
                 1,
                 TestedRelease.UNKNOWN,
                 FULL_RATE);
@@ -114,15 +118,35 @@ public record ExperimentConditions(
     }
 
     public ExperimentConditions withComponents(List<String> present, List<String> absent) {
-        return with(present, absent, experimentsFile, images, host, adaptations, faultRevision, release, ratePercent);
+        return with(
+                present,
+                absent,
+                experimentsFile,
+                images,
+                host,
+                adaptations,
+                assumed,
+                faultRevision,
+                release,
+                ratePercent);
     }
 
     public ExperimentConditions withExperiments(String file) {
-        return with(deployed, leftOut, file, images, host, adaptations, faultRevision, release, ratePercent);
+        return with(deployed, leftOut, file, images, host, adaptations, assumed, faultRevision, release, ratePercent);
     }
 
     public ExperimentConditions withImages(Map<String, String> ids) {
-        return with(deployed, leftOut, experimentsFile, ids, host, adaptations, faultRevision, release, ratePercent);
+        return with(
+                deployed,
+                leftOut,
+                experimentsFile,
+                ids,
+                host,
+                adaptations,
+                assumed,
+                faultRevision,
+                release,
+                ratePercent);
     }
 
     public ExperimentConditions withHost(HostSpeed speed) {
@@ -133,25 +157,57 @@ public record ExperimentConditions(
                 images,
                 Optional.of(speed),
                 adaptations,
+                assumed,
                 faultRevision,
                 release,
                 ratePercent);
     }
 
-    public ExperimentConditions withAdaptations(List<String> supplied) {
-        return with(deployed, leftOut, experimentsFile, images, host, supplied, faultRevision, release, ratePercent);
+    public ExperimentConditions withAdaptations(List<String> supplied, List<String> unconfirmed) {
+        return with(
+                deployed,
+                leftOut,
+                experimentsFile,
+                images,
+                host,
+                supplied,
+                unconfirmed,
+                faultRevision,
+                release,
+                ratePercent);
     }
 
     public ExperimentConditions withFaultRevision(int revision) {
-        return with(deployed, leftOut, experimentsFile, images, host, adaptations, revision, release, ratePercent);
+        return with(
+                deployed, leftOut, experimentsFile, images, host, adaptations, assumed, revision, release, ratePercent);
     }
 
     public ExperimentConditions withRelease(TestedRelease tested) {
-        return with(deployed, leftOut, experimentsFile, images, host, adaptations, faultRevision, tested, ratePercent);
+        return with(
+                deployed,
+                leftOut,
+                experimentsFile,
+                images,
+                host,
+                adaptations,
+                assumed,
+                faultRevision,
+                tested,
+                ratePercent);
     }
 
     public ExperimentConditions withRate(int percent) {
-        return with(deployed, leftOut, experimentsFile, images, host, adaptations, faultRevision, release, percent);
+        return with(
+                deployed,
+                leftOut,
+                experimentsFile,
+                images,
+                host,
+                adaptations,
+                assumed,
+                faultRevision,
+                release,
+                percent);
     }
 
     private ExperimentConditions with(
@@ -161,6 +217,7 @@ public record ExperimentConditions(
             Map<String, String> images,
             Optional<HostSpeed> host,
             List<String> adaptations,
+            List<String> assumed,
             int faultRevision,
             TestedRelease release,
             int ratePercent) {
@@ -179,6 +236,7 @@ public record ExperimentConditions(
                 images,
                 host,
                 adaptations,
+                assumed,
                 faultRevision,
                 release,
                 ratePercent);

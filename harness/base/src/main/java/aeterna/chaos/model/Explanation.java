@@ -3,6 +3,7 @@ package aeterna.chaos.model;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Why an experiment was BROKEN, as far as the evidence decides. A verdict never depends on it.
@@ -10,13 +11,41 @@ import java.util.Optional;
  * @param events what the clients waited for, in order
  * @param cause empty if the evidence does not decide
  * @param fix empty unless the run confirms what would help
- * @param logLines the lines that are new since the fault, if the application recovered later than Kubernetes
+ * @param logLines the most telling new log lines of the pods on the failing path, each with its pod and count
+ * @param limits the resource limits that those pods ran into
  */
-public record Explanation(List<Milestone> events, Optional<Cause> cause, Optional<Fix> fix, List<String> logLines)
+public record Explanation(
+        List<Milestone> events, Optional<Cause> cause, Optional<Fix> fix, List<String> logLines, List<String> limits)
         implements Entry {
     public Explanation {
         events = List.copyOf(events);
         logLines = List.copyOf(logLines);
+        limits = limits == null ? List.of() : List.copyOf(limits);
+    }
+
+    public Explanation(List<Milestone> events, Optional<Cause> cause, Optional<Fix> fix, List<String> logLines) {
+        this(events, cause, fix, logLines, List.of());
+    }
+
+    /** A copy in which each place is converted. */
+    public Explanation withPlaces(UnaryOperator<String> convert) {
+        return new Explanation(
+                events,
+                cause.map(given ->
+                        new Cause(given.id(), given.text(), given.place().map(convert))),
+                fix.map(given -> new Fix(
+                        given.text(),
+                        given.patches(),
+                        given.edits().stream()
+                                .map(edit -> new SourceEdit(convert.apply(edit.place()), edit.yaml()))
+                                .toList())),
+                logLines,
+                limits);
+    }
+
+    public Explanation withEdits(List<SourceEdit> edits) {
+        return new Explanation(
+                events, cause, fix.map(given -> new Fix(given.text(), given.patches(), edits)), logLines, limits);
     }
 
     /**
@@ -40,10 +69,16 @@ public record Explanation(List<Milestone> events, Optional<Cause> cause, Optiona
      *
      * @param text a setting as YAML, or one sentence
      * @param patches the same change for a cluster; empty unless the fix is a setting in the manifests
+     * @param edits the same change for the charts and kustomizations that the objects come from
      */
-    public record Fix(String text, List<ObjectPatch> patches) {
+    public record Fix(String text, List<ObjectPatch> patches, List<SourceEdit> edits) {
         public Fix {
             patches = List.copyOf(patches);
+            edits = edits == null ? List.of() : List.copyOf(edits);
+        }
+
+        public Fix(String text, List<ObjectPatch> patches) {
+            this(text, patches, List.of());
         }
     }
 
@@ -54,4 +89,12 @@ public record Explanation(List<Milestone> events, Optional<Cause> cause, Optiona
      *     remove} at that path deletes it
      */
     public record ObjectPatch(String apiVersion, String kind, String namespace, String name, String jsonPatch) {}
+
+    /**
+     * A change to a file of a chart or a kustomization.
+     *
+     * @param place the file, with a line if it already has the setting
+     * @param yaml what to merge into the file; empty for a template that no value changes in this way
+     */
+    public record SourceEdit(String place, String yaml) {}
 }

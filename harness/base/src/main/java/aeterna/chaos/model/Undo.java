@@ -83,7 +83,8 @@ public sealed interface Undo {
             implements Undo {}
 
     /** Return a Helm release to that revision, if the cluster still has that UID. */
-    record RollBackRelease(String cluster, String release, String namespace, int revision, Duration timeout)
+    record RollBackRelease(
+            String cluster, String release, String namespace, int revision, Duration timeout, Boolean waits)
             implements Undo {}
 
     /** Remove the stack in that namespace with its data, if it still has the patches of {@code --try-fix}. */

@@ -32,6 +32,7 @@ public final class JudgedTrials {
     private int limit = 30;
     private int faultRevision = 1;
     private TestedRelease release = TestedRelease.UNKNOWN;
+    private List<String> assumed = List.of();
     private int rate = ExperimentConditions.FULL_RATE;
     private Expectation expected = Expectation.held();
     private String profile = "recommended";
@@ -85,6 +86,12 @@ public final class JudgedTrials {
     /** The next trials test a release with those capabilities, or a substitute if the version is empty. */
     public JudgedTrials release(String version, String... capabilities) {
         release = new TestedRelease("Aeterna", version, version, List.of(capabilities), List.of());
+        return this;
+    }
+
+    /** The testbed supplies these for the next trials. */
+    public JudgedTrials assuming(String... names) {
+        assumed = List.of(names);
         return this;
     }
 
@@ -161,7 +168,8 @@ public final class JudgedTrials {
                 .withImages(images)
                 .withFaultRevision(faultRevision)
                 .withRelease(release)
-                .withRate(rate);
+                .withRate(rate)
+                .withAdaptations(assumed, assumed);
         var setting = new Setting(
                 run,
                 scenario,

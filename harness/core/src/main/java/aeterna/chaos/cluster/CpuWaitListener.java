@@ -1,5 +1,6 @@
 package aeterna.chaos.cluster;
 
+import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.RunEvent;
 import java.time.Duration;
 
@@ -12,6 +13,9 @@ public interface CpuWaitListener {
      * @param saturated whether the machine had no idle CPU time in it
      */
     void measured(RunEvent.CpuWaited waited, Duration stolen, boolean saturated);
+
+    /** Some pods reached their CPU limits in an interval. */
+    default void throttled(Diagnostic.CpuThrottled pods) {}
 
     /** The measurement ended unexpectedly. */
     void lost(String why);

@@ -37,6 +37,7 @@ import java.util.stream.Stream;
  * @param faultRevision the {@linkplain ExperimentConditions#faultRevision revision of the faults} in its runs
  * @param ratePercent the request rates of its runs, relative to the declared ones
  * @param capabilities what the release in any of its runs supported
+ * @param assumed what any of its runs {@linkplain ExperimentConditions#assumed assumed} of production
  */
 public record Baseline(
         List<String> runs,
@@ -51,12 +52,14 @@ public record Baseline(
         boolean shipped,
         int faultRevision,
         int ratePercent,
-        List<String> capabilities) {
+        List<String> capabilities,
+        List<String> assumed) {
     private static final String OWN_BASELINE =
             "a new baseline: run without --gate, then run ./chaos baseline. Use --baseline FILE to keep the old one.";
 
     public Baseline {
         runs = List.copyOf(runs);
+        assumed = List.copyOf(new TreeSet<>(assumed));
         capabilities = List.copyOf(new TreeSet<>(capabilities));
         Stream.of(provider, topology, profile, nodeTimers, host).forEach(Objects::requireNonNull);
         Stream.concat(flavours.values().stream(), scenarios.values().stream()).forEach(Objects::requireNonNull);
@@ -84,6 +87,7 @@ public record Baseline(
                 false,
                 1,
                 ExperimentConditions.FULL_RATE,
+                List.of(),
                 List.of());
     }
 
@@ -219,7 +223,8 @@ public record Baseline(
                 shipped,
                 faultRevision,
                 ratePercent,
-                capabilities);
+                capabilities,
+                assumed);
     }
 
     private static Baseline empty(Setting setting) {
@@ -238,7 +243,8 @@ public record Baseline(
                 false,
                 setting.conditions().faultRevision(),
                 setting.conditions().ratePercent(),
-                setting.conditions().release().capabilities());
+                setting.conditions().release().capabilities(),
+                setting.conditions().assumed());
     }
 
     /** The experiments of a run that have no judged trial although they should, a line for each with the reason. */
@@ -300,7 +306,8 @@ public record Baseline(
                 faultRevision,
                 ratePercent,
                 Stream.concat(capabilities.stream(), other.capabilities.stream())
-                        .toList());
+                        .toList(),
+                Stream.concat(assumed.stream(), other.assumed.stream()).toList());
     }
 
     /** The scenarios with another verdict in the other one, a line for each. */

@@ -80,6 +80,7 @@ final class BaselineFile {
             tree.putIfAbsent("fault_revision", tree.numberNode(1));
             tree.putIfAbsent("rate_percent", tree.numberNode(ExperimentConditions.FULL_RATE));
             tree.putIfAbsent("capabilities", tree.arrayNode());
+            tree.putIfAbsent("assumed", tree.arrayNode());
             return MAPPER.treeToValue(tree, Baseline.class);
         } catch (IOException | JacksonException | IllegalArgumentException malformed) {
             throw new Problem(

@@ -113,7 +113,7 @@ public record GatePolicy(
                         .orElse(Set.of()));
 
         var worse = new ArrayList<>(lostCapabilities(histories));
-        var unproven = new ArrayList<String>();
+        var unproven = new ArrayList<>(newAssumptions(histories, used));
         var notCompared = new ArrayList<>(leftOut.stream().toList());
         var times = new ArrayList<GateResult.GatedTime>();
         for (var series : all) {
@@ -165,6 +165,27 @@ public record GatePolicy(
                 .map(capability -> "the release lacks a capability of the "
                         + (reference.isPresent() ? "reference" : "baseline") + ": " + capability)
                 .toList();
+    }
+
+    /** The testbed also supplies a misspelled class or label, with which production could not schedule the release. */
+    private List<String> newAssumptions(List<History> histories, Optional<Baseline> used) {
+        var before = reference
+                .map(ReferenceTrials::histories)
+                .filter(trials -> !trials.isEmpty())
+                .map(trials -> assumed(trials).toList())
+                .or(() -> used.filter(known -> !known.shipped()).map(Baseline::assumed));
+        return before.stream()
+                .flatMap(known -> assumed(histories).filter(name -> !known.contains(name)))
+                .map(name -> "the testbed supplied '" + name + "', which the "
+                        + (reference.isPresent() ? "reference" : "baseline")
+                        + " did not need. If production has it, list it under 'productionHas' in the stack file")
+                .toList();
+    }
+
+    private static Stream<String> assumed(List<History> histories) {
+        return histories.stream()
+                .flatMap(history -> history.began().setting().conditions().assumed().stream())
+                .distinct();
     }
 
     private static Stream<TestedRelease> releases(List<History> histories) {

@@ -2,6 +2,7 @@ package aeterna.chaos.observe;
 
 import aeterna.chaos.cluster.CpuWaitListener;
 import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Problem;
@@ -29,6 +30,11 @@ public record CpuWaitWatch(Testbed testbed, Clock clock) implements Observer {
                 if (!stolen.isZero()) {
                     recorder.record(new Entry.Stolen(waited.began(), waited.at(), stolen));
                 }
+            }
+
+            @Override
+            public void throttled(Diagnostic.CpuThrottled pods) {
+                recorder.record(pods);
             }
 
             @Override

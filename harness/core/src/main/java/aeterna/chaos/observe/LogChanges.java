@@ -9,7 +9,6 @@ import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Phase;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -22,17 +21,14 @@ import java.util.regex.Pattern;
 /** Finds the log lines that are new since the fault. It reads the logs once, after the clients have stopped. */
 public record LogChanges(Cluster cluster, String namespace, SecretMask secrets) {
     private static final int PODS = 40;
-    private static final int LINES = 6;
+    private static final int LINES = 10;
     private static final int LINE_LENGTH = 240;
 
     /** How much of the time before the experiment shows what is normal. */
     private static final Duration BASELINE = Duration.ofMinutes(2);
 
-    /** A word with a digit: a time, an address, an id or a count. An HTTP status is kept, because it tells an error from a success. */
-    private static final Pattern VARIABLE = Pattern.compile("(?<![\\w.:-])(?![45]\\d\\d )[\\w.:-]*\\d[\\w.:-]*");
-
-    private static final Pattern ALARMING = Pattern.compile(
-            "(?i)error|fatal|panic|exception|fail|refused|timed? ?out|warn|unable|cannot|denied|reset|lost| 5\\d\\d ");
+    /** The frames of a stack trace are as frequent as its message, and tell less. */
+    private static final Pattern FRAME = Pattern.compile("\\s+(at |\\.\\.\\. |File \"|/)");
 
     /** One entry for each pod that has such lines. */
     public List<Entry> since(History history) {
@@ -55,6 +51,8 @@ public record LogChanges(Cluster cluster, String namespace, SecretMask secrets) 
             var known = usual.computeIfAbsent(log.pod().workload(), any -> new HashSet<>());
             log.lines().stream()
                     .filter(line -> moment.applyAsLong(line) < fault)
+                    // An error from a pod's start or from an earlier experiment is not normal.
+                    .filter(line -> moment.applyAsLong(line) >= began.at() || !Diagnostic.LogLine.alarms(line.text()))
                     .forEach(line -> known.add(shape(line)));
         }
         return logs.stream()
@@ -63,7 +61,8 @@ public record LogChanges(Cluster cluster, String namespace, SecretMask secrets) 
                         log.pod().id(),
                         unusual(
                                 log.lines().stream()
-                                        .filter(line -> moment.applyAsLong(line) <= end)
+                                        .filter(line ->
+                                                moment.applyAsLong(line) >= fault && moment.applyAsLong(line) <= end)
                                         .toList(),
                                 usual.get(log.pod().workload()),
                                 moment)))
@@ -72,13 +71,14 @@ public record LogChanges(Cluster cluster, String namespace, SecretMask secrets) 
                 .toList();
     }
 
-    /** Errors come first, then the earliest lines. */
     private List<Diagnostic.LogLine> unusual(
             List<TimedLine> lines, Set<String> usual, ToLongFunction<TimedLine> moment) {
         var byShape = new LinkedHashMap<String, Diagnostic.LogLine>();
         for (var line : lines) {
             var shape = shape(line);
-            if (!shape.isEmpty() && !usual.contains(shape)) {
+            if (!shape.isEmpty()
+                    && !usual.contains(shape)
+                    && !FRAME.matcher(line.text()).lookingAt()) {
                 var at = moment.applyAsLong(line);
                 byShape.merge(
                         shape,
@@ -87,8 +87,7 @@ public record LogChanges(Cluster cluster, String namespace, SecretMask secrets) 
             }
         }
         return byShape.values().stream()
-                .sorted(Comparator.comparing(
-                        line -> !ALARMING.matcher(cut(line.text())).find()))
+                .sorted(Diagnostic.LogLine.MOST_TELLING_FIRST)
                 .limit(LINES)
                 .map(line -> new Diagnostic.LogLine(line.first(), line.last(), line.count(), masked(line.text())))
                 .toList();
@@ -100,7 +99,7 @@ public record LogChanges(Cluster cluster, String namespace, SecretMask secrets) 
     }
 
     private static String shape(TimedLine line) {
-        return VARIABLE.matcher(cut(line.text())).replaceAll("#");
+        return Diagnostic.LogLine.shape(cut(line.text()));
     }
 
     /** Without control characters. */

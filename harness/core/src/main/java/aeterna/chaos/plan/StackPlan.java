@@ -12,12 +12,14 @@ import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.stack.images.ImageUse;
 import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.yaml.Yaml;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Everything that the command line, JUnit and a session need to know about one stack. Creating a plan reads and deploys nothing.
@@ -26,6 +28,16 @@ import java.util.function.Consumer;
 public interface StackPlan {
     /** The namespace in which the stack runs. */
     String namespace();
+
+    /** The further namespaces that the stack deploys to. */
+    default List<String> otherNamespaces() {
+        return List.of();
+    }
+
+    /** Applies the rules to the stack's objects, and relates their result to the files that the objects come from. */
+    default Explanation explain(Function<List<Yaml>, Explanation> rules, List<Yaml> objects) {
+        return rules.apply(objects);
+    }
 
     /**
      * Reads the stack's manifests, so that mistakes are reported before anything is created.

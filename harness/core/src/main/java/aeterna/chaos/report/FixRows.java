@@ -24,7 +24,11 @@ public record FixRows(FixTrial trial) {
             case NOT_REPEATED -> "not repeated with the fix";
             case REPEATED -> {
                 var verdict = trial.repeat().orElseThrow().judged().verdict();
-                yield (verdict == Verdict.BROKEN ? "still " : "") + verdict + " with the fix";
+                yield (verdict == Verdict.BROKEN ? "still " : "")
+                        + verdict
+                        + (trial.further().isEmpty()
+                                ? " with the fix"
+                                : " with " + (trial.further().size() + 1) + " fixes");
             }
         };
     }
@@ -50,7 +54,16 @@ public record FixRows(FixTrial trial) {
 
     private List<Row> patch() {
         var lines = trial.patches().stream().flatMap(FixRows::operations).collect(Collectors.joining("\n"));
-        return lines.isEmpty() ? List.of() : List.of(Row.literal("Patch", lines));
+        var rows = new ArrayList<Row>();
+        for (var found : trial.further()) {
+            rows.add(Row.prose("", "The previous fix was not enough."));
+            rows.addAll(ResultRows.explained(found));
+        }
+        if (!lines.isEmpty()) {
+            rows.add(Row.literal("Patch", lines));
+        }
+        trial.refusals().forEach(refusal -> rows.add(Row.prose("Rollout", refusal)));
+        return rows;
     }
 
     /** One line for each operation, such as {@code Deployment/web: replace /spec/replicas 3}. */
@@ -95,6 +108,9 @@ public record FixRows(FixTrial trial) {
                 && trial.broken().all(Finding.class).anyMatch(finding -> finding.reason() == Reason.OLD_DATA_LOST)) {
             lines.add(
                     "The lost data was from earlier experiments. The repeat began with a new stack, so it did not test that loss.");
+        }
+        if (result.verdict() == Verdict.HELD) {
+            lines.add("Other experiments were not repeated with this change.");
         }
         return String.join("\n", lines);
     }

@@ -20,8 +20,18 @@ import java.util.stream.Stream;
  * @param broken the attempt whose fix and seed the repeat has
  * @param because why there is no repeat; empty otherwise
  * @param repeat the counted attempt with the fix
+ * @param further the causes that earlier repeats found, whose patches the last repeat has too
+ * @param refusals why the running stack cannot be updated with the patches
  */
-public record FixTrial(RunDirectory folder, History broken, FixStage stage, String because, Optional<History> repeat) {
+public record FixTrial(
+        RunDirectory folder,
+        History broken,
+        FixStage stage,
+        String because,
+        Optional<History> repeat,
+        List<Explanation> further,
+        List<String> refusals) {
+    private static final int MOST_FIXES = 3;
     private static final String FILE = "fix.json";
     private static final int FORMAT = 1;
 
@@ -38,14 +48,26 @@ public record FixTrial(RunDirectory folder, History broken, FixStage stage, Stri
     }
 
     /** The contents of {@code fix.json}. */
-    record FixFile(Integer format, Trial trial, FixStage stage, String because) {}
+    record FixFile(
+            Integer format,
+            Trial trial,
+            FixStage stage,
+            String because,
+            List<Explanation> further,
+            List<String> refusals) {
+        FixFile {
+            further = further == null ? List.of() : further;
+            refusals = refusals == null ? List.of() : refusals;
+        }
+    }
 
     /** A trial that has not begun; empty if no attempt of that series of the report was BROKEN. */
     public static Optional<FixTrial> planned(Report report, Series series) {
         return Stream.concat(Stream.of(series.representative()), series.counted().stream())
                 .filter(history -> history.judged().verdict() == Verdict.BROKEN)
                 .findFirst()
-                .map(broken -> new FixTrial(folder(report, series), broken, FixStage.NO_PATCH, "", Optional.empty()))
+                .map(broken -> new FixTrial(
+                        folder(report, series), broken, FixStage.NO_PATCH, "", Optional.empty(), List.of(), List.of()))
                 .map(trial ->
                         trial.patches().isEmpty() ? trial : trial.ended(FixStage.NOT_REPEATED, "the run ended first"));
     }
@@ -70,7 +92,8 @@ public record FixTrial(RunDirectory folder, History broken, FixStage stage, Stri
                 .findFirst()
                 .filter(any -> file.stage() != null && file.because() != null)
                 .orElseThrow(() -> new Problem(file() + " does not belong to this run", "Delete it."));
-        var stored = new FixTrial(folder, attempt, file.stage(), file.because(), Optional.empty());
+        var stored = new FixTrial(
+                folder, attempt, file.stage(), file.because(), Optional.empty(), file.further(), file.refusals());
         return file.stage() == FixStage.REPEATED ? stored.repeated("its history is missing") : stored;
     }
 
@@ -105,12 +128,43 @@ public record FixTrial(RunDirectory folder, History broken, FixStage stage, Stri
 
     /** The patches of the fix; none if there is no fix, or only advice. */
     public List<Explanation.ObjectPatch> patches() {
-        return patches(broken);
+        return Stream.concat(
+                        patches(broken).stream(),
+                        further.stream().flatMap(found -> found.fix().orElseThrow().patches().stream()))
+                .toList();
+    }
+
+    /** The trial that adds the fix for the repeat's own cause; empty if that has no new patch, or there are enough fixes. */
+    public Optional<FixTrial> next() {
+        return repeat.filter(history -> history.judged().verdict() == Verdict.BROKEN
+                        && further.size() + 1 < MOST_FIXES
+                        && !patches().containsAll(patches(history)))
+                .map(history -> Stream.concat(further.stream(), history.last(Explanation.class).stream())
+                        .toList())
+                .map(found -> new FixTrial(
+                        folder,
+                        broken,
+                        FixStage.NOT_REPEATED,
+                        "the run ended first",
+                        Optional.empty(),
+                        found,
+                        refusals));
+    }
+
+    public FixTrial refusedInPlace(List<String> more) {
+        return new FixTrial(
+                folder,
+                broken,
+                stage,
+                because,
+                repeat,
+                further,
+                Stream.concat(refusals.stream(), more.stream()).distinct().toList());
     }
 
     /** A copy without a repeat. */
     public FixTrial ended(FixStage at, String why) {
-        return new FixTrial(folder, broken, at, why, Optional.empty());
+        return new FixTrial(folder, broken, at, why, Optional.empty(), further, refusals);
     }
 
     /**
@@ -130,8 +184,8 @@ public record FixTrial(RunDirectory folder, History broken, FixStage stage, Stri
                         .experiment()
                         .equals(broken.began().experiment()))
                 .findFirst()
-                .map(series ->
-                        new FixTrial(folder, broken, FixStage.REPEATED, "", Optional.of(series.representative())))
+                .map(series -> new FixTrial(
+                        folder, broken, FixStage.REPEATED, "", Optional.of(series.representative()), further, refusals))
                 .orElseGet(() -> ended(FixStage.NOT_REPEATED, ifMissing));
     }
 
@@ -142,6 +196,7 @@ public record FixTrial(RunDirectory folder, History broken, FixStage stage, Stri
     }
 
     public void write() {
-        RecordFile.write(file(), new FixFile(FORMAT, broken.began().setting().trial(), stage, because));
+        RecordFile.write(
+                file(), new FixFile(FORMAT, broken.began().setting().trial(), stage, because, further, refusals));
     }
 }

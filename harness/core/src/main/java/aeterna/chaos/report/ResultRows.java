@@ -36,7 +36,7 @@ record ResultRows(Series series, History history, Explanation explanation, Optio
                 .findFirst()
                 .ifPresent(notice -> rows.add(Row.literal("Answers", notice.text())));
         if (verdict == Verdict.BROKEN) {
-            explain(rows);
+            rows.addAll(explained(explanation));
         }
         fixTried.ifPresent(rows::addAll);
         expectation().ifPresent(rows::add);
@@ -54,7 +54,8 @@ record ResultRows(Series series, History history, Explanation explanation, Optio
         return rows;
     }
 
-    private void explain(List<Row> rows) {
+    static List<Row> explained(Explanation explanation) {
+        var rows = new ArrayList<Row>();
         rows.add(explanation
                 .cause()
                 .map(cause -> new Row(
@@ -66,11 +67,24 @@ record ResultRows(Series series, History history, Explanation explanation, Optio
         if (!explanation.logLines().isEmpty()) {
             rows.add(Row.literal("Log", String.join("\n", explanation.logLines())));
         }
+        if (!explanation.limits().isEmpty()) {
+            rows.add(Row.literal("Limits", String.join("\n", explanation.limits())));
+        }
         // A fix without patches is advice, not a setting.
         explanation
                 .fix()
                 .ifPresent(fix ->
                         rows.add(new Row("Fix", fix.text(), !fix.patches().isEmpty(), "")));
+        explanation.fix().stream()
+                .flatMap(fix -> fix.edits().stream())
+                .forEach(edit -> rows.add(
+                        edit.yaml().isEmpty()
+                                ? Row.prose(
+                                        "Edit",
+                                        "No value was found that makes only this change. The template is "
+                                                + edit.place() + ".")
+                                : Row.literal("Edit", "# " + edit.place() + "\n" + edit.yaml())));
+        return rows;
     }
 
     private Optional<Row> expectation() {

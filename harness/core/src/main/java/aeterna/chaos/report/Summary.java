@@ -101,6 +101,7 @@ public record Summary(
             CauseSummary cause,
             Explanation.Fix fix,
             List<String> logLines,
+            List<String> limitsReached,
             @JsonInclude(JsonInclude.Include.NON_NULL) FixTrialSummary fixTrial) {}
 
     /** What {@code --try-fix} did. The verdict is null without a repeat. */
@@ -290,6 +291,7 @@ public record Summary(
                         .orElse(null),
                 explanation.fix().orElse(null),
                 explanation.logLines(),
+                explanation.limits(),
                 fix.map(FixTrialSummary::of).orElse(null));
     }
 

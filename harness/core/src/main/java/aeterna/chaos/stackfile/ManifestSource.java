@@ -13,6 +13,7 @@ import aeterna.chaos.process.Programs;
 import aeterna.chaos.yaml.Yaml;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -67,6 +68,17 @@ public record ManifestSource(
         return KubeObjects.flatten(place.parseGenerated(text)).stream()
                 .filter(object -> !object.isEmpty() && HelmHooks.isUpgraded(object))
                 .toList();
+    }
+
+    /** The objects of a chart, by the file that has them. */
+    public Map<String, List<Yaml>> byFile(Programs programs, String name, String namespace, List<Yaml> earlier) {
+        return HelmTemplate.byFile(rendered(programs, name, namespace, earlier, List.of()));
+    }
+
+    /** How messages name a file of this chart. */
+    public String file(String relative) {
+        return remote.map(chart -> relative + " of " + chart)
+                .orElseGet(() -> path.resolve(relative).normalize().toString());
     }
 
     /** Helm's arguments that locate the chart. */

@@ -39,6 +39,7 @@ import java.util.Optional;
  * @param nodeTimers {@code stock} or {@code tuned}; empty for the testbed's default
  * @param experiments the experiments that replace the default faults, in file order; none if the file has no such section
  * @param userWork the container clients, background loads and checks
+ * @param productionHas the classes, node labels and capacity that a gate may assume
  * @param location the file's name, for messages
  */
 public record StackFile(
@@ -54,6 +55,7 @@ public record StackFile(
         Optional<String> nodeTimers,
         List<ExperimentSpec> experiments,
         UserWork userWork,
+        List<String> productionHas,
         String location) {
     /** Each client needs one of the testbed's reserved node ports. */
     public static final int MAX_CLIENTS = CustomPorts.COUNT;
@@ -96,6 +98,7 @@ public record StackFile(
                 nodeTimers,
                 experiments,
                 userWork,
+                productionHas,
                 location);
     }
 

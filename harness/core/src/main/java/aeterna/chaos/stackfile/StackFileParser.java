@@ -24,6 +24,7 @@ public final class StackFileParser {
             "stack",
             "namespace",
             "deploy",
+            "productionHas",
             "nodeTimers",
             "clients",
             "leaders",
@@ -100,6 +101,10 @@ public final class StackFileParser {
                                 .reading(() -> Expectations.expectation(verdict))
                                 .ifPresent(one -> expected.add(new ExpectedVerdict(faults.key(fault), one))))));
         rejectDuplicates(expected);
+        var assumed = objections.reading(() -> file.find("productionHas").stream()
+                .flatMap(names -> names.list().stream())
+                .map(Yaml::text)
+                .toList());
         var timeout = objections.reading(() -> file.find("clientTimeout").map(StackFile::duration));
         raise();
         var times = withWritersOf(experiments.orElseThrow(), promises.orElseThrow());
@@ -117,6 +122,7 @@ public final class StackFileParser {
                 timers.orElseThrow(),
                 experiments.orElseThrow(),
                 userWork,
+                assumed.orElseThrow(),
                 root.file());
         expected.forEach(one -> objections.attempt(() -> Expectations.requireNamed(
                 experimentsSection.expectedAt(one.fault().text()).orElse(one.fault()),

@@ -28,6 +28,11 @@ final class FixTrials {
     interface Patchable {
         /** Returns when the stack is steady with these patches, and with no others. */
         void deploy(List<ObjectPatch> patches);
+
+        /** Why the API server refuses these patches as an update of the running objects. */
+        default List<String> refusals(List<ObjectPatch> patches) {
+            return List.of();
+        }
     }
 
     /** A repeat in progress, with the file that its runners write. */
@@ -80,35 +85,53 @@ final class FixTrials {
                     .filter(any -> FixTrial.read(report, series)
                             .filter(FixTrial::decided)
                             .isEmpty())
-                    .ifPresent(trial -> {
-                        FileUtils.deleteQuietly(trial.folder().path().toFile());
-                        trial.write();
-                        byFix.computeIfAbsent(trial.patches(), any -> new ArrayList<>())
-                                .add(trial);
-                    });
+                    .ifPresent(trial -> enqueue(trial, byFix));
         }
-        byFix.forEach((patches, trials) -> {
-            var refused = Optional.<String>empty();
-            for (var trial : trials) {
-                if (patches.isEmpty() || ending.getAsBoolean()) {
-                    show.accept(trial);
-                    continue;
-                }
-                var scenario = scenarios.get(trial.broken().began().setting().scenario());
-                if (scenario != null && refused.isEmpty()) {
-                    refused = failure(() -> stack.deploy(patches));
-                }
-                var done = trial;
-                if (scenario == null) {
-                    done = trial.ended(FixStage.NOT_REPEATED, "this command selects no scenario of that name");
-                } else if (!ending.getAsBoolean()) {
-                    done = refused.map(why -> trial.ended(FixStage.NOT_APPLIED, why))
-                            .orElseGet(() -> repeat(trial, scenario));
-                }
-                done.write();
-                show.accept(done);
+        while (!byFix.isEmpty()) {
+            var patches = byFix.keySet().iterator().next();
+            tryOne(
+                    byFix.remove(patches),
+                    stack,
+                    ending,
+                    done -> done.next()
+                            .filter(any -> !ending.getAsBoolean())
+                            .ifPresentOrElse(next -> enqueue(next, byFix), () -> show.accept(done)));
+        }
+    }
+
+    private static void enqueue(FixTrial trial, Map<List<ObjectPatch>, List<FixTrial>> byFix) {
+        FileUtils.deleteQuietly(trial.folder().path().toFile());
+        trial.write();
+        byFix.computeIfAbsent(trial.patches(), any -> new ArrayList<>()).add(trial);
+    }
+
+    /** Carries out trials that have the same patches. */
+    private void tryOne(List<FixTrial> trials, Patchable stack, BooleanSupplier ending, Consumer<FixTrial> ended) {
+        var patches = trials.get(0).patches();
+        var refusals = new ArrayList<String>();
+        var refused = Optional.<String>empty();
+        for (var trial : trials) {
+            if (patches.isEmpty() || ending.getAsBoolean()) {
+                ended.accept(trial);
+                continue;
             }
-        });
+            var scenario = scenarios.get(trial.broken().began().setting().scenario());
+            if (scenario != null && refused.isEmpty()) {
+                refused = failure(() -> {
+                    refusals.addAll(stack.refusals(patches));
+                    stack.deploy(patches);
+                });
+            }
+            var done = trial;
+            if (scenario == null) {
+                done = trial.ended(FixStage.NOT_REPEATED, "this command selects no scenario of that name");
+            } else if (!ending.getAsBoolean()) {
+                done = refused.map(why -> trial.ended(FixStage.NOT_APPLIED, why))
+                        .orElseGet(() -> repeat(trial.refusedInPlace(refusals), scenario));
+            }
+            done.write();
+            ended.accept(done);
+        }
     }
 
     private FixTrial repeat(FixTrial trial, FailableRunnable<Throwable> scenario) {

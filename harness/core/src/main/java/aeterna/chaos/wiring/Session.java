@@ -29,6 +29,7 @@ import aeterna.chaos.report.FixTrial;
 import aeterna.chaos.report.Report;
 import aeterna.chaos.report.RoundsFile;
 import aeterna.chaos.report.RunDirectory;
+import aeterna.chaos.report.TimeSpent;
 import aeterna.chaos.report.output.ConsoleResults;
 import aeterna.chaos.rounds.Rounds;
 import aeterna.chaos.rounds.StackVersion;
@@ -486,7 +487,7 @@ public final class Session {
     private RunContext context(Setting setting, RunDirectory folder) {
         runProgress.at(setting);
         var stack = tested.stack();
-        var watch = StackObservers.of(testbed(), stack, time);
+        var watch = StackObservers.of(testbed(), stack, tested.setup().plan().otherNamespaces(), time);
         return new RunContext(
                 setting,
                 watch.observers().stream()
@@ -498,7 +499,7 @@ public final class Session {
                 folder.evidence(setting),
                 previous,
                 tested.ledger(),
-                Diagnoses.of(testbed(), stack.namespace(), tested.setup()::objects, setup.mask()));
+                Diagnoses.of(testbed(), tested.setup().plan(), tested.setup()::objects, setup.mask()));
     }
 
     /** No failure here may cost the run its report, or change its exit code. */
@@ -511,7 +512,8 @@ public final class Session {
             if (!ending.getAsBoolean() && report.histories().stream().anyMatch(FixTrial::isPossible)) {
                 deploy(StackVersion.RELEASE);
             }
-            patched = Optional.of(new PatchedStack(tested, request.stack(), end, time, progress));
+            patched = Optional.of(
+                    new PatchedStack(tested, request.stack(), TimeSpent.of(report.histories()), end, time, progress));
             fixes.tryAll(report, patched.get(), ending, results::fix);
         } catch (RuntimeException failed) {
             console.err().println("chaos: warning: the fixes were not tried: " + Words.of(failed));

@@ -59,6 +59,10 @@ public record StackRequest(
         return own.flatMap(CustomRequest::existingCluster);
     }
 
+    StackRequest within(Duration limit) {
+        return new StackRequest(profile, flavours, limit, keep, own, experiments);
+    }
+
     StackRequest with(Profile other) {
         return new StackRequest(other, flavours, steadyWithin, keep, own, experiments);
     }

@@ -254,7 +254,13 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
                 stack.flavours().keySet(), stack.settings().images().keySet(), stack.profile());
         return wanted.existingCluster()
                 .map(cluster -> cluster.conditions(ofStack))
-                .orElseGet(() -> RunConditions.onTestbed(testbed, ofStack).withHost(host().speed()))
+                .orElseGet(() -> RunConditions.onTestbed(
+                                testbed,
+                                ofStack,
+                                wanted.own()
+                                        .map(own -> own.file().productionHas())
+                                        .orElse(List.of()))
+                        .withHost(host().speed()))
                 .withImages(imageIds)
                 .withRelease(stack.release());
     }

@@ -177,4 +177,17 @@ class BaselineMatchTest {
         assertThat(VerdictConditions.release(before.release("2").recovered(1).histories()))
                 .contains("Aeterna 2 was tested.");
     }
+
+    @Test
+    void aClassThatOnlyTheReleaseNeedsLeavesTheGateUnproven() {
+        var baseline = recorded(before.on(2, 2, 60).assuming("gp3"));
+        recorded(now.on(2, 2, 60).assuming("gp3", "pg3"));
+
+        for (var policy : List.of(byDefault(baseline), byDefault(baseline).against("1", before.histories()))) {
+            assertThat(policy.compare(now.histories(), GateScope.ALL).unproven())
+                    .singleElement()
+                    .asString()
+                    .contains("'pg3'", "productionHas");
+        }
+    }
 }

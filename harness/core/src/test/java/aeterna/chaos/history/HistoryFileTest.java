@@ -102,6 +102,8 @@ class HistoryFileTest {
                                 Optional.of(new PodState.Exit("main", 137, "OOMKilled")))))
                 .add(new Diagnostic.EventSeen(8, "Unhealthy", "Pod/b", "Liveness probe failed", 3))
                 .add(new Diagnostic.HalfOpenConnections(8, "a/b", "a/c", "10.42.1.2:5432", 10, 0))
+                .add(new Diagnostic.InNamespace(8, "c", new Entry.RouteSeen(8, "db", List.of("db-0"))))
+                .add(new Diagnostic.CpuThrottled(8, Map.of("uid", seconds)))
                 .add(new RunEvent.WaitingForVolumes(8, Set.of("uid")))
                 .add(new Diagnostic.NewLogLines(8, "a/b", List.of(new Diagnostic.LogLine(7, 8, 2, "refused"))))
                 .add(new Explanation(

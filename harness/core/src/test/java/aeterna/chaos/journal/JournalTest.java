@@ -74,7 +74,7 @@ class JournalTest {
                 new Undo.ClearTraffic("abcd"),
                 new Undo.ResumeKubelet(new TreeSet<>(Set.of("node-6"))),
                 // ChangesTest and HelmUpgradeTest apply these three.
-                new Undo.RollBackRelease("an earlier cluster", "web", "shop", 1, Duration.ofMinutes(1)),
+                new Undo.RollBackRelease("an earlier cluster", "web", "shop", 1, Duration.ofMinutes(1), false),
                 new Undo.RestoreObjects("abcd"),
                 new Undo.UndoCommand("an earlier cluster", "false", ".", "shop", Duration.ofMinutes(1)),
                 // OrderedInstallationTest applies it.

@@ -55,4 +55,16 @@ class LogChangesTest {
                 .extracting(Diagnostic.LogLine::text)
                 .containsExactly("cannot reach postgres://app:[redacted]@db/shop with [redacted], token=[redacted]");
     }
+
+    @Test
+    void aRepeatedLineComesFirstAndStackFramesAreLeftOut() {
+        logs("web-1", -30, "ERROR no connection").logs("web-1", 11, "ERROR no connection");
+        for (var second = 12; second < 40; second++) {
+            logs("web-1", second, "all connections are busy").logs("web-1", second, "\tat Pool.take()");
+        }
+
+        assertThat(found())
+                .extracting(Diagnostic.LogLine::text)
+                .containsExactly("all connections are busy", "ERROR no connection");
+    }
 }

@@ -240,4 +240,22 @@ class FixTrialsTest {
         Files.writeString(file, "{\"format\":2,\"trial\":7}");
         assertThat(stored().get(0).because()).contains("has format 2");
     }
+
+    @Test
+    void theNextCauseIsTriedUpToThreeFixes() {
+        try (var file = HistoryFile.open(run.history())) {
+            write(file, recovered("a", 40), REPLICAS);
+        }
+        fixes.register(
+                "shop.a",
+                () -> write(
+                        fixes.current().orElseThrow().histories(),
+                        recovered("a", 40),
+                        patch("/spec/next" + steps.size())));
+
+        var trials = tryAll(patches -> steps.add(patches.size() + " patches"));
+
+        assertThat(steps).containsExactly("1 patches", "2 patches", "3 patches");
+        assertThat(headlines(trials)).containsExactly("still BROKEN with 3 fixes");
+    }
 }

@@ -3,7 +3,6 @@ package aeterna.chaos.audit.cause;
 import aeterna.chaos.model.PodOwners;
 import aeterna.chaos.yaml.YamlText;
 import java.math.BigDecimal;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,32 +12,29 @@ import java.util.stream.Stream;
 /** The causes of pods that the API server refused to create. */
 record Admission(Facts facts, PodSet workload) {
     private static final Pattern QUOTA = Pattern.compile("exceeded quota: ([\\w.-]+), requested: (\\S+), used");
-    private static final Pattern WEBHOOK = Pattern.compile("failed calling webhook \"([^\"]+)\"");
 
     Optional<FoundCause> cause() {
-        return facts.events("FailedCreate")
+        return facts.events(workload.namespace(), "FailedCreate")
                 .filter(event -> PodOwners.controller(event.subject()).equals(workload.name()))
                 .reduce((earlier, later) -> later)
                 .map(event -> {
                     var refused = "The API server refuses new pods of " + workload.title();
                     var quota = QUOTA.matcher(event.message());
-                    var webhook = WEBHOOK.matcher(event.message());
+
                     if (quota.find()) {
                         return overQuota(refused, quota.group(1), quota.group(2));
                     }
-                    return webhook.find()
-                            ? webhookDown(refused, webhook.group(1))
-                            : FoundCause.of(
-                                    "not-created",
-                                    workload,
-                                    Optional.empty(),
-                                    refused + ": " + FoundCause.quoted(event.message()));
+                    return FoundCause.of(
+                            event.message().contains("failed calling webhook") ? "webhook-unavailable" : "not-created",
+                            workload,
+                            Optional.empty(),
+                            refused + ": " + FoundCause.quoted(event.message()));
                 });
     }
 
     /** @param requested such as {@code pods=1,requests.cpu=50m} */
     private FoundCause overQuota(String refused, String name, String requested) {
-        var quota = facts.manifests.named("ResourceQuota", name, facts.namespace);
+        var quota = facts.manifests.named("ResourceQuota", name, workload.namespace());
         var resources = Stream.of(requested.split(",", -1))
                 .map(one -> one.replaceFirst("=.*", ""))
                 .toList();
@@ -57,29 +53,5 @@ record Admission(Facts facts, PodSet workload) {
                         refused + ", because ResourceQuota " + name + " has no room for them ("
                                 + String.join(", ", resources) + ").")
                 .fixedBy(quota.map(found -> new Fixes(facts).ofObject(found, raised, "spec: {" + raised + "}")));
-    }
-
-    private FoundCause webhookDown(String refused, String name) {
-        var text = refused + ", because the admission webhook " + name + " does not answer and fails closed.";
-        for (var kind : List.of("ValidatingWebhookConfiguration", "MutatingWebhookConfiguration")) {
-            for (var configuration : facts.manifests.ofKind(kind)) {
-                for (var webhook : configuration.listAt("webhooks")) {
-                    if (webhook.is(name, "name")) {
-                        return FoundCause.of(
-                                        "webhook-unavailable",
-                                        workload,
-                                        Optional.of(webhook.atOrSelf("failurePolicy")),
-                                        text)
-                                .fixedBy(new Fixes(facts)
-                                        .ofObject(
-                                                configuration,
-                                                "failurePolicy: Ignore, or exempt the pods that the webhook itself needs.",
-                                                "webhooks: [{name: " + YamlText.of(name)
-                                                        + ", failurePolicy: Ignore}]"));
-                    }
-                }
-            }
-        }
-        return FoundCause.of("webhook-unavailable", workload, Optional.empty(), text);
     }
 }

@@ -2,14 +2,13 @@ package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.audit.kubernetes.pods.Backends;
 import aeterna.chaos.audit.kubernetes.pods.ContainerProbe;
+import aeterna.chaos.model.PodState.PodStep;
 import aeterna.chaos.model.Undo;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The causes of requests that went to an endpoint which did not serve them. */
 record BadEndpoints(Facts facts, Failure failure, Hop hop, PodSet workload) {
@@ -92,13 +91,16 @@ record BadEndpoints(Facts facts, Failure failure, Hop hop, PodSet workload) {
             var kept = "Service " + hop.service() + " kept sending requests to a pod of " + workload.title()
                     + " that did not answer";
             var place = ProbeFixes.place(Optional.of(container), READINESS);
-            var request = request()
-                    .map(handler -> ProbeFixes.set(facts, workload, container, READINESS, handler + ", " + FAST));
             var probe = ContainerProbe.of(container, READINESS);
             var failed = hit.stream()
-                    .anyMatch(pod -> facts.events(pod, "Unhealthy")
-                            .anyMatch(event -> event.message().startsWith("Readiness")));
-            if (probe.isPresent() && (failed || (frozen && probe.get().period() * Spans.SECOND > routed.length()))) {
+                    .anyMatch(pod -> !pod.in(PodStep.UNREADY).and(facts.held).isEmpty()
+                            || facts.events(pod, "Unhealthy")
+                                    .anyMatch(event -> event.message().startsWith("Readiness")));
+            if (probe.isPresent()
+                    && (failed
+                            || (frozen
+                                    && !probe.get().written().has("tcpSocket")
+                                    && probe.get().secondsToFail() * Spans.SECOND > routed.length()))) {
                 var setting = READINESS + ": {" + FAST + ", timeoutSeconds: 1}";
                 return FoundCause.of(
                                 "readiness-too-slow",
@@ -117,7 +119,7 @@ record BadEndpoints(Facts facts, Failure failure, Hop hop, PodSet workload) {
                                 "unreachable-endpoint",
                                 workload,
                                 Optional.empty(),
-                                kept + ". The pod stayed Ready, because its own node did not notice the network fault.")
+                                kept + ". The pod stayed Ready during the network fault.")
                         .advising("Let the callers or a proxy time out and retry on another pod.");
             }
             return (probe.isEmpty()
@@ -131,25 +133,9 @@ record BadEndpoints(Facts facts, Failure failure, Hop hop, PodSet workload) {
                                     workload,
                                     place,
                                     kept + ", because its readiness probe (" + ProbeFixes.words(container, READINESS)
-                                            + ") still passed."))
-                    .fixedBy(request);
+                                            + ") did not take it out."))
+                    .advising("Use a readiness probe that sends a request to the application, with " + FAST + ".");
         });
-    }
-
-    /** A probe's handler that sends an HTTP request which the pod is known to answer. */
-    private Optional<String> request() {
-        var url = Pattern.compile("http://" + Pattern.quote(hop.service()) + "(?:\\.[\\w.-]+)?(?::\\d+)?(/[\\w./-]*)");
-        var path = hop.isEntry()
-                ? failure.path()
-                : hop.caller()
-                        .flatMap(caller -> caller.podSpec())
-                        .map(pod -> url.matcher(pod.scalarText()))
-                        .filter(Matcher::find)
-                        .map(found -> found.group(1));
-        return path.flatMap(found -> hop.port(facts).map(port -> "httpGet: {path: " + found + ", port: " + port + "}"))
-                .or(() -> container()
-                        .filter(found -> found.has("livenessProbe", "httpGet"))
-                        .flatMap(found -> ProbeFixes.handler(found, "livenessProbe")));
     }
 
     /** New endpoints that could not serve yet. The failures begin with one of them, and end by themselves. */
@@ -178,19 +164,16 @@ record BadEndpoints(Facts facts, Failure failure, Hop hop, PodSet workload) {
         var place = ProbeFixes.place(Optional.of(container), READINESS);
         if (failure.open()) {
             return Optional.of(FoundCause.of(
-                            "ready-but-failing",
-                            workload,
-                            container.has(READINESS) ? Optional.empty() : place,
-                            "The new pods of " + workload.title() + " are Ready, but do not serve the requests"
-                                    + (container.has(READINESS) ? "." : ", and no readiness probe checks them."))
-                    .withLog(facts, workload));
+                    "ready-but-failing",
+                    workload,
+                    container.has(READINESS) ? Optional.empty() : place,
+                    "The new pods of " + workload.title() + " are Ready, but do not serve the requests"
+                            + (container.has(READINESS) ? "." : ", and no readiness probe checks them.")));
         }
-        var connecting = hop.port(facts).map(port -> "tcpSocket: {port: " + port + "}");
-        var fix = (refused
-                        ? connecting.or(this::request)
-                        : request().or(() -> connecting.filter(any -> !container.has(READINESS))))
-                .filter(handler -> !ProbeFixes.handler(container, READINESS).equals(Optional.of(handler)))
-                .map(handler -> ProbeFixes.set(facts, workload, container, READINESS, handler + ", periodSeconds: 1"));
+        var fix = hop.port(facts)
+                .filter(any -> refused && !container.has(READINESS))
+                .map(port -> ProbeFixes.set(
+                        facts, workload, container, READINESS, "tcpSocket: {port: " + port + "}, periodSeconds: 1"));
         return Optional.of((container.has(READINESS)
                         ? FoundCause.of(
                                 "ready-too-early",
@@ -205,26 +188,30 @@ record BadEndpoints(Facts facts, Failure failure, Hop hop, PodSet workload) {
                                 place,
                                 workload.title()
                                         + " has no readiness probe, so its new pods get requests before they can serve."))
-                .fixedBy(fix));
+                .fixedBy(fix)
+                .orAdvising("Use a readiness probe that passes only when the application can serve."));
     }
 
     /** A Service that routes only within a node, while a caller's node had no endpoint. */
     private Optional<FoundCause> localOnly() {
-        var setting = "internalTrafficPolicy: Cluster";
+
         var stranded = Spans.union(hop.caller().stream()
                 .flatMap(caller -> caller.pods().stream())
                 .map(caller -> facts.working(caller)
                         .without(routed(pod -> pod.node().equals(caller.node()) ? facts.working(pod) : Spans.NONE))));
         return hop.manifest(facts)
                 .filter(any -> failure.isMostlyIn(stranded))
-                .flatMap(service -> service.matching("Local", "spec", "internalTrafficPolicy")
-                        .map(place -> FoundCause.of(
-                                        "local-traffic-only",
-                                        workload,
-                                        Optional.of(place),
-                                        "Service " + hop.service()
-                                                + " routes only within a node, and a caller's node had no Ready pod of "
-                                                + workload.title() + ".")
-                                .fixedBy(new Fixes(facts).ofObject(service, setting, "spec: {" + setting + "}"))));
+                .flatMap(
+                        service -> service.matching("Local", "spec", "internalTrafficPolicy")
+                                .map(
+                                        place -> FoundCause.of(
+                                                        "local-traffic-only",
+                                                        workload,
+                                                        Optional.of(place),
+                                                        "Service " + hop.service()
+                                                                + " routes only within a node, and a caller's node had no Ready pod of "
+                                                                + workload.title() + ".")
+                                                .advising(
+                                                        "Set internalTrafficPolicy: Cluster, unless the traffic must stay on its node.")));
     }
 }

@@ -3,7 +3,6 @@ package aeterna.chaos.audit.cause;
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.yaml.Yaml;
-import aeterna.chaos.yaml.YamlText;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -38,22 +37,13 @@ record BudgetCauses(Facts facts, PodSet workload) {
         var fixes = new Fixes(facts);
         if (budgets.size() > 1) {
             var names = budgets.stream().map(KubeObjects::displayName).collect(Collectors.joining(" and "));
-            // A budget that also protects other workloads must stay.
-            var spare = budgets.stream()
-                    .filter(budget -> facts.manifests.selected(budget).size() == 1)
-                    .reduce((earlier, later) -> later)
-                    .filter(any -> budgets.size() == 2);
             return Optional.of(FoundCause.of(
                             "budgets-overlap",
                             workload,
-                            Optional.of(spare.orElse(budgets.get(1))),
+                            Optional.of(budgets.get(1)),
                             "The PodDisruptionBudgets " + names + " select the same pods of " + workload.title()
                                     + ", so the API server refuses every eviction.")
-                    .fixedBy(spare.map(budget -> fixes.of(
-                                    "Delete PodDisruptionBudget " + KubeObjects.displayName(budget) + ".",
-                                    Stream.of(fixes.deletion(budget))))
-                            .orElseGet(() ->
-                                    fixes.of("Let only one PodDisruptionBudget select these pods.", Stream.empty()))));
+                    .advising("Let only one PodDisruptionBudget select these pods."));
         }
         if (facts.reduced(workload).shareOf(window) > 0.5) {
             return new MissingPods(facts, workload, window)
@@ -70,21 +60,10 @@ record BudgetCauses(Facts facts, PodSet workload) {
                             + " allows no eviction of " + (pods == 1 ? "the only pod" : "the " + pods + " pods")
                             + " of " + workload.title() + ".");
 
-            if (pods == 1 && !workload.keepsState()) {
-                var second = new SinglePod(facts, workload).secondReplica();
-                return found.fixedBy(fixes.of(
-                        second.text() + ", and " + ONE + " in the PodDisruptionBudget",
-                        Stream.concat(second.patches().stream(), fixes.change(budget, ALLOW_ONE))));
-            }
-            // With two voters, one eviction breaks the quorum. A budget cannot count the pods of a Job against
-            // maxUnavailable.
-            var harmful = workload.written()
-                            .filter(written -> written.quorum().isPresent() && written.voters() == 2)
-                            .isPresent()
-                    || !facts.manifests.selected(budget).stream().allMatch(PodController::isLongRunning);
-            if (harmful) {
+            // A budget cannot count the pods of a Job against maxUnavailable.
+            if (!facts.manifests.selected(budget).stream().allMatch(PodController::isLongRunning)) {
                 return found.fixedBy(facts.audit(workload, "budget-takes-jobs", "budget-blocks", "budget-rounds-up")
-                        .map(fixes::of));
+                        .map(Fixes::advice));
             }
             return found.fixedBy(Optional.of(fixes.ofObject(budget, ONE, ALLOW_ONE))
                     .filter(any -> !budget.is("1", "spec", "maxUnavailable")));
@@ -93,7 +72,6 @@ record BudgetCauses(Facts facts, PodSet workload) {
 
     /** Explains why a drain could evict that many of the workload's pods before one was replaced. */
     Optional<FoundCause> permitting(int evicted) {
-        var fixes = new Fixes(facts);
         var together = evicted + " pods of " + workload.title() + " were evicted together";
         var budget = selecting().stream().findFirst();
         if (budget.isPresent()) {
@@ -104,7 +82,7 @@ record BudgetCauses(Facts facts, PodSet workload) {
                                     Optional.of(limit(found)),
                                     together + ", which PodDisruptionBudget " + KubeObjects.displayName(found)
                                             + setting(found) + " allows.")
-                            .fixedBy(fixes.ofObject(found, ONE, ALLOW_ONE)));
+                            .advising("Set " + ONE + " in the PodDisruptionBudget."));
         }
         return workload.spec("selector").map(selector -> {
             var idle = facts.manifests.ofKind("PodDisruptionBudget").stream()
@@ -115,34 +93,20 @@ record BudgetCauses(Facts facts, PodSet workload) {
                             idle.size() == 1 || KubeObjects.displayName(one).contains(workload.name()))
                     .findFirst();
             if (meant.isPresent()) {
-                var stale = meant.get().textsAt("spec", "selector", "matchLabels").keySet().stream()
-                        .filter(key -> !selector.has("matchLabels", key))
-                        .map(key -> YamlText.of(key) + ": null, ")
-                        .collect(Collectors.joining());
-                var labels = YamlText.of(selector.textsAt("matchLabels"));
                 return FoundCause.of(
                                 "budget-selects-nothing",
                                 workload,
                                 meant.map(one -> one.atOrSelf("spec").key("selector")),
                                 together + ", because PodDisruptionBudget " + KubeObjects.displayName(meant.get())
                                         + " selects none of them.")
-                        .fixedBy(fixes.ofObject(
-                                meant.get(),
-                                "selector: {matchLabels: " + labels + "}",
-                                "spec: {selector: {matchExpressions: null, matchLabels: {" + stale + labels.substring(1)
-                                        + "}}"));
+                        .advising("If it is meant for these pods, set its selector to " + Fixes.flow(selector) + ".");
             }
             return FoundCause.of(
                             "no-budget",
                             workload,
                             workload.written().map(PodController::object),
                             together + ", because no PodDisruptionBudget selects them.")
-                    .fixedBy(fixes.of(
-                            "Add a PodDisruptionBudget for " + workload.name() + " with " + ONE + ".",
-                            Stream.of(fixes.creation(
-                                    "{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: "
-                                            + YamlText.of(workload.name()) + "}, spec: {" + ONE + ", selector: "
-                                            + Fixes.flow(selector) + "}}"))));
+                    .advising("Add a PodDisruptionBudget for " + workload.name() + " with " + ONE + ".");
         });
     }
 }

@@ -41,7 +41,7 @@ public final class CauseRules implements Explainer {
                 .filter(finding -> LOST.contains(finding.reason()))
                 .findFirst();
         if (lost.isPresent()) {
-            return explanation(facts, new LostData(facts).cause(lost.get()), new Story(facts, facts.end), List.of());
+            return explanation(facts, new LostData(facts).cause(lost.get()), new Story(facts, facts.end));
         }
         var stuck = history.first(RunEvent.FaultStuck.class);
         if (stuck.isPresent()) {
@@ -51,7 +51,7 @@ public final class CauseRules implements Explainer {
                     refusesEvictions(stuck.get())
                             ? "the API server refused an eviction"
                             : "the operation had not completed");
-            return explanation(facts, stuck(facts, stuck.get()), steps, List.of());
+            return explanation(facts, stuck(facts, stuck.get()), steps);
         }
         // After a fault that is expected to hurt, the time since its removal is the sharper question.
         var failure = Stream.concat(
@@ -69,7 +69,7 @@ public final class CauseRules implements Explainer {
         new Stores(facts)
                 .report(Spans.of(facts.fault, facts.end), "")
                 .ifPresent(waiting -> story.add(waiting.at(), waiting.what()));
-        return explanation(facts, ofPods(facts, broken), story, List.of());
+        return explanation(facts, ofPods(facts, broken), story);
     }
 
     private static Stream<Finding> named(List<Finding> findings, String... ids) {
@@ -85,8 +85,9 @@ public final class CauseRules implements Explainer {
         new Stores(facts)
                 .report(failure.span(), failure.client().name())
                 .ifPresent(waiting -> story.add(waiting.at(), waiting.what()));
-        story.add(failure.servedAgain(), failure.open() ? "requests were still failing" : "requests succeeded again");
-        return explanation(facts, causes.cause(), story, causes.path());
+        var unfinished = failure.open() || failure.to() > facts.end - Facts.BLUR;
+        story.add(failure.servedAgain(), unfinished ? "requests were still failing" : "requests succeeded again");
+        return explanation(facts, causes.cause(), story, causes.path(), failure.span());
     }
 
     /** A stuck drain quotes the API server's answer for each pod that it did not evict. */
@@ -200,7 +201,12 @@ public final class CauseRules implements Explainer {
                 () -> late.stream().flatMap(missing -> missing.cause().stream()).findFirst());
     }
 
-    private static Explanation explanation(Facts facts, Optional<FoundCause> found, Story story, List<Hop> path) {
+    private static Explanation explanation(Facts facts, Optional<FoundCause> found, Story story) {
+        return explanation(facts, found, story, List.of(), Spans.of(facts.fault, facts.end));
+    }
+
+    private static Explanation explanation(
+            Facts facts, Optional<FoundCause> found, Story story, List<Hop> path, Spans period) {
         var hit = facts.hit().stream()
                 .filter(workload -> facts.hit().size() == 1
                         || path.stream().anyMatch(hop -> hop.behind().contains(workload)))
@@ -210,10 +216,16 @@ public final class CauseRules implements Explainer {
                 && facts.history.first(RunEvent.FaultStuck.class).isEmpty()) {
             story.add(facts.held.end(), "the fault was removed");
         }
+        var onPath = path.isEmpty() && found.isEmpty()
+                ? facts.workloads.stream()
+                : path.stream().flatMap(hop -> hop.behind().stream());
+        var involved = Stream.concat(found.map(FoundCause::about).orElse(hit).stream(), onPath);
+        var evidence = new PodEvidence(facts, involved.distinct().toList(), period);
         return new Explanation(
                 story.events(),
                 found.map(FoundCause::cause),
-                found.flatMap(FoundCause::fix),
-                found.map(FoundCause::logLines).orElse(List.of()));
+                found.map(new PatchGuard(facts)::checked).flatMap(FoundCause::fix),
+                evidence.logLines(),
+                evidence.limits());
     }
 }

@@ -9,10 +9,8 @@ import java.util.Optional;
  * Finds why a Service had no endpoint that could serve.
  *
  * @param window the part of the outage in which it had none
- * @param written whether the clients' writes end at this workload
  */
-record EmptyService(Facts facts, Hop hop, PodSet workload, Spans window, boolean written) {
-    private static final String SURGE = "rollingUpdate: {maxSurge: 1, maxUnavailable: 0}";
+record EmptyService(Facts facts, Hop hop, PodSet workload, Spans window) {
 
     Optional<FoundCause> cause() {
         var missing = new MissingPods(facts, workload, window);
@@ -43,12 +41,12 @@ record EmptyService(Facts facts, Hop hop, PodSet workload, Spans window, boolean
         // The pods' own toleration, unlike the default, is a decision that the manifests can take back.
         return FoundCause.first(
                 missing::hung,
-                () -> written ? Optional.empty() : new Scheduling(facts, workload).pinnedToLostNode(),
+                new Scheduling(facts, workload)::pinnedToLostNode,
                 () -> workload.podSpec("tolerations").isPresent()
                                 && workload.kind().equals("Deployment")
                         ? missing.notReplaced()
                         : Optional.empty(),
-                () -> Optional.of(new SinglePod(facts, workload).cause(window, written)));
+                () -> Optional.of(new SinglePod(facts, workload).cause(window)));
     }
 
     /** A rollout that stopped at least that many pods before a new one was Ready. */
@@ -64,22 +62,15 @@ record EmptyService(Facts facts, Hop hop, PodSet workload, Spans window, boolean
         }
         var pods = workload.written().get();
         var fixes = new Fixes(facts);
-        // Two pods of a store must not run at once.
-        var safe = !workload.keepsState() && UpdateStrategy.canSurge(pods, facts.manifests);
         if (UpdateStrategy.isRecreated(pods)) {
             var setting = "strategy: {type: RollingUpdate}";
-            var rolling = setting.replace(
-                    "}",
-                    UpdateStrategy.canSurge(pods, facts.manifests)
-                            ? "}"
-                            : ", rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}");
             return Optional.of(FoundCause.of(
                                     "recreate",
                                     workload,
                                     workload.spec("strategy", "type"),
                                     workload.title() + " stops all old pods before it starts new ones.")
-                            .fixedBy(Optional.of(fixes.ofSpec(workload, rolling, rolling))
-                                    .filter(any -> safe || (!workload.keepsState() && old.size() > 1))))
+                            .fixedBy(Optional.of(fixes.ofSpec(workload, setting, setting))
+                                    .filter(any -> UpdateStrategy.canSurge(pods, facts.manifests))))
                     .filter(any -> old.size() > 1 || !workload.keepsState());
         }
         var key = pods.kind().equals("Deployment") ? "strategy" : "updateStrategy";
@@ -88,8 +79,6 @@ record EmptyService(Facts facts, Hop hop, PodSet workload, Spans window, boolean
         if (most.isEmpty() || (old.size() == 1 && workload.keepsState())) {
             return Optional.empty();
         }
-        var setting =
-                key + ": {" + (safe && key.equals("strategy") ? SURGE : "rollingUpdate: {maxUnavailable: 1}") + "}";
         var count = old.size() == 1
                 ? "its only pod"
                 : stopped == old.size() ? "all " + stopped + " pods" : stopped + " of its " + old.size() + " pods";
@@ -99,7 +88,7 @@ record EmptyService(Facts facts, Hop hop, PodSet workload, Spans window, boolean
                         most,
                         "The rolling update of " + workload.title() + " may stop " + count
                                 + " before a new one is Ready.")
-                .fixedBy(Optional.of(fixes.ofSpec(workload, setting, setting)).filter(any -> safe || stopped > 1)));
+                .advising("Lower maxUnavailable, so that enough pods keep serving."));
     }
 
     private Optional<FoundCause> lostTogether(List<PodLife> lost) {
@@ -131,12 +120,11 @@ record EmptyService(Facts facts, Hop hop, PodSet workload, Spans window, boolean
         }
         if (hop.endpointsAt(facts.fault).size() < workload.before().size()) {
             return FoundCause.of(
-                            "no-leader",
-                            workload,
-                            Optional.empty(),
-                            workload.title() + " had Ready pods, but none of them had the role that Service "
-                                    + hop.service() + " selects.")
-                    .withLog(facts, workload);
+                    "no-leader",
+                    workload,
+                    Optional.empty(),
+                    workload.title() + " had Ready pods, but none of them had the role that Service " + hop.service()
+                            + " selects.");
         }
         return FoundCause.of(
                         "service-misses-pods",

@@ -57,32 +57,63 @@ final class Facts {
                 .map(pod -> pod.pod().substring(0, pod.pod().indexOf('/')))
                 .orElse("");
         var states =
-                history.all(Diagnostic.PodStateSeen.class).collect(Collectors.groupingBy(Diagnostic.PodStateSeen::uid));
+                everywhere(Diagnostic.PodStateSeen.class).collect(Collectors.groupingBy(Diagnostic.PodStateSeen::uid));
         var pods = new TreeMap<String, List<PodLife>>();
-        history.all(Entry.PodSeen.class)
+        everywhere(Entry.PodSeen.class)
                 .filter(pod -> !pod.owner().startsWith("Job/") && pod.at() <= end)
                 .collect(Collectors.groupingBy(Entry.PodSeen::uid, LinkedHashMap::new, Collectors.toList()))
                 .forEach((uid, seen) -> pods.computeIfAbsent(
                                 PodOwners.workload(
-                                                seen.get(0).pod(), seen.get(0).owner())
-                                        .replaceFirst(".*/", ""),
+                                        seen.get(0).pod(), seen.get(0).owner()),
                                 any -> new ArrayList<>())
                         .add(new PodLife(seen, states.getOrDefault(uid, List.of()), fault)));
         workloads = pods.entrySet().stream()
-                .map(one -> new PodSet(
-                        one.getKey(),
-                        one.getValue(),
-                        manifests
-                                .podControllersNamed(one.getKey(), namespace)
-                                .filter(written -> !written.isJob())
-                                .findFirst()))
+                .map(one -> {
+                    var name = one.getKey().replaceFirst(".*/", "");
+                    var written = manifests
+                            .podControllersNamed(name, one.getValue().get(0).namespace())
+                            .filter(found -> !found.isJob());
+                    return new PodSet(name, one.getValue(), written.findFirst());
+                })
                 .toList();
+    }
+
+    /** The observed namespaces, the main one first. */
+    Stream<String> namespaces() {
+        return Stream.concat(
+                        Stream.of(namespace),
+                        history.all(Diagnostic.InNamespace.class).map(Diagnostic.InNamespace::namespace))
+                .distinct();
+    }
+
+    <T extends Entry> Stream<T> in(String where, Class<T> kind) {
+        var others = history.all(Diagnostic.InNamespace.class)
+                .filter(one -> one.namespace().equals(where));
+        return where.equals(namespace)
+                ? history.all(kind)
+                : others.map(Diagnostic.InNamespace::seen)
+                        .filter(kind::isInstance)
+                        .map(kind::cast);
+    }
+
+    private <T extends Entry> Stream<T> everywhere(Class<T> kind) {
+        return namespaces().flatMap(where -> in(where, kind));
+    }
+
+    /** Whether the fault hit a pod that nothing observed, which may be the real cause. */
+    boolean hitUnobserved() {
+        var observed = workloads.stream()
+                .flatMap(one -> one.pods().stream())
+                .map(PodLife::id)
+                .collect(Collectors.toSet());
+        return injected.hit().nodes().isEmpty()
+                && !observed.containsAll(injected.hit().pods());
     }
 
     /** The workload with this name, with or without its namespace. */
     Optional<PodSet> workload(String name) {
         return workloads.stream()
-                .filter(one -> name.equals(one.name()) || name.equals(namespace + "/" + one.name()))
+                .filter(one -> one.id().equals(name) || one.id().equals(namespace + "/" + name))
                 .findFirst();
     }
 
@@ -91,7 +122,11 @@ final class Facts {
     }
 
     boolean onHitNode(PodLife pod) {
-        return injected.hit().nodes().contains(pod.node());
+        return hitNode(pod.node());
+    }
+
+    boolean hitNode(String name) {
+        return injected.hit().nodes().contains(name);
     }
 
     List<PodSet> hit() {
@@ -125,7 +160,12 @@ final class Facts {
     }
 
     boolean isFrozen(PodLife pod) {
-        return isHit(pod) && undoneBy(Undo.ThawPods.class);
+        return isHit(pod) && undoneBy(Undo.ThawPods.class) && !isDisabled(pod);
+    }
+
+    /** Whether the fault itself keeps the pod's containers from starting. */
+    boolean isDisabled(PodLife pod) {
+        return isHit(pod) && undoneBy(Undo.RestorePods.class);
     }
 
     /** While the fault kept the pod from running, whatever its status said. A restart ends a freeze. */
@@ -136,7 +176,7 @@ final class Facts {
         if (isFrozen(pod)) {
             return held.and(Spans.of(fault, pod.restarts().stream().findFirst().orElse(end)));
         }
-        return lostItsNode(pod) ? held : Spans.NONE;
+        return lostItsNode(pod) || isDisabled(pod) ? held : Spans.NONE;
     }
 
     /** While the pod was Ready and could run. */
@@ -152,16 +192,16 @@ final class Facts {
                 .and(Spans.of(fault, end));
     }
 
-    /** The events with that reason about a pod, since the fault. */
+    /** The events with that reason about a pod, since the fault. The kubelet drops events, so a missing one proves nothing. */
     Stream<Diagnostic.EventSeen> events(PodLife pod, String reason) {
-        return events(reason)
+        return events(pod.namespace(), reason)
                 .filter(event -> event.subject().equals("Pod/" + pod.name())
                         && event.at() >= pod.created() - BLUR
                         && event.at() <= pod.deleted());
     }
 
-    Stream<Diagnostic.EventSeen> events(String reason) {
-        return history.all(Diagnostic.EventSeen.class)
+    Stream<Diagnostic.EventSeen> events(String where, String reason) {
+        return in(where, Diagnostic.EventSeen.class)
                 .filter(event -> event.reason().equals(reason) && event.at() >= fault - BLUR);
     }
 

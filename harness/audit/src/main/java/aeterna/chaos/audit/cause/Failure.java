@@ -102,11 +102,4 @@ record Failure(Client client, List<Op> all, List<Op> bad, boolean open, Optional
     boolean wasRefused() {
         return share(op -> REFUSED.matcher(op.error()).find()) >= MOST;
     }
-
-    /** The path of the client's requests, if a probe can make the same request. */
-    Optional<String> path() {
-        return Optional.of(client.operation())
-                .filter(operation -> operation.matches("GET /[\\w./-]*"))
-                .map(operation -> operation.substring("GET ".length()));
-    }
 }

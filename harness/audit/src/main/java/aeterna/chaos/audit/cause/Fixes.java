@@ -7,6 +7,7 @@ import aeterna.chaos.manifest.ManifestJson;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.yaml.YamlText;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -48,14 +49,9 @@ record Fixes(Facts facts) {
         return of(text, change(object, patch));
     }
 
-    /** The audit's advice, and its patch if it has one. */
-    Explanation.Fix of(PlacedIssue found) {
-        return of(
-                found.about().fix(),
-                found.patch().stream()
-                        .flatMap(patch -> found.patched()
-                                .map(object -> change(object, patch))
-                                .orElseGet(() -> Stream.of(creation(patch)))));
+    /** The audit's advice. */
+    static Explanation.Fix advice(PlacedIssue found) {
+        return new Explanation.Fix(found.about().fix(), List.of());
     }
 
     Explanation.Fix of(String text, Stream<Explanation.ObjectPatch> patches) {
@@ -71,16 +67,10 @@ record Fixes(Facts facts) {
         return operations.isEmpty() ? Stream.empty() : Stream.of(patch(object, operations));
     }
 
-    Explanation.ObjectPatch creation(String manifest) {
-        var object = KubeObjects.inNamespace(Yaml.parse("a fix", manifest), facts.namespace);
+    Explanation.ObjectPatch creation(String manifest, String namespace) {
+        var object = KubeObjects.inNamespace(Yaml.parse("a fix", manifest), namespace);
         var operations = NODES.arrayNode();
         operation("add", "", operations).set("value", json(object));
-        return patch(object, operations);
-    }
-
-    Explanation.ObjectPatch deletion(Yaml object) {
-        var operations = NODES.arrayNode();
-        operation("remove", "", operations);
         return patch(object, operations);
     }
 

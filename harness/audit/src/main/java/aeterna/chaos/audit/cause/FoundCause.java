@@ -1,9 +1,7 @@
 package aeterna.chaos.audit.cause;
 
-import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.yaml.Yaml;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -13,16 +11,14 @@ import java.util.function.Supplier;
  *
  * @param about the workloads whose events show the cause
  */
-record FoundCause(Explanation.Cause cause, Optional<Explanation.Fix> fix, List<PodSet> about, List<String> logLines) {
-    private static final int LOG_LINES = 3;
+record FoundCause(Explanation.Cause cause, Optional<Explanation.Fix> fix, List<PodSet> about) {
 
     static FoundCause of(String id, PodSet workload, Optional<Yaml> place, String text) {
         return of(id, List.of(workload), place, text);
     }
 
     static FoundCause of(String id, List<PodSet> about, Optional<Yaml> place, String text) {
-        return new FoundCause(
-                new Explanation.Cause(id, text, place.map(Yaml::place)), Optional.empty(), about, List.of());
+        return new FoundCause(new Explanation.Cause(id, text, place.map(Yaml::place)), Optional.empty(), about);
     }
 
     FoundCause fixedBy(Explanation.Fix change) {
@@ -30,10 +26,10 @@ record FoundCause(Explanation.Cause cause, Optional<Explanation.Fix> fix, List<P
     }
 
     FoundCause fixedBy(Optional<Explanation.Fix> change) {
-        return new FoundCause(cause, change, about, logLines);
+        return new FoundCause(cause, change, about);
     }
 
-    /** A fix that is no setting in the manifests. */
+    /** A fix without a patch. A rule has a patch only if a recorded run shows that it works. */
     FoundCause advising(String text) {
         return fixedBy(new Explanation.Fix(text, List.of()));
     }
@@ -46,22 +42,7 @@ record FoundCause(Explanation.Cause cause, Optional<Explanation.Fix> fix, List<P
     /** With a sentence before the cause's text. */
     FoundCause after(String sentence) {
         return new FoundCause(
-                new Explanation.Cause(cause.id(), sentence + " " + cause.text(), cause.place()), fix, about, logLines);
-    }
-
-    /** With the workload's new log lines. Its pods usually repeat each other. */
-    FoundCause withLog(Facts facts, PodSet workload) {
-        var shapes = new HashSet<String>();
-        return new FoundCause(
-                cause,
-                fix,
-                about,
-                facts.log(workload).stream()
-                        .map(Diagnostic.LogLine::text)
-                        .filter(line -> shapes.add(line.replaceAll("\\d+", "0")))
-                        .limit(LOG_LINES)
-                        .map(line -> workload.name() + ": " + line)
-                        .toList());
+                new Explanation.Cause(cause.id(), sentence + " " + cause.text(), cause.place()), fix, about);
     }
 
     /** The first of these rules that has a result. */

@@ -28,31 +28,50 @@ record Hop(String service, List<Entry.RouteSeen> routes, List<PodSet> behind, Op
 
     /** The client's Service, and then those of the dependencies, nearest first. */
     static List<Hop> of(Facts facts, Client client) {
-        var all = new ArrayList<Hop>();
-        facts.history
-                .all(Entry.RouteSeen.class)
-                .collect(Collectors.groupingBy(Entry.RouteSeen::service, TreeMap::new, Collectors.toList()))
-                .forEach((service, routes) -> {
-                    var first = new Hop(service, routes, List.of(), Optional.empty()).endpointsAt(facts.fault);
-                    var behind = facts.workloads.stream()
-                            .filter(workload -> workload.before().stream().anyMatch(pod -> first.contains(pod.name())))
-                            .toList();
-                    if (!behind.isEmpty()) {
-                        all.add(new Hop(service, routes, behind, Optional.empty()));
-                    }
-                });
+        var all = facts.namespaces()
+                .flatMap(namespace -> servicesIn(facts, namespace).stream())
+                .toList();
         var own = all.stream().filter(hop -> !hop.service.startsWith(ENTRY)).toList();
         var path = new ArrayList<>(entry(facts, client, all, own));
         for (var i = 0; i < path.size(); i++) {
             for (var caller : path.get(i).behind) {
                 for (var next : calledBy(facts, caller, own)) {
-                    if (path.stream().noneMatch(hop -> hop.service.equals(next.service))) {
+                    if (path.stream().noneMatch(next::isSameAs)) {
                         path.add(new Hop(next.service, next.routes, next.behind, Optional.of(caller)));
                     }
                 }
             }
         }
         return path;
+    }
+
+    private static List<Hop> servicesIn(Facts facts, String namespace) {
+        var all = new ArrayList<Hop>();
+        facts.in(namespace, Entry.RouteSeen.class)
+                .collect(Collectors.groupingBy(Entry.RouteSeen::service, TreeMap::new, Collectors.toList()))
+                .forEach((service, routes) -> {
+                    var first = new Hop(service, routes, List.of(), Optional.empty()).endpointsAt(facts.fault);
+                    var behind = facts.workloads.stream()
+                            .filter(workload -> workload.namespace().equals(namespace))
+                            .filter(workload -> workload.before().stream().anyMatch(pod -> first.contains(pod.name())))
+                            .toList();
+                    if (!behind.isEmpty()) {
+                        all.add(new Hop(service, routes, behind, Optional.empty()));
+                    }
+                });
+        return all;
+    }
+
+    private String namespace() {
+        return behind.get(0).namespace();
+    }
+
+    private boolean isSameAs(Hop other) {
+        return service.equals(other.service) && namespace().equals(other.namespace());
+    }
+
+    private boolean isNamedBy(PodSet workload) {
+        return workload.mentions(workload.namespace().equals(namespace()) ? service : service + "." + namespace());
     }
 
     private static List<Hop> entry(Facts facts, Client client, List<Hop> all, List<Hop> own) {
@@ -75,7 +94,9 @@ record Hop(String service, List<Entry.RouteSeen> routes, List<PodSet> behind, Op
     private static List<Hop> behindProxy(Facts facts, List<Hop> own) {
         return looks(facts).stream()
                 .flatMap(look -> look.entered().stream()
-                        .filter(proxy -> facts.workload(proxy).isEmpty())
+                        .filter(proxy -> facts.workload(proxy)
+                                .filter(found -> found.namespace().equals(facts.namespace))
+                                .isEmpty())
                         .flatMap(proxy -> look.calls().getOrDefault(proxy, Set.of()).stream()))
                 .distinct()
                 .flatMap(name -> facts.workload(name).stream())
@@ -103,19 +124,18 @@ record Hop(String service, List<Entry.RouteSeen> routes, List<PodSet> behind, Op
         var looks = looks(facts);
         var others = own.stream().filter(hop -> !hop.behind.contains(caller)).toList();
         if (looks.isEmpty()) {
-            return others.stream().filter(hop -> caller.mentions(hop.service)).toList();
+            return others.stream().filter(hop -> hop.isNamedBy(caller)).toList();
         }
         return looks.stream()
-                .flatMap(look -> look.calls().getOrDefault(facts.namespace + "/" + caller.name(), Set.of()).stream())
+                .flatMap(look -> look.calls().getOrDefault(caller.id(), Set.of()).stream())
                 .distinct()
                 .flatMap(name -> facts.workload(name).stream())
                 .flatMap(called -> {
                     var its = others.stream()
                             .filter(hop -> hop.behind.contains(called))
                             .toList();
-                    var mentioned = its.stream()
-                            .filter(hop -> caller.mentions(hop.service))
-                            .toList();
+                    var mentioned =
+                            its.stream().filter(hop -> hop.isNamedBy(caller)).toList();
                     return mentioned.isEmpty() ? widest(facts, its) : mentioned.stream();
                 })
                 .toList();
@@ -165,6 +185,7 @@ record Hop(String service, List<Entry.RouteSeen> routes, List<PodSet> behind, Op
     /** While it had no endpoint that could run. */
     Spans empty(Facts facts) {
         var serving = facts.workloads.stream()
+                .filter(workload -> workload.namespace().equals(namespace()))
                 .flatMap(workload -> workload.pods().stream())
                 .map(pod -> routedTo(pod).without(facts.silenced(pod)))
                 .toList();
@@ -172,7 +193,7 @@ record Hop(String service, List<Entry.RouteSeen> routes, List<PodSet> behind, Op
     }
 
     Optional<Yaml> manifest(Facts facts) {
-        return facts.manifests.named("Service", service, facts.namespace);
+        return facts.manifests.named("Service", service, namespace());
     }
 
     /** The workload's container that gets the requests. */

@@ -33,8 +33,7 @@ record HungConnections(Facts facts, Failure failure, Hop hop, PodSet dependency)
                         Optional.empty(),
                         "Its connections still point to a pod that died without closing them: " + connections)
                 .advising("Set a socket timeout in the client of " + caller.title()
-                        + ", such as socketTimeout in a JDBC URL, or TCP keepalive with a short idle time.")
-                .withLog(facts, caller));
+                        + ", such as socketTimeout in a JDBC URL, or TCP keepalive with a short idle time."));
     }
 
     private static boolean has(PodSet workload, String id) {

@@ -1,7 +1,6 @@
 package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.audit.PodController;
-import aeterna.chaos.audit.kubernetes.pods.Backends;
 import aeterna.chaos.manifest.Containers;
 import aeterna.chaos.manifest.DataStore;
 import aeterna.chaos.model.Client;
@@ -15,16 +14,18 @@ import aeterna.chaos.yaml.YamlText;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The causes of acknowledged writes that are gone. */
 record LostData(Facts facts) {
-    private static final Pattern DIRECTORY =
-            Pattern.compile("(?im)^-*[\\w.-]*(?:data|dbpath|storage)[\\w.-]*[= \\n](/[\\w./-]+)$");
+    private static final Pattern DIRECTORY = Pattern.compile(
+            "(?im)^-*[\\w.-]*(?:data|(?:data|db|storage)[_.-]?(?:dir|directory|path))[= \\n](/[\\w./-]+)$");
     private static final Pattern SCRATCH =
             Pattern.compile("(?i)/(tmp|run|var/run|dev/shm|etc)(/.*)?|.*(cache|logs?|conf|config|tmp)");
+
+    /** No volume helps a Redis that saves nothing. */
+    private static final Pattern IN_MEMORY = Pattern.compile("--appendonly[= \\n]no");
 
     Optional<FoundCause> cause(Finding finding) {
         var writers = facts.history.externalClients().stream()
@@ -44,7 +45,7 @@ record LostData(Facts facts) {
                                             Optional.of(found.place()),
                                             workload.title()
                                                     + " acknowledges writes before a standby has them, and lost its primary.")
-                                    .fixedBy(new Fixes(facts).of(found)))
+                                    .fixedBy(Fixes.advice(found)))
                             .stream())
                     .findFirst();
         }
@@ -101,10 +102,10 @@ record LostData(Facts facts) {
                 .filter(container -> DataStore.holdingData(container).isPresent())
                 .findFirst()
                 .or(() -> served)
+                .filter(container ->
+                        !IN_MEMORY.matcher(Containers.settings(container)).find())
                 .flatMap(container -> {
-                    var directory = Optional.of(DIRECTORY.matcher(Containers.settings(container)))
-                            .filter(Matcher::find)
-                            .map(found -> found.group(1));
+                    var directory = dataDirectory(container);
                     var mounts = container.listAt("volumeMounts").stream()
                             .filter(mount -> !mount.isTrue("readOnly")
                                     && volume(pods, mount)
@@ -123,7 +124,8 @@ record LostData(Facts facts) {
                                     mount -> mountPath(mount).length()));
                     if (holding.isPresent()) {
                         return volume(pods, holding.get())
-                                .flatMap(volume -> onVolume(workload, volume, mountPath(holding.get())));
+                                .flatMap(volume ->
+                                        onVolume(workload, volume, mountPath(holding.get()), directory.isPresent()));
                     }
                     if (mounts.isEmpty()) {
                         return Optional.of(FoundCause.of(
@@ -131,43 +133,39 @@ record LostData(Facts facts) {
                                         workload,
                                         Optional.of(container),
                                         workload.title() + " has no volume for its data, so its pod started empty.")
-                                .fixedBy(directory.flatMap(data -> claimed(
-                                        workload,
-                                        "data",
-                                        ", containers: [{name: " + YamlText.of(Backends.name(container))
-                                                + ", volumeMounts: [{name: data, mountPath: " + YamlText.of(data)
-                                                + "}]}]",
-                                        "")))
-                                .orAdvising("Mount a PersistentVolumeClaim at its data directory."));
+                                .advising("Mount a PersistentVolumeClaim at its data directory."));
                     }
                     return directory
+                            // A power cut also loses what a correct volume has not synced.
                             .filter(any -> mounts.size() == 1
+                                    && workload.before().stream().noneMatch(facts::lostItsNode)
                                     && volume(pods, mounts.get(0))
                                             .map(volume -> volume.has("persistentVolumeClaim"))
                                             .orElse(true))
-                            .map(data -> {
-                                var setting = "mountPath: " + (data.matches("[\\w./-]+") ? data : YamlText.of(data));
-                                return FoundCause.of(
-                                                "data-outside-volume",
-                                                workload,
-                                                mounts.get(0).at("mountPath"),
-                                                workload.title() + " writes its data to " + data
-                                                        + ", but its volume is mounted at " + mountPath(mounts.get(0))
-                                                        + ".")
-                                        .fixedBy(new Fixes(facts)
-                                                .ofContainer(
-                                                        workload,
-                                                        container,
-                                                        setting,
-                                                        "volumeMounts: [{name: "
-                                                                + YamlText.of(mounts.get(0)
-                                                                        .textAt("name")
-                                                                        .orElse("")) + ", " + setting + "}]"));
-                            });
+                            .map(data -> FoundCause.of(
+                                            "data-outside-volume",
+                                            workload,
+                                            mounts.get(0).at("mountPath"),
+                                            workload.title() + " is set to keep its data in " + data
+                                                    + ", but its volume is mounted at " + mountPath(mounts.get(0))
+                                                    + ".")
+                                    .advising("Copy the data to the volume, and point the application to it."));
                 });
     }
 
-    private Optional<FoundCause> onVolume(PodSet workload, Yaml volume, String path) {
+    /** Empty unless the settings name exactly one. A path with an extension is a file. */
+    private static Optional<String> dataDirectory(Yaml container) {
+        var named = DIRECTORY
+                .matcher(Containers.settings(container))
+                .results()
+                .map(found -> found.group(1))
+                .filter(path -> !path.matches(".*/[^/]+\\.\\w+"))
+                .distinct()
+                .toList();
+        return named.stream().findFirst().filter(any -> named.size() == 1);
+    }
+
+    private Optional<FoundCause> onVolume(PodSet workload, Yaml volume, String path, boolean isDataDirectory) {
         var name = volume.textAt("name").orElse("");
         var keeps = workload.title() + " keeps " + path;
         var nodes = workload.before().stream().map(PodLife::node).toList();
@@ -180,22 +178,22 @@ record LostData(Facts facts) {
                                 ? moved
                                 : wasReplaced(workload) || volume.is("Memory", "emptyDir", "medium")))
                 .findFirst()
-                .map(
-                        kind -> FoundCause.of(
-                                        kind.equals("hostPath") ? "data-on-node" : "data-in-pod",
-                                        workload,
-                                        Optional.of(volume.key(kind)),
-                                        keeps
-                                                + (kind.equals("hostPath")
-                                                        ? " in a hostPath volume, and its new pod runs on another node."
-                                                        : " in an " + kind + " volume, which is deleted with its pod."))
-                                .fixedBy(claimed(workload, name, "", kind + ": null, "))
-                                .orAdvising(
-                                        "Give each pod a PersistentVolumeClaim, with the volumeClaimTemplates of a StatefulSet."));
+                .map(kind -> FoundCause.of(
+                                kind.equals("hostPath") ? "data-on-node" : "data-in-pod",
+                                workload,
+                                Optional.of(volume.key(kind)),
+                                keeps
+                                        + (kind.equals("hostPath")
+                                                ? " in a hostPath volume, and its new pod runs on another node."
+                                                : " in an " + kind + " volume, which is deleted with its pod."))
+                        .fixedBy(
+                                isDataDirectory && kind.equals("emptyDir") ? claimed(workload, name) : Optional.empty())
+                        .orAdvising(
+                                "Give each pod a PersistentVolumeClaim, and let the application save its data there."));
     }
 
     /** A claim for the only pod. Several pods must not share one. */
-    private Optional<Explanation.Fix> claimed(PodSet workload, String volume, String mount, String removed) {
+    private Optional<Explanation.Fix> claimed(PodSet workload, String volume) {
         var fixes = new Fixes(facts);
         var claim = YamlText.of(workload.name() + "-" + volume);
         var source = "persistentVolumeClaim: {claimName: " + claim + "}";
@@ -205,15 +203,17 @@ record LostData(Facts facts) {
         var change = fixes.ofSpec(
                 workload,
                 text,
-                strategy + "template: {spec: {volumes: [{name: " + YamlText.of(volume) + ", " + removed + source + "}]"
-                        + mount + "}}");
+                strategy + "template: {spec: {volumes: [{name: " + YamlText.of(volume) + ", emptyDir: null, " + source
+                        + "}]}}");
         var created = "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: " + claim
                 + "}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}";
         return workload.before().size() == 1
                         && !workload.kind().equals("Pod")
                         && !change.patches().isEmpty()
-                ? Optional.of(
-                        fixes.of(text, Stream.concat(Stream.of(fixes.creation(created)), change.patches().stream())))
+                ? Optional.of(fixes.of(
+                        text,
+                        Stream.concat(
+                                Stream.of(fixes.creation(created, workload.namespace())), change.patches().stream())))
                 : Optional.empty();
     }
 

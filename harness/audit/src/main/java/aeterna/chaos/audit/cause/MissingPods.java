@@ -2,16 +2,13 @@ package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.kubernetes.pods.ContainerProbe;
-import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.PodState;
 import aeterna.chaos.model.PodState.PodStep;
 import aeterna.chaos.model.RunEvent;
 import java.util.Comparator;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,20 +30,25 @@ record MissingPods(Facts facts, PodSet workload, Spans window) {
                 this::barePod,
                 () -> fills(workload.starting()) ? Optional.empty() : new Admission(facts, workload).cause(),
                 () -> mostly(pod -> pod.in(PodStep.UNSCHEDULABLE)).map(new Scheduling(facts, workload)::unschedulable),
-                () -> mostly(pod -> pod.in(PodStep.CANNOT_START)).map(this::cannotStart),
+                () -> mostly(pod -> facts.isDisabled(pod) ? Spans.NONE : pod.in(PodStep.CANNOT_START))
+                        .map(this::cannotStart),
                 this::volumeTaken,
                 () -> mostly(pod -> pod.in(PodStep.CREATING)).flatMap(this::notMounted),
                 () -> fills(restarts.spans()) ? restarts.cause() : Optional.empty(),
                 this::boundToNode,
-                this::slowToStop,
-                this::inOrder,
-                () -> mostly(pod -> pod.in(PodStep.STARTING, PodStep.UNREADY)).flatMap(this::probedLate));
+                this::slowToStop);
     }
 
     /** An obstacle, or else what the pods spent the time on. */
     Optional<FoundCause> cause() {
         return FoundCause.first(
-                this::obstacle, this::notReplaced, this::paused, this::minReady, this::hung, this::slowToStart);
+                this::obstacle,
+                this::notReplaced,
+                this::paused,
+                this::minReady,
+                this::hung,
+                () -> mostly(pod -> pod.in(PodStep.STARTING, PodStep.UNREADY)).flatMap(this::probedLate),
+                this::slowToStart);
     }
 
     private boolean fills(Spans spans) {
@@ -86,14 +88,16 @@ record MissingPods(Facts facts, PodSet workload, Spans window) {
         var policy = container
                 .flatMap(found -> found.matching("Always", "imagePullPolicy"))
                 .filter(any -> !workload.rolledOut());
-        var setting = "imagePullPolicy: IfNotPresent";
+
         return FoundCause.of(
                         "image-not-pulled",
                         workload,
                         policy.or(() -> container.flatMap(found -> found.at("image"))),
                         text)
-                .fixedBy(policy.map(
-                        any -> new Fixes(facts).ofContainer(workload, container.orElseThrow(), setting, setting)));
+                .advising(
+                        policy.isPresent()
+                                ? "With an immutable tag, imagePullPolicy: IfNotPresent lets a node use its own copy."
+                                : "Check the image's name and the access to its registry.");
     }
 
     /** On the old pod's node the volume can be mounted twice, and the application's own lock refuses the new pod. */
@@ -117,8 +121,7 @@ record MissingPods(Facts facts, PodSet workload, Spans window) {
                                 "The rolling update of " + workload.title()
                                         + " starts the new pod while the old one still uses their ReadWriteOnce volume.")
                         .fixedBy(new Fixes(facts)
-                                .ofSpec(workload, setting, "strategy: {type: Recreate, rollingUpdate: null}"))
-                        .withLog(facts, workload));
+                                .ofSpec(workload, setting, "strategy: {type: Recreate, rollingUpdate: null}")));
     }
 
     private Optional<FoundCause> notMounted(PodLife pod) {
@@ -146,7 +149,7 @@ record MissingPods(Facts facts, PodSet workload, Spans window) {
                                 workload,
                                 Optional.of(node),
                                 workload.title() + " can run only on the node that failed.")
-                        .fixedBy(new Fixes(facts).ofPod(workload, "Remove nodeName.", "nodeName: null")));
+                        .advising("Remove nodeName, unless the pods need something that only this node has."));
     }
 
     /** Pods that took long to stop while nothing could take their place. */
@@ -155,82 +158,36 @@ record MissingPods(Facts facts, PodSet workload, Spans window) {
         return mostly(pod -> facts.lostItsNode(pod)
                         ? Spans.NONE
                         : pod.in(PodStep.TERMINATING).without(workload.starting()))
+                // A terminating pod still gets requests if no other pod is Ready.
+                .filter(pod -> pod.in(PodStep.TERMINATING).and(window).length() > 2 * Facts.BLUR)
                 .flatMap(new SlowStop(facts, workload)::cause);
     }
 
-    /** A StatefulSet that did not even create some pods, because an earlier one was not Ready. */
-    private Optional<FoundCause> inOrder() {
-        var absent = Spans.fewerThan(
-                workload.before().size(),
-                workload.pods().stream()
-                        .map(pod -> Spans.of(pod.created(), pod.deleted()))
-                        .toList());
-        var waiting = Spans.union(workload.successors().stream()
-                .map(pod -> pod.in(PodStep.INITIALIZING, PodStep.STARTING, PodStep.UNREADY)));
-        var setting = "podManagementPolicy: Parallel";
-        return workload.written()
-                .filter(pods -> pods.kind().equals("StatefulSet")
-                        && !pods.object().is("Parallel", "spec", "podManagementPolicy")
-                        && fills(absent.and(waiting)))
-                .map(pods -> FoundCause.of(
-                                "started-in-order",
-                                workload,
-                                Optional.of(pods.object().atOrSelf("spec", "podManagementPolicy")),
-                                workload.title()
-                                        + " starts its pods one at a time, and the others waited for one that was not Ready.")
-                        .fixedBy(new Fixes(facts).ofSpec(workload, setting, setting)));
-    }
-
-    /** A probe's schedule, and not the application, decided when the pod was Ready. */
+    /** A new pod that passed its first probe, which came late. */
     private Optional<FoundCause> probedLate(PodLife pod) {
         var step = pod.in(PodStep.STARTING).and(window).length()
                         > pod.in(PodStep.UNREADY).and(window).length()
                 ? PodStep.STARTING
                 : PodStep.UNREADY;
         var name = step == PodStep.STARTING ? "startupProbe" : "readinessProbe";
-        var fresh = pod.isNew() || !pod.restarts().isEmpty();
-        var waited = pod.in(step).and(fresh ? Spans.of(facts.fault, facts.end) : window.without(facts.held));
-        var failures = facts.events(pod, "Unhealthy")
-                .filter(event -> event.message().toLowerCase(Locale.ROOT).startsWith(name.replace("Probe", ""))
-                        && event.at() >= waited.start())
-                .toList();
+        var waited = pod.in(step).since(facts.fault).length();
         return workload.container(pod.last(step).map(PodState::container).orElse(""))
-                .filter(any -> fresh || fills(waited))
-                .flatMap(container -> ContainerProbe.of(container, name).flatMap(probe -> {
-                    var delay = fresh
-                            ? probe.written().numberAt("initialDelaySeconds").orElse(0)
-                            : 0;
-                    var passes = probe.written().numberAt("successThreshold").orElse(1);
-                    // The time in which no probe failed: the application may have been able to serve.
-                    var lastFailure = failures.stream()
-                            .mapToLong(Diagnostic.EventSeen::at)
-                            .max()
-                            .orElse(waited.start());
-                    var idle = waited.since(lastFailure).length();
-                    var schedule = failures.isEmpty() && delay > probe.period() * (passes - 1)
-                            ? delay
-                            : probe.period() * passes;
-                    if (idle < HALF * waited.length()
-                            || schedule * Spans.SECOND < HALF * waited.length()
-                            || schedule <= 10) {
-                        return Optional.empty();
-                    }
-                    var key = failures.isEmpty() && schedule == delay
-                            ? "initialDelaySeconds"
-                            : passes > probe.period() ? "successThreshold" : "periodSeconds";
-                    var setting = name + ": {initialDelaySeconds: 0, periodSeconds: 1"
-                            + (passes > 1 ? ", successThreshold: 1" : "")
-                            + (step == PodStep.STARTING ? ", failureThreshold: " + probe.startTime() : "") + "}";
-                    return Optional.of(FoundCause.of(
-                                    "probed-late",
-                                    workload,
-                                    Optional.of(probe.written().atOrSelf(key)),
-                                    "A pod of " + workload.title() + " waits for the schedule of its " + name + " ("
-                                            + key + ": "
-                                            + probe.written().numberAt(key).orElse(probe.period())
-                                            + ") before it is Ready.")
-                            .fixedBy(new Fixes(facts).ofContainer(workload, container, setting, setting)));
-                }));
+                .filter(any -> pod.isNew() || !pod.restarts().isEmpty())
+                .flatMap(container -> ContainerProbe.of(container, name))
+                .flatMap(
+                        probe -> probe.written()
+                                .numberAt("initialDelaySeconds")
+                                .filter(delay ->
+                                        delay > 10 && waited <= (delay + probe.period()) * Spans.SECOND + Facts.BLUR)
+                                .map(
+                                        delay -> FoundCause.of(
+                                                        "probed-late",
+                                                        workload,
+                                                        probe.written().at("initialDelaySeconds"),
+                                                        "A pod of " + workload.title() + " cannot be Ready for " + delay
+                                                                + " s, which is the initial delay of its " + name + ".")
+                                                .advising(
+                                                        "Replace the delay with a startupProbe that has a short period and a high failureThreshold.")));
     }
 
     /** Pods on a failed node, which their controller does not replace yet. */
@@ -277,16 +234,6 @@ record MissingPods(Facts facts, PodSet workload, Spans window) {
         if (noticed.length() <= 10 * Spans.SECOND) {
             return Optional.empty();
         }
-        var tolerations = Stream.concat(
-                        written.stream()
-                                .filter(one -> one.textAt("key")
-                                        .filter(key -> !key.matches("node\\.kubernetes\\.io/(unreachable|not-ready)"))
-                                        .isPresent())
-                                .map(Fixes::flow),
-                        Stream.of("unreachable", "not-ready")
-                                .map(taint -> "{key: node.kubernetes.io/" + taint
-                                        + ", operator: Exists, effect: NoExecute, tolerationSeconds: 5}"))
-                .collect(Collectors.joining(", ", "tolerations: [", "]"));
         return Optional.of(FoundCause.of(
                         "evicted-late",
                         workload,
@@ -294,11 +241,7 @@ record MissingPods(Facts facts, PodSet workload, Spans window) {
                         "The pods of " + workload.title() + " tolerate an unreachable node "
                                 + time.map(limit -> "for " + limit + ", and are replaced only then.")
                                         .orElse("without a time limit, so they are never replaced."))
-                .fixedBy(new Fixes(facts)
-                        .ofPod(
-                                workload,
-                                "Tolerate node.kubernetes.io/unreachable and not-ready with tolerationSeconds: 5.",
-                                tolerations)));
+                .advising("Tolerate node.kubernetes.io/unreachable and not-ready with a shorter tolerationSeconds."));
     }
 
     private Optional<FoundCause> paused() {
@@ -310,11 +253,11 @@ record MissingPods(Facts facts, PodSet workload, Spans window) {
                                 workload,
                                 Optional.of(found.place()),
                                 workload.title() + " is paused, so it creates no pod of the new revision.")
-                        .fixedBy(new Fixes(facts).of(found)));
+                        .fixedBy(Fixes.advice(found)));
     }
 
     private Optional<FoundCause> minReady() {
-        var setting = "minReadySeconds: 2";
+
         return workload.spec("minReadySeconds")
                 .filter(any -> workload.rolledOut())
                 .flatMap(written -> written.numberAt()
@@ -329,7 +272,7 @@ record MissingPods(Facts facts, PodSet workload, Spans window) {
                                         Optional.of(written),
                                         "The rollout of " + workload.title() + " waits " + seconds
                                                 + " s after each new pod is Ready.")
-                                .fixedBy(new Fixes(facts).ofSpec(workload, setting, setting))));
+                                .advising("Lower minReadySeconds, or give the rollout more time.")));
     }
 
     /** A frozen container that nothing restarted. */
@@ -341,34 +284,26 @@ record MissingPods(Facts facts, PodSet workload, Spans window) {
                             .or(() -> pods.containers().stream().findFirst());
                     return container.flatMap(found -> {
                         var present = ContainerProbe.of(found, "livenessProbe");
-                        var passed = facts.events(pod, "Unhealthy")
-                                .noneMatch(event -> event.message().startsWith("Liveness"));
+                        // The kernel accepts connections for a frozen process.
+                        var passed = found.has("livenessProbe", "tcpSocket");
                         if (present.isPresent()
                                 && !passed
                                 && present.get().secondsToFail() * Spans.SECOND < HALF * window.length()) {
                             return Optional.empty();
                         }
                         var why = present.map(probe -> passed
-                                                && !probe.written().has("httpGet")
                                         ? "its liveness probe (" + ProbeFixes.words(found, "livenessProbe")
                                                 + ") does not notice that."
                                         : "its liveness probe needs " + probe.secondsToFail() + " s to restart it.")
                                 .orElse("it has no liveness probe that would restart it.");
-                        var handler = Stream.of("livenessProbe", "readinessProbe")
-                                .filter(probe -> found.has(probe, "httpGet"))
-                                .flatMap(probe -> ProbeFixes.handler(found, probe).stream())
-                                .findFirst();
-                        return Optional.of(FoundCause.of(
-                                        "hung-not-restarted",
-                                        workload,
-                                        ProbeFixes.place(container, "livenessProbe"),
-                                        "A pod of " + workload.title() + " hung, and " + why)
-                                .fixedBy(handler.map(check -> ProbeFixes.set(
-                                        facts,
-                                        workload,
-                                        found,
-                                        "livenessProbe",
-                                        check + ", periodSeconds: 2, failureThreshold: 3"))));
+                        return Optional.of(
+                                FoundCause.of(
+                                                "hung-not-restarted",
+                                                workload,
+                                                ProbeFixes.place(container, "livenessProbe"),
+                                                "A pod of " + workload.title() + " hung, and " + why)
+                                        .advising(
+                                                "Add a startupProbe, and a livenessProbe on a path that checks no dependency."));
                     });
                 }));
     }
@@ -380,11 +315,10 @@ record MissingPods(Facts facts, PodSet workload, Spans window) {
             var name =
                     initializing.get().last(PodStep.INITIALIZING).orElseThrow().container();
             return Optional.of(FoundCause.of(
-                            "slow-init",
-                            workload,
-                            workload.container(name),
-                            "New pods of " + workload.title() + " wait for their init container " + name + ".")
-                    .withLog(facts, workload));
+                    "slow-init",
+                    workload,
+                    workload.container(name),
+                    "New pods of " + workload.title() + " wait for their init container " + name + "."));
         }
         return mostly(pod -> pod.in(PodStep.STARTING, PodStep.UNREADY).without(facts.silenced(pod)))
                 .map(pod -> {
@@ -401,14 +335,11 @@ record MissingPods(Facts facts, PodSet workload, Spans window) {
                             .length());
                     var never = !pod.ready().contains(facts.end);
                     return FoundCause.of(
-                                    never ? "never-ready" : "slow-start",
-                                    workload,
-                                    never
-                                            ? ProbeFixes.place(workload.container(state.container()), probe)
-                                            : Optional.empty(),
-                                    "A pod of " + workload.title() + " ran for " + ran
-                                            + (never ? " without becoming Ready" + failure : " before it was Ready."))
-                            .withLog(facts, workload);
+                            never ? "never-ready" : "slow-start",
+                            workload,
+                            never ? ProbeFixes.place(workload.container(state.container()), probe) : Optional.empty(),
+                            "A pod of " + workload.title() + " ran for " + ran
+                                    + (never ? " without becoming Ready" + failure : " before it was Ready."));
                 });
     }
 }

@@ -3,7 +3,6 @@ package aeterna.chaos.audit.cause;
 import aeterna.chaos.audit.PlacedIssue;
 import aeterna.chaos.audit.kubernetes.pods.Backends;
 import aeterna.chaos.audit.kubernetes.pods.ContainerProbe;
-import aeterna.chaos.model.Op;
 import aeterna.chaos.model.PodState.PodStep;
 import aeterna.chaos.model.Undo;
 import java.util.ArrayList;
@@ -53,7 +52,6 @@ final class OutageCauses {
                 () -> each((hop, workload) -> stores.noLeader(failure, workload)),
                 this::undetectedNode,
                 () -> each(this::boundToOnePod),
-                () -> each(this::tooFewPods),
                 this::cutOff,
                 this::application);
     }
@@ -119,8 +117,7 @@ final class OutageCauses {
                             place,
                             probe + " took all its pods out of Service " + hop.service()
                                     + ", although they still served requests.")
-                    .fixedBy(container.flatMap(found -> ProbeFixes.connecting(found, "readinessProbe")
-                            .map(handler -> ProbeFixes.set(facts, workload, found, "readinessProbe", handler)))));
+                    .advising("Let the readiness probe check only what every request needs."));
         });
     }
 
@@ -142,17 +139,8 @@ final class OutageCauses {
             if (!needed || hop.behind().size() > 1) {
                 return Optional.empty();
             }
-            var writes = facts.history.externalClients().stream()
-                    .anyMatch(client -> client.kind() == Op.Kind.WRITE
-                            && Hop.of(facts, client).stream()
-                                    .anyMatch(one -> one.service().equals(hop.service())));
-            var last = path.stream().noneMatch(other -> other.caller().equals(Optional.of(workload)));
             return new EmptyService(
-                            facts,
-                            hop,
-                            workload,
-                            empty.and(Spans.of(failure.from() - Facts.BLUR, failure.to())),
-                            writes && last)
+                            facts, hop, workload, empty.and(Spans.of(failure.from() - Facts.BLUR, failure.to())))
                     .cause();
         });
     }
@@ -197,59 +185,27 @@ final class OutageCauses {
         });
     }
 
-    /** Requests that failed exactly while the remaining pods had to serve them all. */
-    private Optional<FoundCause> tooFewPods(Hop hop, PodSet workload) {
-        var reduced = facts.reduced(workload).without(hop.empty(facts));
-        var pods = workload.before().size();
-        if (workload.keepsState()
-                || pods < 2
-                || failure.shareIn(reduced) < 0.8
-                || failure.span().shareOf(reduced) < 0.7
-                || (failure.open() && hop.caller().isPresent())
-                || workload.before().stream()
-                        .anyMatch(pod -> !facts.silenced(pod).isEmpty())
-                || failure.wasRefused()
-                || reduced.length() < 2 * Facts.BLUR) {
-            return Optional.empty();
-        }
-        var text = "Requests failed while " + workload.title() + " had fewer than its " + pods
-                + " pods, so the others cannot carry the load.";
-        var setting = "replicas: "
-                + (pods
-                        + Math.max(
-                                1,
-                                workload.before().stream().filter(facts::isHit).count()));
-        return FoundCause.first(
-                () -> EmptyService.rollout(facts, workload, 1).map(found -> found.after(text)),
-                () -> Optional.of(FoundCause.of("too-few-replicas", workload, workload.spec("replicas"), text)
-                        .fixedBy(Optional.of(new Fixes(facts).ofSpec(workload, setting, setting))
-                                .filter(any -> workload.written()
-                                        .orElseThrow()
-                                        .autoscalers()
-                                        .isEmpty()))
-                        .withLog(facts, workload)));
-    }
-
     /** A network fault between a caller and its dependency, which the caller passes on to the clients. */
     private Optional<FoundCause> cutOff() {
         if (!facts.undoneBy(Undo.ClearTraffic.class) || facts.history.scheduled() || !failure.isMostlyIn(facts.held)) {
             return Optional.empty();
         }
         return path.stream()
-                .flatMap(hop -> hop.caller().stream()
-                        .filter(caller -> Set.copyOf(facts.hit())
-                                        .equals(Stream.concat(Stream.of(caller), hop.behind().stream())
-                                                .collect(Collectors.toSet()))
-                                && caller.pods().stream().noneMatch(facts::onHitNode))
-                        .map(caller -> FoundCause.of(
-                                        "needs-dependency",
-                                        caller,
-                                        Optional.empty(),
-                                        caller.title() + " cannot serve while Service " + hop.service()
-                                                + " is unreachable or slow.")
-                                .advising(
-                                        "Give these calls a short timeout and a fallback, or promise only recoveryAfterHealing.")
-                                .withLog(facts, caller)))
+                .flatMap(
+                        hop -> hop.caller().stream()
+                                .filter(caller -> Set.copyOf(facts.hit())
+                                                .equals(Stream.concat(Stream.of(caller), hop.behind().stream())
+                                                        .collect(Collectors.toSet()))
+                                        && caller.pods().stream().noneMatch(facts::onHitNode))
+                                .map(
+                                        caller -> FoundCause.of(
+                                                        "needs-dependency",
+                                                        caller,
+                                                        Optional.empty(),
+                                                        caller.title() + " cannot serve while Service " + hop.service()
+                                                                + " is unreachable or slow.")
+                                                .advising(
+                                                        "Give these calls a short timeout and a fallback, or promise only recoveryAfterHealing.")))
                 .findFirst();
     }
 
@@ -263,7 +219,7 @@ final class OutageCauses {
                                 hop.empty(facts),
                                 Spans.union(
                                         hop.pods().map(pod -> hop.routedTo(pod).without(facts.working(pod))))),
-                        hop.behind().stream().filter(PodSet::keepsState).map(facts::reduced))));
+                        hop.behind().stream().map(facts::reduced))));
         return path.isEmpty()
                 ? Spans.NONE
                 : Spans.of(facts.fault, facts.end).without(troubled).without(onlyNodes ? Spans.NONE : facts.held);
@@ -271,7 +227,9 @@ final class OutageCauses {
 
     private Optional<FoundCause> application() {
         var recovered = recovered();
-        if (!failure.isMostlyIn(recovered) || recovered.and(failure.span()).length() < 2 * Facts.BLUR) {
+        if (facts.hitUnobserved()
+                || !failure.isMostlyIn(recovered)
+                || recovered.and(failure.span()).length() < 2 * Facts.BLUR) {
             return Optional.empty();
         }
         var disturbed = path.stream()
@@ -284,34 +242,22 @@ final class OutageCauses {
                         .anyMatch(line -> line.count() > 2
                                 && Spans.of(line.first(), line.last()).shareOf(failure.span()) >= 0.5))
                 .findFirst();
-        var text = "Kubernetes had recovered, but the application had not";
         // Without a sign in the caller's log, the dependency may just as well be the one that is broken.
-        var since = disturbed.flatMap(hop -> hop.caller()
-                .filter(caller -> complaining
-                        .map(caller::equals)
-                        .orElseGet(() -> failure.open() && !facts.log(caller).isEmpty()))
-                .map(caller -> hop));
-        if (since.isPresent()) {
-            var caller = since.get().caller().orElseThrow();
-            var audit = facts.audit(caller, "proxy-caches-addresses")
-                    .filter(any -> since.get()
-                            .manifest(facts)
-                            .filter(Backends::isHeadless)
-                            .isPresent());
-            return Optional.of(FoundCause.of(
-                            "application-not-recovered",
-                            List.copyOf(since.get().behind()),
-                            audit.map(PlacedIssue::place),
-                            text + ": " + caller.title() + " kept failing after Service "
-                                    + since.get().service() + " was available again.")
-                    .fixedBy(audit.map(new Fixes(facts)::of))
-                    .withLog(facts, caller));
-        }
-        return complaining.map(workload -> FoundCause.of(
-                        "application-not-recovered",
-                        workload,
-                        Optional.empty(),
-                        text + ": " + workload.title() + " kept failing while its pods were Ready.")
-                .withLog(facts, workload));
+        return disturbed
+                .filter(hop -> complaining.isPresent() && hop.caller().equals(complaining))
+                .map(hop -> {
+                    var caller = complaining.orElseThrow();
+                    var audit = facts.audit(caller, "proxy-caches-addresses")
+                            .filter(any -> hop.manifest(facts)
+                                    .filter(Backends::isHeadless)
+                                    .isPresent());
+                    return FoundCause.of(
+                                    "application-not-recovered",
+                                    hop.behind(),
+                                    audit.map(PlacedIssue::place),
+                                    caller.title() + " kept failing after Service " + hop.service()
+                                            + " had Ready endpoints again.")
+                            .fixedBy(audit.map(Fixes::advice));
+                });
     }
 }

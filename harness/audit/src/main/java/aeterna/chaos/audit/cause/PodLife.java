@@ -26,6 +26,10 @@ record PodLife(List<Entry.PodSeen> seen, List<Diagnostic.PodStateSeen> states, l
         return seen.get(0).pod();
     }
 
+    String namespace() {
+        return id().substring(0, id().indexOf('/'));
+    }
+
     String name() {
         return id().substring(id().indexOf('/') + 1);
     }

@@ -15,6 +15,14 @@ import java.util.stream.Stream;
  * @param written its manifest, or the one that an operator derives; empty if the manifests do not show it
  */
 record PodSet(String name, List<PodLife> pods, Optional<PodController> written) {
+    String namespace() {
+        return pods.get(0).namespace();
+    }
+
+    String id() {
+        return namespace() + "/" + name;
+    }
+
     String kind() {
         var kind = pods.get(0).owner().replaceFirst("/.*", "");
         return kind.isEmpty() ? "Pod" : kind.equals("ReplicaSet") ? "Deployment" : kind;

@@ -12,13 +12,6 @@ final class ProbeFixes {
 
     private ProbeFixes() {}
 
-    /** What a probe checks, as a field such as {@code tcpSocket: {port: 8080}}. */
-    static Optional<String> handler(Yaml container, String probe) {
-        return HANDLERS.stream()
-                .flatMap(key -> container.at(probe, key).map(value -> key + ": " + Fixes.flow(value)).stream())
-                .findFirst();
-    }
-
     /** A check of the probe's own port that only connects. */
     static Optional<String> connecting(Yaml container, String probe) {
         return container

@@ -23,6 +23,9 @@ record Restarts(Facts facts, PodSet workload) {
 
     /** The exits of a pod's containers, without those that the fault itself caused. */
     private List<Long> exits(PodLife pod) {
+        if (facts.isDisabled(pod)) {
+            return List.of();
+        }
         if (facts.lostItsNode(pod)) {
             // A node's return restarts each container once.
             return pod.exits().stream().skip(1).toList();
@@ -68,6 +71,7 @@ record Restarts(Facts facts, PodSet workload) {
     private boolean neverListened(PodLife pod) {
         return pod.isNew()
                 && probeKill(pod).isPresent()
+                && facts.events(pod, "Unhealthy").findAny().isPresent()
                 && facts.events(pod, "Unhealthy")
                         .allMatch(
                                 event -> NOT_LISTENING.matcher(event.message()).find());
@@ -126,13 +130,7 @@ record Restarts(Facts facts, PodSet workload) {
                             place,
                             "The " + kind + " probe of " + workload.title() + " kills container " + name
                                     + " before it has finished starting.")
-                    .fixedBy(container.flatMap(found -> ProbeFixes.handler(found, probe)
-                            .map(handler -> ProbeFixes.set(
-                                    facts,
-                                    workload,
-                                    found,
-                                    "startupProbe",
-                                    handler + ", periodSeconds: 2, failureThreshold: 150"))));
+                    .advising("Use a startupProbe whose periodSeconds × failureThreshold covers the slowest start.");
         }
         var check = container
                 .map(found -> " (" + ProbeFixes.words(found, probe) + ")")
@@ -143,15 +141,12 @@ record Restarts(Facts facts, PodSet workload) {
                 place,
                 "The liveness probe of " + workload.title() + check
                         + " failed after the fault, so Kubernetes restarted its containers.");
-        if (!failures.isEmpty()
-                && failures.stream()
-                        .allMatch(message -> NOT_LISTENING.matcher(message).find())) {
-            // The process had stopped listening, so the restart was right.
-            return found.withLog(facts, workload);
+        if (failures.stream().noneMatch(message -> message.contains("statuscode"))) {
+            // Only a process that still answered was certainly restarted in vain.
+            return found;
         }
         return found.fixedBy(container.flatMap(written -> ProbeFixes.connecting(written, probe)
-                        .map(handler -> ProbeFixes.set(facts, workload, written, probe, handler))))
-                .withLog(facts, workload);
+                .map(handler -> ProbeFixes.set(facts, workload, written, probe, handler))));
     }
 
     /** Whether the first run that the probe ended had never served. Without a readiness probe, a pod is Ready from its start. */
@@ -185,16 +180,13 @@ record Restarts(Facts facts, PodSet workload) {
                     .filter(state -> state.message().startsWith("CrashLoopBackOff"))
                     .isPresent();
             return FoundCause.of(
-                            "crash",
-                            workload,
-                            workload.container(exit.container()),
-                            "Container " + exit.container() + " of " + workload.title() + " exited with code "
-                                    + exit.code()
-                                    + (exits.size() > 1
-                                            ? ", " + exits.size() + " times in one pod"
-                                            : " after the fault")
-                                    + (backOff ? ", and Kubernetes delayed its restart (CrashLoopBackOff)." : "."))
-                    .withLog(facts, workload);
+                    "crash",
+                    workload,
+                    workload.container(exit.container()),
+                    "Container " + exit.container() + " of " + workload.title() + " exited with code "
+                            + exit.code()
+                            + (exits.size() > 1 ? ", " + exits.size() + " times in one pod" : " after the fault")
+                            + (backOff ? ", and Kubernetes delayed its restart (CrashLoopBackOff)." : "."));
         });
     }
 

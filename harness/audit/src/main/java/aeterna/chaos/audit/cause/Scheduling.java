@@ -7,7 +7,6 @@ import aeterna.chaos.audit.kubernetes.pods.PodClaims;
 import aeterna.chaos.audit.kubernetes.pods.UpdateStrategy;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.PodTemplates;
-import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.Node;
 import aeterna.chaos.model.PodState;
 import aeterna.chaos.model.PodState.PodStep;
@@ -25,6 +24,8 @@ import java.util.stream.Stream;
 /** The causes of pods that no node takes, and of pods that all share one failure domain. */
 record Scheduling(Facts facts, PodSet workload) {
     private static final String SURGE = "strategy: {rollingUpdate: {maxSurge: 0, maxUnavailable: 1}}";
+
+    private static final String WIDEN = "Add nodes that match the node selection in other zones, or widen it.";
 
     /** The scheduler's filters, last first. A node that a later filter refused has passed the earlier ones. */
     private enum Filter {
@@ -55,7 +56,7 @@ record Scheduling(Facts facts, PodSet workload) {
                 .filter(one -> one.message.matcher(message).find())
                 .findFirst()
                 .orElseThrow();
-        var fixes = new Fixes(facts);
+
         var refused = "No node takes a new pod of " + workload.title() + ", because ";
         var found =
                 switch (filter) {
@@ -66,21 +67,15 @@ record Scheduling(Facts facts, PodSet workload) {
                                         workload,
                                         affinity("podAffinity"),
                                         refused + "of its required pod affinity.")
-                                .fixedBy(preferred("podAffinity"));
+                                .advising("Make the affinity a preference, if the pods also work apart.");
                     case SPREAD ->
                         FoundCause.of(
                                         "unschedulable-spread",
                                         workload,
                                         workload.podField("topologySpreadConstraints"),
                                         refused + "of its topology spread constraint.")
-                                .fixedBy(workload.podSpec("topologySpreadConstraints")
-                                        .map(written -> fixes.ofPod(
-                                                workload,
-                                                "whenUnsatisfiable: ScheduleAnyway",
-                                                "topologySpreadConstraints: "
-                                                        + Fixes.flow(written)
-                                                                .replace("DoNotSchedule", "ScheduleAnyway")
-                                                                .replaceAll("minDomains: \\d+", "minDomains: null"))));
+                                .advising(
+                                        "Set nodeTaintsPolicy: Honor, so that failed nodes do not count, or use ScheduleAnyway.");
                     case VOLUME_NODE ->
                         FoundCause.of(
                                         "volume-on-lost-node",
@@ -115,10 +110,7 @@ record Scheduling(Facts facts, PodSet workload) {
                                         workload,
                                         pin(),
                                         refused + "no available node matches its node selector or node affinity.")
-                                .fixedBy(pin().map(any -> fixes.ofPod(
-                                        workload,
-                                        "Let the pods run on more nodes: remove or widen the node selection.",
-                                        unpinned(""))));
+                                .advising(WIDEN);
                     case OTHER ->
                         FoundCause.of(
                                 "unschedulable",
@@ -132,7 +124,7 @@ record Scheduling(Facts facts, PodSet workload) {
                         && waitsForSurge()
                         && found.cause().place().isPresent()
                         && !found.cause().id().equals("kept-out")
-                ? withoutSurge(found)
+                ? withoutSurge(found, filter)
                 : found;
     }
 
@@ -145,9 +137,14 @@ record Scheduling(Facts facts, PodSet workload) {
                         .isPresent();
     }
 
-    private FoundCause withoutSurge(FoundCause found) {
-        return found.after("The rollout needs one more pod before it stops an old one.")
-                .fixedBy(new Fixes(facts).ofSpec(workload, SURGE, SURGE));
+    private FoundCause withoutSurge(FoundCause found, Filter filter) {
+        var waiting = found.after("The rollout needs one more pod before it stops an old one.");
+        if (workload.before().size() < 2) {
+            return waiting;
+        }
+        return filter == Filter.ANTI_AFFINITY
+                ? waiting.fixedBy(new Fixes(facts).ofSpec(workload, SURGE, SURGE))
+                : waiting.advising("Set " + SURGE + ".");
     }
 
     private FoundCause antiAffinity(String refused, String message) {
@@ -166,25 +163,7 @@ record Scheduling(Facts facts, PodSet workload) {
                         workload,
                         affinity("podAntiAffinity"),
                         refused + "of its required pod anti-affinity.")
-                .fixedBy(preferred("podAntiAffinity"));
-    }
-
-    private Optional<Explanation.Fix> preferred(String kind) {
-        return workload.podSpec("affinity", kind, PodController.REQUIRED).map(required -> {
-            var terms = Stream.concat(
-                            workload.podSpec("affinity", kind, PodController.PREFERRED).stream()
-                                    .flatMap(list -> list.listAt().stream())
-                                    .map(Fixes::flow),
-                            required.listAt().stream()
-                                    .map(term -> "{weight: 100, podAffinityTerm: " + Fixes.flow(term) + "}"))
-                    .collect(Collectors.joining(", ", "[", "]"));
-            return new Fixes(facts)
-                    .ofPod(
-                            workload,
-                            "Make the " + kind + " a preference: " + PodController.PREFERRED + ".",
-                            "affinity: {" + kind + ": {" + PodController.REQUIRED + ": null, " + PodController.PREFERRED
-                                    + ": " + terms + "}}");
-        });
+                .advising("Keep a spare node, or make the anti-affinity a preference if two pods may fail together.");
     }
 
     /** Explains why these pods, which are all of the workload, were on nodes that failed together. */
@@ -213,64 +192,76 @@ record Scheduling(Facts facts, PodSet workload) {
                     .advising("Use ReadWriteMany storage. Give each pod its own volume"
                             + " only if the application replicates its data."));
         }
-        var attracted = affinity("podAffinity")
-                .filter(any -> workload.podSpec("affinity", "podAffinity").isPresent());
-        var why = pin().isPresent()
-                ? ", because of their node selection."
-                : attracted.isPresent() ? ", because of their pod affinity." : ", and nothing spreads them.";
-        var missed = facts.audit(workload, "spread-misses-itself").map(PlacedIssue::place);
-        if (missed.isPresent() && pin().isEmpty() && attracted.isEmpty()) {
-            why = ", because their spread constraint selects other pods.";
+        if (isConfined()) {
+            return Optional.of(FoundCause.of(id, workload, pin(), all + ", because of their node selection.")
+                    .advising(WIDEN));
         }
-        var removed = pin().isPresent()
-                ? "Remove the node selection, and spread"
-                : attracted.isPresent() ? "Remove the podAffinity, and spread" : "Spread";
+        var spread = "the pods over nodes and zones with topologySpreadConstraints.";
+        if (workload.podSpec("affinity", "podAffinity").isPresent()) {
+            return Optional.of(
+                    FoundCause.of(id, workload, affinity("podAffinity"), all + ", because of their pod affinity.")
+                            .fixedBy(new Fixes(facts)
+                                    .ofPod(
+                                            workload,
+                                            "Remove the podAffinity, and spread " + spread,
+                                            "affinity: {podAffinity: null}, " + spread())));
+        }
+        var missed = facts.audit(workload, "spread-misses-itself").map(PlacedIssue::place);
         return Optional.of(FoundCause.of(
                         id,
                         workload,
-                        pin().or(() -> attracted)
-                                .or(() -> missed)
-                                .or(() -> workload.podField("topologySpreadConstraints")),
-                        all + why)
-                .fixedBy(new Fixes(facts)
-                        .ofPod(
-                                workload,
-                                removed + " the pods over nodes and zones with topologySpreadConstraints.",
-                                unpinned(", podAffinity: null") + ", " + spread())));
+                        missed.or(() -> workload.podField("topologySpreadConstraints")),
+                        all + (missed.isPresent() ? ", because their spread constraint selects other pods." : "."))
+                .advising("Spread " + spread));
     }
 
     /** The only pod could not have been replaced, because it may run only where the fault was. */
     Optional<FoundCause> pinnedToLostNode() {
-        var pod = workload.before().get(0);
-        var selected = workload.podSpec("nodeSelector").map(Yaml::textsAt).orElse(Map.of());
-        var allowed = facts.manifests.topology().workers().stream()
-                .filter(node -> selected.entrySet().stream()
-                        .allMatch(label -> label.getValue()
-                                .equals(
-                                        label.getKey().equals(PodController.HOSTNAME)
-                                                ? node.name()
-                                                : node.labels().get(label.getKey()))))
-                .map(Node::name)
-                .toList();
-        if (!facts.lostItsNode(pod) || !allowed.equals(List.of(pod.node()))) {
-            return Optional.empty();
-        }
         return Optional.of(FoundCause.of(
-                        "pinned",
-                        workload,
-                        pin(),
-                        workload.title() + " has one pod, which can run only on the node that failed.")
-                .fixedBy(Optional.of(new Fixes(facts)
-                                .ofSpec(
-                                        workload,
-                                        "Remove the nodeSelector, and set replicas: 2.",
-                                        "replicas: 2, template: {spec: {" + unpinned("") + "}}"))
-                        .filter(any -> !workload.keepsState())));
+                                "pinned",
+                                workload,
+                                pin(),
+                                workload.title() + " has one pod, which can run only where the fault was.")
+                        .advising(WIDEN))
+                .filter(any -> facts.lostItsNode(workload.before().get(0)) && isConfined());
     }
 
     /** Whether a setting draws the pods to the same nodes. */
     boolean isGathered() {
-        return pin().isPresent() || workload.podSpec("affinity", "podAffinity").isPresent();
+        return isConfined() || workload.podSpec("affinity", "podAffinity").isPresent();
+    }
+
+    /** Whether the fault hit every node that the pods may run on. */
+    private boolean isConfined() {
+        var allowed = facts.manifests.topology().workers().stream()
+                .filter(this::mayRunOn)
+                .toList();
+        return workload.podSpec("nodeName").isPresent()
+                || (!allowed.isEmpty()
+                        && allowed.size() < facts.manifests.topology().workers().size()
+                        && allowed.stream().map(Node::name).allMatch(facts::hitNode));
+    }
+
+    private boolean mayRunOn(Node node) {
+        var selector = workload.podSpec("nodeSelector").map(Yaml::textsAt).orElse(Map.of());
+        var terms = workload.podSpec("affinity", "nodeAffinity", PodController.REQUIRED, "nodeSelectorTerms")
+                .map(Yaml::listAt)
+                .orElse(List.of());
+        return selector.entrySet().stream().allMatch(label -> mayHave(node, label.getKey(), List.of(label.getValue())))
+                && (terms.isEmpty()
+                        || terms.stream()
+                                .anyMatch(term -> term.listAt("matchExpressions").stream()
+                                        .filter(one -> one.is("In", "operator"))
+                                        .allMatch(one -> mayHave(
+                                                node, one.textAt("key").orElse(""), one.textListAt("values")))));
+    }
+
+    /** The testbed supplies the labels that the topology lacks in every zone. */
+    private static boolean mayHave(Node node, String label, List<String> values) {
+        var value = label.equals(PodController.HOSTNAME)
+                ? node.name()
+                : node.labels().get(label);
+        return value == null || values.contains(value);
     }
 
     /** The field that spreads the pods. A rollout counts only its own pods, so that the old ones do not skew it. */
@@ -284,11 +275,6 @@ record Scheduling(Facts facts, PodSet workload) {
                         + ", whenUnsatisfiable: ScheduleAnyway, labelSelector: {matchLabels: " + labels + "}" + revision
                         + "}")
                 .collect(Collectors.joining(", ", "topologySpreadConstraints: [", "]"));
-    }
-
-    private String unpinned(String further) {
-        return "nodeName: null, nodeSelector: null"
-                + (workload.podSpec("affinity").isPresent() ? ", affinity: {nodeAffinity: null" + further + "}" : "");
     }
 
     /** The setting that restricts the pods to some nodes. Every node has the same operating system and architecture. */

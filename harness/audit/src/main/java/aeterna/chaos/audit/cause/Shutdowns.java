@@ -2,9 +2,7 @@ package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.audit.cause.Spans.Span;
 import aeterna.chaos.audit.kubernetes.lifecycle.TerminationRules;
-import aeterna.chaos.audit.kubernetes.pods.Backends;
 import aeterna.chaos.model.PodState.PodStep;
-import aeterna.chaos.yaml.YamlText;
 import java.util.Optional;
 
 /** The causes of requests that were lost when pods were asked to stop. */
@@ -45,30 +43,15 @@ record Shutdowns(Facts facts, Failure failure, Hop hop, PodSet workload) {
                 .map(pod -> new Span(
                         pod.stopped() + grace * Spans.SECOND - LAG, pod.stopped() + grace * Spans.SECOND + 2 * LAG)));
         if (grace < 30 && (killed || (sleep > 0 && sleep >= grace)) && failure.isMostlyIn(atEnd)) {
-            var setting = "terminationGracePeriodSeconds: " + (sleep + 30);
-            var delay = hook.isPresent()
-                    ? ""
-                    : ", containers: [{name: " + YamlText.of(Backends.name(container))
-                            + ", lifecycle: {preStop: {sleep: {seconds: 5}}}}]";
             return Optional.of(FoundCause.of(
                             "grace-period-too-short",
                             workload,
                             workload.podField("terminationGracePeriodSeconds"),
                             "The pods of " + workload.title() + " are killed after a grace period of " + grace
                                     + " s, while they still have requests.")
-                    .fixedBy(fixes.ofPod(
-                            workload,
-                            setting + (hook.isPresent() ? "" : ", and a preStop sleep of 5 s"),
-                            setting + delay)));
+                    .advising("Raise terminationGracePeriodSeconds to " + (sleep + 30) + "."));
         }
-        var delay = "lifecycle: {preStop: {sleep: {seconds: " + (sleep + 5) + "}}}";
-        var fix = fixes.ofPod(
-                workload,
-                delay,
-                "terminationGracePeriodSeconds: " + Math.max(grace, sleep + 15) + ", containers: [{name: "
-                        + YamlText.of(Backends.name(container))
-                        + ", lifecycle: {preStop: {exec: null, httpGet: null, sleep: {seconds: " + (sleep + 5)
-                        + "}}}}]");
+        var delay = "lifecycle: {preStop: {sleep: {seconds: 5}}}";
         var place = Optional.of(
                 container.at("lifecycle").map(hooks -> hooks.key("preStop")).orElse(container));
         var early = "The pods of " + workload.title() + " stop serving while Service " + hop.service()
@@ -77,11 +60,9 @@ record Shutdowns(Facts facts, Failure failure, Hop hop, PodSet workload) {
                 .anyMatch(
                         pod -> facts.events(pod, "FailedPreStopHook").findAny().isPresent())) {
             return Optional.of(FoundCause.of("prestop-failed", workload, place, early + "their preStop hook fails.")
-                    .fixedBy(fix));
+                    .advising("Fix the hook's command. For a delay alone, use " + delay + "."));
         }
         if (unprobed) {
-            var both = hop.port(facts)
-                    .map(port -> READINESS + ": {tcpSocket: {port: " + port + "}, periodSeconds: 1}, " + delay);
             return Optional.of(FoundCause.of(
                             "no-readiness-probe",
                             workload,
@@ -89,28 +70,12 @@ record Shutdowns(Facts facts, Failure failure, Hop hop, PodSet workload) {
                             workload.title()
                                     + " has neither a readiness probe nor a preStop hook,"
                                     + " so it gets requests while its pods start and stop.")
-                    .fixedBy(both.map(fields -> fixes.ofContainer(workload, container, fields, fields))));
+                    .advising("Add a readinessProbe and " + delay + "."));
         }
         if (hook.isEmpty() && failure.isMostlyIn(atStop)) {
             return Optional.of(
                     FoundCause.of("no-prestop", workload, place, early + "no preStop hook delays their shutdown.")
-                            .fixedBy(fix));
-        }
-        var sleeping = Spans.of(stopped.stream()
-                .map(pod -> new Span(pod.stopped(), pod.stopped() + sleep * Spans.SECOND - LAG)));
-        var hasty = workload.written().orElseThrow().containers().stream()
-                .filter(other -> !other.has("lifecycle", "preStop"))
-                .toList();
-        if (hasty.size() == 1 && sleep > 0 && failure.shareIn(sleeping) > 0.3) {
-            var same = "lifecycle: {preStop: {sleep: {seconds: " + (sleep + 2) + "}}}";
-            return Optional.of(FoundCause.of(
-                            "sidecar-stops-first",
-                            workload,
-                            Optional.of(hasty.get(0)),
-                            "Container " + Backends.name(hasty.get(0)) + " of " + workload.title()
-                                    + " stops at once, while container " + Backends.name(container)
-                                    + " still serves requests.")
-                    .fixedBy(fixes.ofContainer(workload, hasty.get(0), same, same)));
+                            .fixedBy(fixes.ofContainer(workload, container, delay, delay)));
         }
         var atExit = Spans.of(stopped.stream()
                 .map(pod ->

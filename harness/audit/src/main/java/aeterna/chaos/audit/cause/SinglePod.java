@@ -1,7 +1,6 @@
 package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.audit.PodController;
-import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.PodState.PodStep;
 import aeterna.chaos.yaml.Yaml;
 import java.util.Optional;
@@ -15,8 +14,7 @@ record SinglePod(Facts facts, PodSet workload) {
                         .findFirst());
     }
 
-    /** @param written whether the clients write to it, which shows that it may hold data in any form */
-    FoundCause cause(Spans window, boolean written) {
+    FoundCause cause(Spans window) {
         var pod = workload.before().get(0);
         var back = Spans.union(workload.pods().stream().map(facts::working))
                 .since(window.start() + Spans.SECOND)
@@ -38,32 +36,12 @@ record SinglePod(Facts facts, PodSet workload) {
         if (workload.written().isEmpty()) {
             return found;
         }
-        if (workload.keepsState() || written || hasScratchData()) {
-            return found.advising(
-                    "Shorten its restart, or use the application's own replication. A second pod alone would not share its data.");
-        }
-        return workload.kind().equals("Deployment") ? found.fixedBy(secondReplica()) : found;
-    }
-
-    /** A directory whose name suggests data, although its volume does not last. */
-    private boolean hasScratchData() {
-        return workload.written().stream()
-                .flatMap(pods -> pods.containers().stream())
-                .flatMap(container -> container.listAt("volumeMounts").stream())
-                .anyMatch(mount -> !mount.isTrue("readOnly")
-                        && mount.textAt("mountPath").orElse("").matches("(?i).*(data|/db|store|/var/lib/).*"));
-    }
-
-    /** By default, the scheduler prefers another node for a second pod. */
-    Explanation.Fix secondReplica() {
         var fixes = new Fixes(facts);
-        return autoscaler()
-                .map(found -> fixes.ofObject(
-                        found,
-                        "minReplicas: 2",
-                        "spec: {minReplicas: 2, maxReplicas: "
-                                + Math.max(
-                                        2, found.numberAt("spec", "maxReplicas").orElse(2)) + "}"))
-                .orElseGet(() -> fixes.ofSpec(workload, "replicas: 2", "replicas: 2"));
+        if (autoscaler().isPresent() || !workload.kind().equals("Deployment")) {
+            return found.advising(
+                    "Run two pods, if the application can share or replicate its data. Otherwise, shorten its restart.");
+        }
+        // By default, the scheduler prefers another node for a second pod.
+        return found.fixedBy(fixes.ofSpec(workload, "replicas: 2", "replicas: 2"));
     }
 }

@@ -2,8 +2,8 @@ package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.kubernetes.lifecycle.TerminationRules;
-import aeterna.chaos.manifest.DataStore;
 import aeterna.chaos.model.PodState.PodStep;
+import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,52 +20,38 @@ record SlowStop(Facts facts, PodSet workload) {
             return Optional.empty();
         }
         var finalizers = workload.spec("template", "metadata", "finalizers");
-        if (finalizers.isPresent() && pod.deleted() > facts.end) {
-            return Optional.of(FoundCause.of(
-                            "slow-termination", workload, finalizers, slow + ", because nothing removes its finalizer.")
-                    .fixedBy(new Fixes(facts)
-                            .ofSpec(workload, "Remove the finalizer.", "template: {metadata: {finalizers: null}}")));
+        if (finalizers.isPresent() && pod.deleted() > facts.end && took > grace + Facts.BLUR) {
+            return Optional.of(found(finalizers, slow + ", and it has a finalizer.")
+                    .advising("Check the controller that removes the finalizer."));
         }
+        // SIGTERM comes only after the hook.
         for (var container : workload.written().map(PodController::containers).orElse(List.of())) {
-            var sleep = container
-                    .at("lifecycle", "preStop")
-                    .map(TerminationRules::sleepSeconds)
-                    .orElse(0);
+            var hook = container.at("lifecycle", "preStop");
+            var place = container.at("lifecycle").map(hooks -> hooks.key("preStop"));
+            var sleep = hook.map(TerminationRules::sleepSeconds).orElse(0);
             if (2L * sleep * Spans.SECOND >= took) {
-                return Optional.of(FoundCause.of(
-                                "slow-termination",
-                                workload,
-                                container.at("lifecycle").map(hooks -> hooks.key("preStop")),
-                                slow + ", because its preStop hook sleeps " + sleep + " s.")
-                        .fixedBy(Optional.of(container)
-                                .filter(found -> sleep > 2
-                                        && TerminationRules.onlySleeps(
-                                                found.get("lifecycle").get("preStop")))
-                                .map(found -> new Fixes(facts)
-                                        .ofContainer(
-                                                workload,
-                                                found,
-                                                "lifecycle: {preStop: {sleep: {seconds: 2}}}",
-                                                "lifecycle: {preStop: {exec: null, sleep: {seconds: 2}}}"))));
+                return Optional.of(found(place, slow + ", because its preStop hook sleeps " + sleep + " s.")
+                        .advising("Sleep only as long as your load balancer needs to remove the pod."));
+            }
+            if (hook.isPresent() && !TerminationRules.onlySleeps(hook.get())) {
+                return Optional.of(found(place, slow + ", which includes its preStop hook."));
             }
         }
-        var place = workload.podField("terminationGracePeriodSeconds");
-        if (took < grace - Facts.BLUR && pod.deleted() <= facts.end) {
-            return Optional.of(FoundCause.of("slow-termination", workload, Optional.empty(), slow + "."));
-        }
-        var found = FoundCause.of(
-                "slow-termination",
-                workload,
-                place,
-                slow + ": it does not exit on SIGTERM, and its grace period is " + workload.gracePeriod() + " s.");
-        // A database may be writing its data in that time.
+        var killed = took >= grace - Facts.BLUR
+                && pod.exitAt(facts.end)
+                        .filter(exit -> exit.code() == PodLife.KILLED)
+                        .isPresent();
         return Optional.of(
-                workload.written().flatMap(pods -> DataStore.in(pods.object())).isPresent()
-                        ? found.advising("Make the process shut down promptly on SIGTERM.")
-                        : found.fixedBy(new Fixes(facts)
-                                .ofPod(
-                                        workload,
-                                        "Make the process exit on SIGTERM, or set terminationGracePeriodSeconds: 2.",
-                                        "terminationGracePeriodSeconds: 2")));
+                killed
+                        ? found(
+                                        workload.podField("terminationGracePeriodSeconds"),
+                                        slow + ": it did not exit on SIGTERM within its grace period of "
+                                                + workload.gracePeriod() + " s.")
+                                .advising("Make the process shut down promptly on SIGTERM.")
+                        : found(Optional.empty(), slow + "."));
+    }
+
+    private FoundCause found(Optional<Yaml> place, String text) {
+        return FoundCause.of("slow-termination", workload, place, text);
     }
 }

@@ -103,7 +103,7 @@ record Stores(Facts facts) {
                         "The synchronous replication of "
                                 + found.issue().object().replace('/', ' ') + " cannot spare a replica, because "
                                 + found.issue().what() + ".")
-                .fixedBy(new Fixes(facts).of(found));
+                .fixedBy(Fixes.advice(found));
     }
 
     /** Writes that failed exactly while a store lacked a replica which every write needs. */
@@ -138,11 +138,18 @@ record Stores(Facts facts) {
         var finding = 2 * lost.size() == voters
                 ? facts.audit(workload, "even-voters", "no-spare-voter")
                 : Optional.<PlacedIssue>empty();
-        var confirmed = finding.or(() -> lost.stream().allMatch(facts::lostItsNode)
-                ? facts.audit(workload, "zone-loss", "one-node")
-                : Optional.empty());
-        return Optional.of(FoundCause.of("quorum-lost", workload, confirmed.map(PlacedIssue::place), text)
-                .fixedBy(confirmed.map(new Fixes(facts)::of)));
+        // Spreading helps only against the failure of one node or one zone.
+        var together = lost.size() > 1
+                && lost.stream().allMatch(facts::lostItsNode)
+                && lost.stream().map(facts::zone).distinct().count() == 1;
+        var confirmed = finding.or(() -> together ? facts.audit(workload, "zone-loss", "one-node") : Optional.empty());
+        var found = FoundCause.of("quorum-lost", workload, confirmed.map(PlacedIssue::place), text)
+                .fixedBy(confirmed.map(Fixes::advice));
+        return Optional.of(
+                together || lost.size() == voters
+                        ? found
+                        : found.orAdvising(
+                                "Run " + (2 * lost.size() + 1) + " voters to survive this fault, or expect BROKEN."));
     }
 
     /** A voter without a majority is often not Ready, but it still runs. */
@@ -173,10 +180,9 @@ record Stores(Facts facts) {
         return Optional.of(without)
                 .filter(any -> workload.before().size() > 1 && failure.isMostlyIn(without))
                 .map(any -> FoundCause.of(
-                                "no-leader",
-                                workload,
-                                Optional.empty(),
-                                workload.title() + " had no leader for " + Spans.seconds(without.length()) + ".")
-                        .withLog(facts, workload));
+                        "no-leader",
+                        workload,
+                        Optional.empty(),
+                        workload.title() + " had no leader for " + Spans.seconds(without.length()) + "."));
     }
 }

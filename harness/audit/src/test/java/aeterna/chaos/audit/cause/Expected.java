@@ -23,6 +23,11 @@ record Expected(Explanation found) {
         assertThat(patches()).contains(parts);
     }
 
+    void advises() {
+        noPatch();
+        assertThat(found.fix()).isPresent();
+    }
+
     void noPatch() {
         assertThat(patches()).isEmpty();
     }

@@ -35,13 +35,13 @@ class LostDataTest {
                                 .lost(-5, 0),
                         "data-on-node",
                         "web")
-                .patches("claimName");
+                .advises();
     }
 
     @Test
     void thereIsNoVolume() {
         cause(replaced(container("env: [{name: DATA_DIR, value: /data}]")).lost(-5, 0), "no-volume", "web")
-                .patches("'mountPath':'/data'");
+                .advises();
     }
 
     @Test
@@ -51,7 +51,7 @@ class LostDataTest {
                                 .lost(-5, 0),
                         "data-outside-volume",
                         "web")
-                .patches("'/var/data'");
+                .advises();
     }
 
     @Test
@@ -62,5 +62,20 @@ class LostDataTest {
     @Test
     void anApplicationWithADatabaseNeedsNoVolume() {
         noCause(replaced().workload("db", 1).calls("web", "db").lost(-5, 0));
+    }
+
+    @Test
+    void aPasswordFileIsNoDataDirectory() {
+        noCause(replaced(container("env: [{name: DATABASE_PASSWORD_FILE, value: /run/secrets/password}]"), MOUNT, CLAIM)
+                .lost(-5, 0));
+    }
+
+    @Test
+    void noClaimHelpsARedisThatSavesNothing() {
+        noCause(replaced(
+                        MOUNT,
+                        podSpec("volumes: [{name: data, emptyDir: {}}]"),
+                        container("image: 'redis:7', args: ['--save', '', '--appendonly', 'no']"))
+                .lost(-5, 0));
     }
 }

@@ -40,8 +40,7 @@ class MissingPodsTest {
                 .restarts(8, 0, "Completed")
                 .restarts(16, 0, "Completed")
                 .event(15, "Killing", "Container main failed liveness probe, will be restarted");
-        cause(scene.broken("redundancyTime"), "killed-while-starting", "web")
-                .patches("startupProbe','value':{'httpGet':{'path':'/live','port':8080}");
+        cause(scene.broken("redundancyTime"), "killed-while-starting", "web").advises();
     }
 
     @Test
@@ -52,6 +51,7 @@ class MissingPodsTest {
                 .killed();
         scene.pod("web-1")
                 .restarts(8, 0, "Completed")
+                .event(6, "Unhealthy", "Liveness probe failed: HTTP probe failed with statuscode: 503")
                 .event(7, "Killing", "Container main failed liveness probe, will be restarted");
         cause(scene.broken("noCollateralRestarts"), "liveness-restart", "web").patches("livenessProbe/tcpSocket");
     }
@@ -87,7 +87,7 @@ class MissingPodsTest {
     void aRegistryDoesNotAnswer() {
         replacement(container("imagePullPolicy: Always"))
                 .is(0.2, PodStep.CANNOT_START, "ImagePullBackOff: Back-off pulling image");
-        cause(scene.broken("redundancyTime"), "image-not-pulled", "web").patches("IfNotPresent");
+        cause(scene.broken("redundancyTime"), "image-not-pulled", "web").advises();
     }
 
     @Test
@@ -100,8 +100,7 @@ class MissingPodsTest {
                         PodStep.UNSCHEDULABLE,
                         "0/7 nodes are available: 1 node(s) didn't match Pod's node affinity/selector,"
                                 + " 4 node(s) didn't match pod topology spread constraints.");
-        cause(scene.broken("rescheduled.web"), "unschedulable-spread", "web")
-                .patches("whenUnsatisfiable','value':'ScheduleAnyway'");
+        cause(scene.broken("rescheduled.web"), "unschedulable-spread", "web").advises();
     }
 
     @Test
@@ -114,7 +113,7 @@ class MissingPodsTest {
                         PodStep.UNSCHEDULABLE,
                         "0/7 nodes are available: 4 node(s) didn't match pod anti-affinity rules.");
         cause(scene.broken("redundancyTime"), "unschedulable-anti-affinity", "web")
-                .patches("'podAffinityTerm':{'topologyKey':'zone'}");
+                .advises();
     }
 
     @Test
@@ -155,15 +154,15 @@ class MissingPodsTest {
                 .heldUntil(55, new Undo.PowerOn(new TreeSet<>()))
                 .pod("web-1")
                 .is(10, PodStep.UNREACHABLE);
-        cause(scene.broken("rescheduled.web"), "evicted-late", "web").patches("'tolerationSeconds':5");
+        cause(scene.broken("rescheduled.web"), "evicted-late", "web").advises();
     }
 
     @Test
-    void aStatefulSetStartsInOrder() {
+    void theOrderOfAStatefulSetDoesNotHideItsUnreadyPod() {
         scene.controller("StatefulSet", "web", 2).pod("web-1").killed();
         scene.pod("web-2").killed();
         scene.successor("web", "a").is(0.2, PodStep.UNREADY);
-        cause(scene.broken("redundancyTime"), "started-in-order", "web").patches("Parallel");
+        cause(scene.broken("redundancyTime"), "never-ready", "web").noPatch();
     }
 
     @Test
@@ -176,7 +175,7 @@ class MissingPodsTest {
                                         "shop/web-1 can never be evicted: This pod has more than one PodDisruptionBudget"),
                         "budgets-overlap",
                         "web")
-                .patches("PodDisruptionBudget shop/two [{'op':'remove','path':''}]");
+                .advises();
     }
 
     @Test
@@ -190,7 +189,7 @@ class MissingPodsTest {
     void aBudgetProtectsTheOnlyPod() {
         scene.workload("web", 1);
         budget("web", "minAvailable: 1");
-        cause(drains().stuck(REFUSAL), "budget-blocks", "web").patches("'/spec/replicas','value':2", "maxUnavailable");
+        cause(drains().stuck(REFUSAL), "budget-blocks", "web").advises();
     }
 
     @Test
@@ -206,6 +205,28 @@ class MissingPodsTest {
                         0.3,
                         PodStep.UNSCHEDULABLE,
                         "0/7 nodes are available: 5 node(s) didn't match Pod's node affinity/selector.");
-        cause(drains().stuck(REFUSAL), "pinned", "web").patches("nodeSelector");
+        cause(drains().stuck(REFUSAL), "pinned", "web").advises();
+    }
+
+    @Test
+    void aWebhooksErrorIsQuotedAndItsPolicyStays() {
+        scene.workload("web", 2)
+                .hits("web-1", "web-2")
+                .add(new Diagnostic.EventSeen(
+                        Scene.at(20),
+                        "FailedCreate",
+                        "ReplicaSet/web-b",
+                        "failed calling webhook \"signed\": x509: unknown authority",
+                        9));
+
+        cause(scene.stuck("0 of the 2 pods of the old revision are gone"), "webhook-unavailable", "x509")
+                .noPatch();
+    }
+
+    @Test
+    void aProbeDelaysTheReplacement() {
+        replacement(container("readinessProbe: {initialDelaySeconds: 50}")).starts(0.2, 51);
+
+        cause(scene.broken("redundancyTime"), "probed-late", "web").advises();
     }
 }

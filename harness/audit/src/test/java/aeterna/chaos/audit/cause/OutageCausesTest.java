@@ -7,6 +7,7 @@ import static aeterna.chaos.audit.cause.Scene.container;
 import static aeterna.chaos.audit.cause.Scene.podSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.PodState.PodStep;
@@ -14,6 +15,7 @@ import aeterna.chaos.model.Undo;
 import aeterna.chaos.model.Wait;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
@@ -67,7 +69,7 @@ class OutageCausesTest {
     @Test
     void maxUnavailable() {
         scene.workload("web", 2, "strategy: {rollingUpdate: {maxUnavailable: 100%}}");
-        cause(allStopFirst().outage(), "max-unavailable", "web").patches("maxUnavailable','value':0");
+        cause(allStopFirst().outage(), "max-unavailable", "web").advises();
     }
 
     @Test
@@ -84,8 +86,7 @@ class OutageCausesTest {
                 "{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: web}, spec: {minReplicas: 1,"
                         + " maxReplicas: 5, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}}");
         scene.successor("web", "a").starts(0.2, 20);
-        cause(scene.failing(0.1, 20, REFUSED).outage(), "single-replica", "web")
-                .patches("HorizontalPodAutoscaler", "minReplicas','value':2");
+        cause(scene.failing(0.1, 20, REFUSED).outage(), "single-replica", "web").advises();
     }
 
     @Test
@@ -118,14 +119,14 @@ class OutageCausesTest {
         scene.successor("db", "a").starts(0.2, 20);
         scene.pod("web-1").is(3, PodStep.UNREADY).is(21, PodStep.READY);
         cause(scene.failing(3.1, 21, REFUSED).outage(), "readiness-too-strict", "web")
-                .patches("readinessProbe/tcpSocket", "'remove'");
+                .advises();
     }
 
     @Test
     void aReadinessProbePassesTooEarly() {
         scene.workload("web", 2, container("readinessProbe: {httpGet: null, tcpSocket: {port: 8080}}"));
         cause(rolls("web", 1, 0).failing(1.1, 20, UNAVAILABLE).outage(), "ready-too-early", "web")
-                .patches("readinessProbe/httpGet','value':{'path':'/','port':8080}");
+                .advises();
     }
 
     @Test
@@ -137,7 +138,7 @@ class OutageCausesTest {
                 .logs(1.2, 59, "broken pipe");
         var found = rolls("db", 0.1, 0).failing(1.2, 60, UNAVAILABLE).outage();
         cause(found, "application-not-recovered", "web").noPatch();
-        assertThat(found.logLines()).containsExactly("web: broken pipe");
+        assertThat(found.logLines()).containsExactly("web-1, 50 times: broken pipe");
     }
 
     @Test
@@ -165,14 +166,13 @@ class OutageCausesTest {
     }
 
     @Test
-    void aSidecarStopsBeforeTheApplication() {
+    void aSidecarWithoutAHookProvesNothing() {
         scene.workload(
                 "web",
                 2,
                 container("lifecycle: {preStop: {sleep: {seconds: 5}}}"),
                 podSpec("containers: [{name: proxy, image: proxy}]"));
-        cause(rolls("web", 5.5, 0).failing(1.2, 9, UNAVAILABLE).outage(), "sidecar-stops-first", "web")
-                .patches("containers/1/lifecycle");
+        noCause(rolls("web", 5.5, 0).failing(1.2, 9, UNAVAILABLE).outage());
     }
 
     @Test
@@ -185,7 +185,7 @@ class OutageCausesTest {
                                 .broken("errorRate"),
                         "no-readiness-probe",
                         "web")
-                .patches("readinessProbe", "preStop");
+                .advises();
     }
 
     @Test
@@ -202,7 +202,7 @@ class OutageCausesTest {
         scene.workload("web", 1, podSpec("nodeSelector: {kubernetes.io/hostname: node-1}"))
                 .hitsNodes("node-1")
                 .heldUntil(40, powerOn("node-1"));
-        cause(scene.failing(0.1, 45, "timeout").outage(), "pinned", "web").patches("nodeSelector", "replicas");
+        cause(scene.failing(0.1, 45, "timeout").outage(), "pinned", "web").advises();
     }
 
     @Test
@@ -237,7 +237,7 @@ class OutageCausesTest {
                                 .broken("errorRate"),
                         "grace-period-too-short",
                         "web")
-                .patches("Seconds','value':31");
+                .advises();
     }
 
     @Test
@@ -269,23 +269,23 @@ class OutageCausesTest {
     void aHungPodPassesItsTcpProbe() {
         scene.workload("web", 2, container("readinessProbe: {httpGet: null, tcpSocket: {port: 8080}}"));
         cause(frozen().failing(0.1, 30, "timeout").outage(), "readiness-too-shallow", "web")
-                .patches("httpGet");
+                .advises();
     }
 
     @Test
     void nothingRestartsTheOnlyPodWhenItHangs() {
         scene.workload("web", 1).pod("web-1").is(3, PodStep.UNREADY).is(31, PodStep.READY);
         cause(frozen().failing(0.1, 31, "timeout").outage(), "hung-not-restarted", "web")
-                .patches("livenessProbe");
+                .advises();
     }
 
     @Test
-    void aProbeDelaysAFastStart() {
+    void aProbesDelayDoesNotShowThatTheStartIsFaster() {
         scene.workload("web", 1, container("readinessProbe: {initialDelaySeconds: 30}"))
                 .pod("web-1")
                 .killed();
         scene.successor("web", "a").starts(0.2, 31);
-        cause(scene.failing(0.1, 31, REFUSED).outage(), "probed-late", "web").patches("initialDelaySeconds','value':0");
+        cause(scene.failing(0.1, 31, REFUSED).outage(), "single-replica", "web");
     }
 
     @Test
@@ -293,7 +293,7 @@ class OutageCausesTest {
         scene.controller("StatefulSet", "web", 1).hits("web-1").pod("web-1").stops(0.1, 30.5, 137);
         scene.successor("web", "a").starts(30.6, 32);
         cause(scene.failing(0.1, 32, REFUSED).outage(), "slow-termination", "web")
-                .patches("terminationGracePeriodSeconds");
+                .advises();
     }
 
     @Test
@@ -334,11 +334,19 @@ class OutageCausesTest {
     }
 
     @Test
-    void theRemainingPodCannotCarryTheLoad() {
+    void fewerPodsAloneShowNoOverload() {
         scene.workload("web", 2).pod("web-1").killed();
         scene.successor("web", "a").starts(0.2, 20);
-        cause(scene.failing(0.5, 20, "HTTP 429").outage(), "too-few-replicas", "web")
-                .patches("'value':3");
+        scene.pod("web-2")
+                .logs(0.4, 0.4, "WARN peer left")
+                .logs(0.5, 20, "pool is full")
+                .logs(40, 50, "ERROR later");
+        scene.add(new Diagnostic.CpuThrottled(Scene.at(10), Map.of("web-2", Duration.ofSeconds(9))));
+        var found = scene.failing(0.5, 20, "HTTP 429").outage();
+
+        noCause(found);
+        assertThat(found.logLines()).containsExactly("web-2, 50 times: pool is full", "web-2: WARN peer left");
+        assertThat(found.limits()).singleElement().asString().startsWith("web-2: its CPU limit held it back for 9");
     }
 
     private Scene drainedTogether() {
@@ -351,8 +359,7 @@ class OutageCausesTest {
 
     @Test
     void aDrainWithoutABudget() {
-        cause(drainedTogether().outage(), "no-budget", "web")
-                .patches("PodDisruptionBudget shop/web [{'op':'add','path':''", "'maxUnavailable':1");
+        cause(drainedTogether().outage(), "no-budget", "web").advises();
     }
 
     @Test
@@ -360,8 +367,7 @@ class OutageCausesTest {
         drainedTogether()
                 .object("{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: front},"
                         + " spec: {minAvailable: 1, selector: {matchLabels: {name: web}}}}");
-        cause(scene.outage(), "budget-selects-nothing", "web")
-                .patches("'remove','path':'/spec/selector/matchLabels/name'", "matchLabels/app','value':'web'");
+        cause(scene.outage(), "budget-selects-nothing", "web").advises();
     }
 
     @Test
@@ -369,8 +375,8 @@ class OutageCausesTest {
         scene.workload("web", 2, podSpec("nodeSelector: {topology.kubernetes.io/zone: zone-a}"))
                 .hitsNodes("node-1", "node-2")
                 .heldUntil(40, powerOn("node-1", "node-2"));
-        cause(scene.failing(0.1, 45, "timeout").outage(), "one-zone", "web")
-                .patches("'remove','path':'/spec/template/spec/nodeSelector'", "topologySpreadConstraints");
+        cause(scene.failing(0.1, 45, "timeout").outage(), "one-zone", "their node selection")
+                .advises();
     }
 
     private Explanation nodeNoticedAt30(double servedAgain) {
@@ -476,7 +482,104 @@ class OutageCausesTest {
             """);
         var found = waits(30, "postgres", Wait.Relevance.CAUSE, "91 sessions wait for 2 standbys", "writes-stop")
                 .outage();
-        cause(found, "synchronous-replication", "db").patches("Cluster shop/db", "synchronous/number','value':1");
+        cause(found, "synchronous-replication", "db").advises();
         assertThat(found.cause().orElseThrow().place()).contains("app.yaml:307");
+    }
+
+    @Test
+    void votersInTwoFailedZonesAreNotToldToSpread() {
+        scene.controller("StatefulSet", "web", 3, container("image: zookeeper"))
+                .hitsNodes("node-1", "node-3")
+                .heldUntil(40, powerOn("node-1", "node-3"));
+
+        assertThat(scene.failing(0.1, 45, "timeout")
+                        .outage()
+                        .fix()
+                        .orElseThrow()
+                        .text())
+                .startsWith("Run 5 voters");
+    }
+
+    @Test
+    void theFaultsInvalidImageIsNoCause() {
+        scene.workload("web", 1, container("imagePullPolicy: Always")).heldUntil(30, new Undo.RestorePods("tag"));
+        scene.pod("web-1")
+                .is(1, PodStep.CANNOT_START, "InvalidImageName: chaos-failed!shop:1")
+                .restarts(31, 137, "Error")
+                .is(32, PodStep.READY);
+
+        cause(frozen().failing(0.1, 32, REFUSED).outage(), "single-replica", "web");
+    }
+
+    @Test
+    void aFlushingHookIsNamedAndKeepsItsTime() {
+        scene.controller(
+                        "StatefulSet",
+                        "web",
+                        1,
+                        podSpec("terminationGracePeriodSeconds: 600"),
+                        container("lifecycle: {preStop: {exec: {command: [/flush]}}}"))
+                .hits("web-1")
+                .pod("web-1")
+                .is(0.1, PodStep.TERMINATING);
+
+        cause(scene.failing(0.1, 60, REFUSED).outage(), "slow-termination", "preStop hook")
+                .noPatch();
+    }
+
+    @Test
+    void aSelectionThatAllowsEveryZoneIsNotBlamed() {
+        var found = scene.workload("web", 2, podSpec("nodeSelector: {kubernetes.io/arch: amd64, pool: web}"))
+                .hitsNodes("node-1", "node-2")
+                .heldUntil(40, powerOn("node-1", "node-2"))
+                .failing(0.1, 45, "timeout")
+                .outage();
+
+        cause(found, "one-zone", "web ran in zone-a.").advises();
+    }
+
+    @Test
+    void anAffinityToOtherPodsStays() {
+        scene.workload(
+                        "web",
+                        2,
+                        podSpec(
+                                "affinity: {podAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [{topologyKey: zone}]}}"))
+                .hitsNodes("node-1", "node-2")
+                .heldUntil(40, powerOn("node-1", "node-2"));
+
+        cause(scene.failing(0.1, 45, "timeout").outage(), "one-zone", "pod affinity")
+                .advises();
+    }
+
+    @Test
+    void theReadyConditionDecidesIfTheKubeletDropsItsEvents() {
+        scene.workload("web", 2, container("readinessProbe: {periodSeconds: 5}"))
+                .hits("web-1")
+                .heldUntil(30, new Undo.ClearTraffic("tag"));
+        scene.pod("web-1").is(15, PodStep.UNREADY).is(31, PodStep.READY);
+
+        cause(scene.failing(0.1, 15, "timeout").outage(), "readiness-too-slow", "web");
+    }
+
+    @Test
+    void writersAreNeverRolledSideBySide() {
+        scene.workload("web", 2, "strategy: {type: Recreate}").writing();
+
+        cause(allStopFirst().outage(), "recreate", "web").advises();
+    }
+
+    @Test
+    void aDelayDoesNotTakeAStoresTimeToFlush() {
+        scene.workload("web", 2).writing();
+
+        cause(
+                        rolls("web", 0.5, 0)
+                                .failing(1.1, 1.6, REFUSED)
+                                .failing(4.1, 4.5, REFUSED)
+                                .broken("errorRate"),
+                        "no-prestop",
+                        "web")
+                .advises();
     }
 }

@@ -42,4 +42,7 @@ public interface ChangeAction {
     default List<Undo> undo() {
         return List.of();
     }
+
+    /** Runs before the backup, so a rollback does not undo it. */
+    default void prepare() {}
 }

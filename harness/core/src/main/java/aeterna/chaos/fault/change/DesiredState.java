@@ -32,6 +32,13 @@ final class DesiredState {
                 .retain("labels", "annotations", "deletionTimestamp")
                 .withObject("annotations")
                 .remove(BOOKKEEPING);
+        if (state.path("kind").asString("").equals("Job")) {
+            // These labels are generated for each new Job.
+            state.findParents("controller-uid")
+                    .forEach(labels -> ((ObjectNode) labels)
+                            .remove(List.of("controller-uid", "batch.kubernetes.io/controller-uid")));
+            state.withObject("spec").remove("selector");
+        }
         if (autoscaled) {
             state.withObject("spec").remove("replicas");
         }

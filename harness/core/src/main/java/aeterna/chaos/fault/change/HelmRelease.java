@@ -20,8 +20,10 @@ import org.apache.commons.lang3.StringUtils;
  * A release on a testbed, managed by the user's Helm 3 or 4. A failing Helm is a {@link Problem}.
  *
  * @param timeout the limit of each hook
+ * @param waits whether the hooks after an installation, upgrade or rollback wait for the workloads
  */
-public record HelmRelease(Programs programs, Testbed testbed, String name, String namespace, Duration timeout) {
+public record HelmRelease(
+        Programs programs, Testbed testbed, String name, String namespace, Duration timeout, boolean waits) {
     private static final int ERROR_LINES = 8;
     private static final int ERROR_WIDTH = 400;
 
@@ -55,39 +57,37 @@ public record HelmRelease(Programs programs, Testbed testbed, String name, Strin
                 Yaml.parseAll("helm get hooks", run(helm("get", "hooks", name, "--revision", "" + revision))));
     }
 
-    /** The objects in a chart's {@code crds} directories. */
-    public List<Yaml> definitions(List<String> location) {
-        return KubeObjects.flatten(
-                Yaml.parseAll("helm show crds", run(helm("show", "crds").and(location))));
-    }
-
-    /**
-     * Installs a chart, or upgrades the release to it. It takes over objects that an earlier stack has left, such as CRDs.
-     *
-     * @param waits whether the post-install hooks wait for the workloads
-     */
-    public void install(HelmChart chart, boolean waits) {
+    /** Installs a chart, or upgrades the release to it. It takes over objects that an earlier stack has left, such as CRDs. */
+    public void install(HelmChart chart) {
         withChart(
                 changing("upgrade", name, "--install", "--reset-values")
-                        .and(waits ? List.of("--wait") : List.of())
+                        .and(waiting(true))
                         .and(supported("upgrade", "--take-ownership", "--force-conflicts")),
                 chart);
     }
 
     /** Upgrades the release as a user would. Values of the earlier revision are not reused. */
     void upgrade(HelmChart chart, String description) {
-        withChart(changing("upgrade", name, "--description", description, "--reset-values"), chart);
+        withChart(
+                changing("upgrade", name, "--description", description, "--reset-values")
+                        .and(waiting(true)),
+                chart);
     }
 
     /** Applies the stored objects of a revision, which renders nothing. */
     public void rollBack(int revision, boolean hooks) {
         run(changing("rollback", name, "" + revision, "--no-hooks=" + !hooks)
+                .and(waiting(hooks))
                 .and(supported("rollback", "--force-conflicts")));
     }
 
     /** Removes the release. Its hooks may need pods that never started, so they do not run. */
     public void uninstall() {
         run(changing("uninstall", name, "--no-hooks", "--wait"));
+    }
+
+    private List<String> waiting(boolean hooks) {
+        return waits && hooks ? List.of("--wait") : List.of();
     }
 
     private List<String> supported(String command, String... options) {

@@ -49,6 +49,7 @@ public record HelmUpgrade(HelmRelease release, HelmChart chart, ChangeScope scop
     /** Helm records a revision before it changes anything. A failure after that would also leave a release half upgraded in production. */
     @Override
     public void perform(Timekeeper time) {
+        ExpiringJobs.delete(release.testbed().cluster().objects(), scope.named());
         try {
             release.upgrade(chart, description(release, from));
         } catch (Problem failed) {
@@ -102,7 +103,12 @@ public record HelmUpgrade(HelmRelease release, HelmChart chart, ChangeScope scop
     @Override
     public List<Undo> undo() {
         return List.of(new Undo.RollBackRelease(
-                release.testbed().cluster().uid(), release.name(), release.namespace(), from, release.timeout()));
+                release.testbed().cluster().uid(),
+                release.name(),
+                release.namespace(),
+                from,
+                release.timeout(),
+                release.waits()));
     }
 
     /** Returns to a revision, unless the upgrade never began or is already rolled back. A repeated attempt skips the hooks. */
@@ -112,7 +118,20 @@ public record HelmUpgrade(HelmRelease release, HelmChart chart, ChangeScope scop
             var first = latest.number() == to + 1;
             if (first || !latest.deployed()) {
                 deleteHookPods(release, latest.number());
-                release.rollBack(to, first);
+                ExpiringJobs.delete(
+                        release.testbed().cluster().objects(),
+                        release.objects(Yaml.parse("helm get manifest", "kind: List")).stream()
+                                .map(object -> id(object, release))
+                                .toList());
+                try {
+                    release.rollBack(to, first);
+                } catch (Problem failed) {
+                    // Helm 3 fails once if an upgrade that renames an object has stopped at a hook (helm #13437).
+                    if (!first || !failed.getMessage().matches("(?s).*no \\w+ with the name .* found.*")) {
+                        throw failed;
+                    }
+                    release.rollBack(to, false);
+                }
             }
         });
     }

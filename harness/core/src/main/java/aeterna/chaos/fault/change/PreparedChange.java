@@ -47,6 +47,7 @@ public final class PreparedChange implements PreparedFault {
 
     @Override
     public void inject(Timekeeper time) throws InterruptedException {
+        action.prepare();
         var scope = action.scope();
         var original = scope.read(cluster.objects());
         save(scope, original);

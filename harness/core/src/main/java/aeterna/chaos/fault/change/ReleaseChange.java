@@ -36,7 +36,13 @@ public record ReleaseChange(Cluster cluster, ChangeSource source, Duration timeo
     }
 
     @Override
+    public void prepare() {
+        ExpiringJobs.delete(cluster.objects(), source.objects().keySet());
+    }
+
+    @Override
     public void perform(Timekeeper time) throws InterruptedException {
+
         for (var entry : source.objects().entrySet()) {
             var id = entry.getKey();
             cluster.apply(keepingChecksum(id, entry.getValue()).document());

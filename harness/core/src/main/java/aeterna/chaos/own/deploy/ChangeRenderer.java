@@ -1,6 +1,7 @@
 package aeterna.chaos.own.deploy;
 
 import aeterna.chaos.cluster.ObjectId;
+import aeterna.chaos.fault.change.ExpiringJobs;
 import aeterna.chaos.manifest.RemoteManifests;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.stackfile.ChangeSpec;
@@ -31,7 +32,7 @@ record ChangeRenderer(StackFile file, List<RenderedSource> deployed, Programs pr
                 .map(step -> RenderedSource.of(step, file.name(), file.namespace(), programs, remote, deployed))
                 .ifPresent(source -> Stream.of(source.definitions(), source.resources(), source.objects())
                         .flatMap(List::stream)
-                        .forEach(object -> objects.put(source.id(object), RunningTask.withoutExpiry(object))));
+                        .forEach(object -> objects.put(source.id(object), ExpiringJobs.kept(object))));
         return new RenderedChange(experiment, change, objects, Optional.empty());
     }
 

@@ -11,6 +11,7 @@ import aeterna.chaos.stack.Inventory;
 import aeterna.chaos.stack.StackSettings;
 import aeterna.chaos.stack.StepWait;
 import aeterna.chaos.stackfile.ManifestSource;
+import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -79,17 +80,17 @@ record ChartInstaller(
 
     private void install(HelmRelease release, ManifestSource chart) {
         // Helm 3 keeps a CRD that exists, but a warm testbed must give the same result as a new one.
-        if (source.definitions().stream()
-                .anyMatch(object -> !KubeObjects.kind(object).equals("Namespace")
-                        && source.id(object).exists(cluster()))) {
-            release.definitions(chart.location()).forEach(object -> cluster().apply(object.document()));
-        }
-        var installed = new HelmChart(chart.arguments(), postRenderer);
-        var waits = source.step().helmWaits();
+
+        source.definitions().stream()
+                .filter(object -> !KubeObjects.kind(object).equals("Namespace") && isUnmanaged(object))
+                .forEach(object -> cluster().apply(object.document()));
+        // Helm 4 rejects a post-renderer without output.
+        var installed = new HelmChart(
+                chart.arguments(), postRenderer.filter(any -> !source.objects().equals(source.definitions())));
         try {
-            run(() -> release.install(installed, waits), tasks(source, true));
+            run(() -> release.install(installed), tasks(source, true));
         } catch (Problem failed) {
-            throw waits || !beganPostInstall()
+            throw release.waits() || !beganPostInstall()
                     ? failed
                     : new Problem(
                             failed.getMessage(),
@@ -97,6 +98,14 @@ record ChartInstaller(
                                     + failed.remedy(),
                             failed);
         }
+    }
+
+    /** Whether the object exists and belongs to no release, as those from a {@code crds} directory do. */
+    private boolean isUnmanaged(Yaml object) {
+        return source.id(object)
+                .read(cluster())
+                .filter(live -> !live.has("metadata", "annotations", "meta.helm.sh/release-name"))
+                .isPresent();
     }
 
     private boolean beganPostInstall() {

@@ -93,7 +93,7 @@ public record ManifestPatches(List<ObjectPatch> patches) {
         return id(patch).isSameAs(RenderedSource.id(object, namespace));
     }
 
-    private static ObjectId id(ObjectPatch patch) {
+    static ObjectId id(ObjectPatch patch) {
         return new ObjectId(patch.apiVersion(), patch.kind(), patch.namespace(), patch.name());
     }
 
@@ -107,7 +107,7 @@ public record ManifestPatches(List<ObjectPatch> patches) {
                 && first.path("path").asString("/").isEmpty();
     }
 
-    private static JsonNode operations(ObjectPatch patch) {
+    static JsonNode operations(ObjectPatch patch) {
         try {
             return JsonMapper.shared().readTree(patch.jsonPatch());
         } catch (JacksonException malformed) {

@@ -3,8 +3,10 @@ package aeterna.chaos.own.deploy;
 import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.ConfigurationChecksum;
 import aeterna.chaos.cluster.ObjectId;
+import aeterna.chaos.fault.change.ExpiringJobs;
 import aeterna.chaos.manifest.HelmHooks;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.SteadyCheck.Look;
@@ -147,6 +149,11 @@ public record OrderedInstallation(
     private void adapt(TestbedAdapter adapter, RenderedStep next, Progress progress, Duration timeout) {
         var adaptations = adapter.adaptTo(manifests.objects());
         adaptations.statements().forEach(one -> progress.report("stack: the testbed supplies " + one));
+        if (adaptations.allocatable()
+                && manifests.objects().stream().anyMatch(OrderedInstallation::readsMissingLimit)) {
+            progress.report(
+                    "stack: warning: a container reads a limit that it does not have (resourceFieldRef), and gets the node's raised value");
+        }
         if (adapter.pending(adaptations).isPresent()) {
             try (var shown = progress.begin("stack: adapting the testbed", Duration.ofSeconds(3))) {
                 try {
@@ -159,6 +166,16 @@ public record OrderedInstallation(
                 }
             }
         }
+    }
+
+    private static boolean readsMissingLimit(Yaml object) {
+        return PodTemplates.workloadSpec(object).stream()
+                .flatMap(PodTemplates::allContainers)
+                .anyMatch(container -> Stream.of("cpu", "memory")
+                        .anyMatch(resource -> !container.has("resources", "limits", resource)
+                                && container.listAt("env").stream()
+                                        .anyMatch(variable -> variable.is(
+                                                "limits." + resource, "valueFrom", "resourceFieldRef", "resource"))));
     }
 
     /** A Namespace in the manifests is applied with the harness's annotations, because a second apply would remove them. */
@@ -230,7 +247,7 @@ public record OrderedInstallation(
                         .forEach(object -> objects.put(
                                 source.id(object),
                                 CustomManifests.prepared(
-                                        source.awaits(object) ? RunningTask.withoutExpiry(object) : object,
+                                        source.awaits(object) ? ExpiringJobs.kept(object) : object,
                                         file.namespace(),
                                         manifests.substitutes()))));
         var annotate = ConfigurationChecksum.among(objects.values());

@@ -1,5 +1,6 @@
 package aeterna.chaos.own.deploy;
 
+import aeterna.chaos.fault.change.ExpiringJobs;
 import aeterna.chaos.format.JsonText;
 import aeterna.chaos.manifest.HelmHooks;
 import aeterna.chaos.manifest.KubeObjects;
@@ -44,7 +45,7 @@ public final class PostRenderer {
 
     private static String render(List<Yaml> objects, Map<String, String> substitutes) {
         return objects.stream()
-                .map(object -> HelmHooks.isAnyHook(object) ? object : RunningTask.withoutExpiry(object))
+                .map(object -> HelmHooks.isAnyHook(object) ? object : ExpiringJobs.kept(object))
                 .map(object -> CustomManifests.withImages(object, substitutes).document())
                 .collect(Collectors.joining("---\n"));
     }

@@ -116,7 +116,7 @@ public record RenderedSource(
 
     /** The chart's release on a testbed. */
     HelmRelease on(Testbed testbed, Duration hookTimeout) {
-        return new HelmRelease(programs, testbed, release, releaseNamespace(), hookTimeout);
+        return new HelmRelease(programs, testbed, release, releaseNamespace(), hookTimeout, step.helmWaits());
     }
 
     static List<RenderedSource> among(List<RenderedStep> steps) {

@@ -27,13 +27,6 @@ final class RunningTask {
         this.id = id;
     }
 
-    /** A Job that deletes itself leaves no result to wait for. */
-    static Yaml withoutExpiry(Yaml object) {
-        return KubeObjects.kind(object).equals("Job") && object.has("spec", "ttlSecondsAfterFinished")
-                ? object.patched(Yaml.parse("job", "spec: {ttlSecondsAfterFinished: null}"))
-                : object;
-    }
-
     boolean exists() {
         return id.exists(cluster);
     }

@@ -4,6 +4,7 @@ import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.expect.Expectations;
 import aeterna.chaos.image.Recipe;
+import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.results.Substitutes;
@@ -17,6 +18,7 @@ import aeterna.chaos.own.deploy.ManifestImages;
 import aeterna.chaos.own.deploy.ManifestPatches;
 import aeterna.chaos.own.deploy.MetricsUse;
 import aeterna.chaos.own.deploy.SetupCommand;
+import aeterna.chaos.own.deploy.SourceFixes;
 import aeterna.chaos.plan.PlanContext;
 import aeterna.chaos.plan.StackConditions;
 import aeterna.chaos.plan.StackContents;
@@ -28,12 +30,14 @@ import aeterna.chaos.stack.StackSettings;
 import aeterna.chaos.stack.images.ImageUse;
 import aeterna.chaos.stackfile.StackFile;
 import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.yaml.Yaml;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** The plan of a custom stack, which a stack file describes. */
 public final class CustomPlan implements StackPlan {
@@ -73,6 +77,21 @@ public final class CustomPlan implements StackPlan {
     @Override
     public String namespace() {
         return file.namespace();
+    }
+
+    @Override
+    public List<String> otherNamespaces() {
+        return manifests().objects().stream()
+                .filter(object -> !KubeObjects.kind(object).matches("Role|RoleBinding|ConfigMap|Secret|ServiceAccount"))
+                .map(KubeObjects::namespace)
+                .filter(other -> !other.isEmpty() && !other.equals(namespace()))
+                .distinct()
+                .toList();
+    }
+
+    @Override
+    public Explanation explain(Function<List<Yaml>, Explanation> rules, List<Yaml> objects) {
+        return new SourceFixes(manifests().steps()).explain(rules);
     }
 
     @Override

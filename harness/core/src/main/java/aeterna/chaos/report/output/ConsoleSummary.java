@@ -31,12 +31,18 @@ public final class ConsoleSummary {
     public static List<String> of(Report report, TextLayout layout, Path directory) {
         var sentences = new ArrayList<String>();
         var took = TimeSpent.of(report.histories()).total();
-        sentences.add((report.complete() ? "" : "Incomplete: ") + counts(report.series())
-                + (took.isZero() ? "" : " in " + DurationText.of(rounded(took))) + ".");
         var repeats = report.series().stream()
-                .flatMap(series -> FixTrial.read(report, series).flatMap(FixTrial::repeat).stream())
+                .flatMap(series -> FixTrial.read(report, series).stream())
+                .filter(trial -> trial.stage() != FixTrial.FixStage.NO_PATCH)
                 .collect(Collectors.groupingBy(
-                        history -> history.judged().verdict(), TreeMap::new, Collectors.counting()));
+                        trial -> trial.repeat()
+                                .map(history -> history.judged().verdict().toString())
+                                .orElse("not tested"),
+                        TreeMap::new,
+                        Collectors.counting()));
+        // The histories lack the time that trying the fixes took.
+        sentences.add((report.complete() ? "" : "Incomplete: ") + counts(report.series())
+                + (took.isZero() || !repeats.isEmpty() ? "" : " in " + DurationText.of(rounded(took))) + ".");
         if (!repeats.isEmpty()) {
             sentences.add(repeats.entrySet().stream()
                     .map(count -> count.getValue() + " " + count.getKey())

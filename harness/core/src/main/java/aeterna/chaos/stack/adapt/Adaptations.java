@@ -61,6 +61,21 @@ public record Adaptations(
                 + YamlText.of(Map.of("json", JsonMapper.shared().writeValueAsString(this))) + "\n");
     }
 
+    /** What production must have too, as {@code productionHas} names it. */
+    public Stream<String> assumptions() {
+        var labels = nodeLabels.values().stream()
+                .flatMap(ofNode -> ofNode.entrySet().stream())
+                .map(label -> label.getKey() + "=" + label.getValue());
+        return Stream.of(
+                        storageClasses.stream(),
+                        priorityClasses.stream(),
+                        labels,
+                        Stream.of("capacity").filter(any -> allocatable))
+                .flatMap(names -> names)
+                .distinct()
+                .sorted();
+    }
+
     /** One phrase for each adaptation. */
     public List<String> statements() {
         var statements = new ArrayList<String>();

@@ -7,6 +7,7 @@ import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.History;
 import aeterna.chaos.observe.LogChanges;
+import aeterna.chaos.plan.StackPlan;
 import aeterna.chaos.yaml.Yaml;
 import java.io.File;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.ServiceLoader;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The steps that explain a BROKEN result: reading the logs, and then applying the rules that are on the class path. */
 public final class Diagnoses {
@@ -21,12 +23,18 @@ public final class Diagnoses {
 
     /** The manifests are read only after a BROKEN result. */
     public static List<Function<History, List<Entry>>> of(
-            Testbed testbed, String namespace, Supplier<List<Yaml>> objects, SecretMask mask) {
+            Testbed testbed, StackPlan plan, Supplier<List<Yaml>> objects, SecretMask mask) {
         return List.of(
-                history -> new LogChanges(testbed.cluster(), namespace, mask).since(history),
+                history -> Stream.concat(
+                                Stream.of(plan.namespace()),
+                                plan.otherNamespaces().stream().filter(any -> testbed.disposable()))
+                        .flatMap(
+                                namespace -> new LogChanges(testbed.cluster(), namespace, mask).since(history).stream())
+                        .toList(),
                 history -> ServiceLoader.load(Explainer.class, Explainer.class.getClassLoader()).findFirst().stream()
                         .<Entry>map(rules -> withShortPlace(
-                                rules.explain(history, objects.get(), testbed.topology()),
+                                plan.explain(
+                                        placed -> rules.explain(history, placed, testbed.topology()), objects.get()),
                                 Path.of("").toAbsolutePath()))
                         .toList());
     }
@@ -34,12 +42,6 @@ public final class Diagnoses {
     /** Names a file below that directory by its relative path, as a compiler does. */
     private static Explanation withShortPlace(Explanation found, Path directory) {
         var prefix = directory + File.separator;
-        var cause = found.cause()
-                .map(given -> new Explanation.Cause(
-                        given.id(),
-                        given.text(),
-                        given.place()
-                                .map(place -> place.startsWith(prefix) ? place.substring(prefix.length()) : place)));
-        return new Explanation(found.events(), cause, found.fix(), found.logLines());
+        return found.withPlaces(place -> place.startsWith(prefix) ? place.substring(prefix.length()) : place);
     }
 }

@@ -8,13 +8,14 @@ import aeterna.chaos.model.results.Substitutes;
 import aeterna.chaos.plan.StackConditions;
 import aeterna.chaos.stack.adapt.Adaptations;
 import java.util.ArrayList;
+import java.util.List;
 
 /** Collects the conditions that a run's verdicts depend on. */
 public final class RunConditions {
     private RunConditions() {}
 
     /** The conditions on a testbed, with the node timers and adaptations that its cluster records. */
-    public static ExperimentConditions onTestbed(Testbed testbed, StackConditions stack) {
+    public static ExperimentConditions onTestbed(Testbed testbed, StackConditions stack, List<String> productionHas) {
         var substitutes = new ArrayList<String>();
         if (testbed.substituteNodes()) {
             substitutes.add(Substitutes.NODE_IMAGE);
@@ -22,10 +23,15 @@ public final class RunConditions {
         substitutes.addAll(stack.substitutes());
         var timers = new EffectiveNodeTimers(testbed.cluster()).read();
         var stock = StockTimerDelay.over(timers);
+        var supplied = Adaptations.of(testbed.cluster());
         return new ExperimentConditions(
                         timers.name(), stock.detection(), stock.eviction(), substitutes, stack.file(), "")
                 .withComponents(stack.deployed(), stack.leftOut())
-                .withAdaptations(Adaptations.of(testbed.cluster()).statements())
+                .withAdaptations(
+                        supplied.statements(),
+                        supplied.assumptions()
+                                .filter(name -> !productionHas.contains(name))
+                                .toList())
                 .withFaultRevision(ExperimentConditions.TESTBED_FAULTS);
     }
 }

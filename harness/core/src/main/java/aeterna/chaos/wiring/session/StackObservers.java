@@ -10,6 +10,7 @@ import aeterna.chaos.observe.EventWatch;
 import aeterna.chaos.observe.HalfOpenWatch;
 import aeterna.chaos.observe.LeaderWatch;
 import aeterna.chaos.observe.MaskedEvidence;
+import aeterna.chaos.observe.OtherNamespace;
 import aeterna.chaos.observe.PodWatch;
 import aeterna.chaos.observe.RouteWatch;
 import aeterna.chaos.observe.TerminationLogs;
@@ -28,7 +29,8 @@ import java.util.List;
  */
 public record StackObservers(List<Observer> observers, List<Evidence> evidence) {
     /** Each trial needs new observers, because they are stateful. */
-    public static StackObservers of(Testbed testbed, ComponentStack stack, Timekeeper time) {
+    public static StackObservers of(
+            Testbed testbed, ComponentStack stack, List<String> otherNamespaces, Timekeeper time) {
         var cluster = testbed.cluster();
         var terminationLogs = new TerminationLogs(cluster, stack.namespace(), time);
         var evidence = new ArrayList<>(ClusterEvidence.of(testbed, stack.namespace()));
@@ -44,6 +46,7 @@ public record StackObservers(List<Observer> observers, List<Evidence> evidence) 
             // Elsewhere this machine runs neither the stack nor its clients: its CPU load is irrelevant.
             observers.add(new CpuWaitWatch(testbed, time));
             observers.add(new HalfOpenWatch(testbed, time));
+            otherNamespaces.forEach(other -> observers.addAll(OtherNamespace.observers(cluster, other, time)));
             observers.add(new VolumeWaitWatch(
                     cluster, stack.namespace(), () -> Adaptations.of(cluster).substituteClasses(), time));
         }

@@ -9,6 +9,8 @@ import aeterna.chaos.fakes.FakePrograms;
 import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.fakes.FakeWorld;
 import aeterna.chaos.fault.parts.StuckFault;
+import aeterna.chaos.manifest.KubernetesFields;
+import aeterna.chaos.manifest.ManifestJson;
 import aeterna.chaos.model.Observation.Extent;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Undo;
@@ -19,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
@@ -53,7 +56,7 @@ class HelmUpgradeTest {
                 .prints("helm get hooks", HOOK)
                 .prints("helm version", "v3.19.0")
                 .when("helm rollback web", call -> record(5, "deployed"));
-        release = new HelmRelease(programs, world.testbed(), "web", "shop", Duration.ofMinutes(1));
+        release = new HelmRelease(programs, world.testbed(), "web", "shop", Duration.ofMinutes(1), true);
         var chart = new HelmChart(List.of("/chart"), Invocation.of("/bin/render", "a:1"));
         change = new PreparedChange(world, HelmUpgrade.of(release, chart, List.of(), Yaml.parse("f", "chart")), "tag");
     }
@@ -78,7 +81,7 @@ class HelmUpgradeTest {
         programs.when("helm upgrade web", call -> upgrade());
         assertThat(change.planned().undo())
                 .last()
-                .isEqualTo(new Undo.RollBackRelease(world.uid(), "web", "shop", 3, Duration.ofMinutes(1)));
+                .isEqualTo(new Undo.RollBackRelease(world.uid(), "web", "shop", 3, Duration.ofMinutes(1), true));
         HelmUpgrade.rollBack(release, 3);
         assertThat(change.witness().look().seen()).isEqualTo(Extent.NOTHING);
 
@@ -141,5 +144,33 @@ class HelmUpgradeTest {
                 .flatMap(call -> call.directory().stream().toList())
                 .hasSize(1)
                 .noneMatch(Files::exists);
+    }
+
+    @Test
+    void aJobThatWouldHaveExpiredIsGoneBeforeTheUpgrade() throws Exception {
+        var job = ExpiringJobs.kept(
+                Yaml.parse("job", HOOK).patched(Yaml.parse("ttl", "spec: {ttlSecondsAfterFinished: 5}")));
+        world.storedObjects.put(new ManifestJson(KubernetesFields.ofRelease()).of(job));
+        programs.when("helm upgrade web", call -> {
+            assertThat(world.objects().read(new ObjectId("batch/v1", "Job", "shop", "migrate")))
+                    .isEmpty();
+            assertThat(call.command()).contains("--wait");
+            return upgrade();
+        });
+
+        HelmUpgrade.of(release, new HelmChart(List.of("/chart"), Optional.empty()), List.of(job), job)
+                .perform(new FakeTime());
+
+        assertThat(programs.commands("helm upgrade web")).hasSize(1);
+    }
+
+    @Test
+    void helm3GetsASecondRollbackAfterARename() {
+        record(4, "failed");
+        programs.fails("helm rollback web 3 --no-hooks=false", "Error: no ConfigMap with the name \"old\" found");
+
+        HelmUpgrade.rollBack(release, 3);
+
+        assertThat(programs.commands("helm rollback web 3 --no-hooks=true")).hasSize(1);
     }
 }

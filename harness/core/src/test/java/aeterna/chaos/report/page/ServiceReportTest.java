@@ -60,7 +60,7 @@ class ServiceReportTest {
                         List.of("node image"),
                         "shop/stack.yaml",
                         "")
-                .withAdaptations(List.of("StorageClass gp3"));
+                .withAdaptations(List.of("StorageClass gp3"), List.of("gp3"));
         var setting = new Setting(
                 "run",
                 "shop.power-off-node",

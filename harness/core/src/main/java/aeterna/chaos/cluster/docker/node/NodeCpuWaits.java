@@ -3,6 +3,7 @@ package aeterna.chaos.cluster.docker.node;
 import aeterna.chaos.cluster.CpuWaitListener;
 import aeterna.chaos.cluster.docker.CpuShares;
 import aeterna.chaos.cluster.state.Subscription;
+import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.RunEvent;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.time.Clock;
@@ -38,8 +39,9 @@ public final class NodeCpuWaits {
      * @param ahead how far the run's clock is ahead of the engine's, in nanoseconds
      */
     static void tell(JsonNode line, Map<String, String> containers, long ahead, CpuWaitListener listener) {
-        var pods = new HashMap<String, Duration>();
-        line.get("pods").properties().forEach(pod -> pods.put(pod.getKey(), duration(pod.getValue())));
+        line.optional("throttled")
+                .ifPresent(pods -> listener.throttled(
+                        new Diagnostic.CpuThrottled(line.get("ended_nanos").asLong() + ahead, durations(pods))));
         var daemons = new HashMap<String, Duration>();
         containers.forEach((node, container) ->
                 line.get("daemons").optional(container).ifPresent(wait -> daemons.put(node, duration(wait))));
@@ -47,7 +49,7 @@ public final class NodeCpuWaits {
                 new RunEvent.CpuWaited(
                         line.get("began_nanos").asLong() + ahead,
                         line.get("ended_nanos").asLong() + ahead,
-                        pods,
+                        durations(line.get("pods")),
                         daemons,
                         line.optional("host")
                                 .map(host -> new RunEvent.HostLoad(
@@ -59,5 +61,11 @@ public final class NodeCpuWaits {
 
     private static Duration duration(JsonNode nanos) {
         return Duration.ofNanos(nanos.asLong());
+    }
+
+    private static Map<String, Duration> durations(JsonNode byPod) {
+        var pods = new HashMap<String, Duration>();
+        byPod.properties().forEach(pod -> pods.put(pod.getKey(), duration(pod.getValue())));
+        return pods;
     }
 }

@@ -1,0 +1,103 @@
+package aeterna.chaos.audit.cause;
+
+import aeterna.chaos.audit.PodController;
+import aeterna.chaos.model.Op;
+import aeterna.chaos.yaml.Yaml;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Withholds each patch that could harm production in a way that a testbed does not show. Every fix passes through it. */
+record PatchGuard(Facts facts) {
+    private static final Pattern MORE_PODS = Pattern.compile("/spec/(replicas|minReplicas)");
+    private static final Pattern STORAGE = Pattern.compile(
+            ".*/(volumeMounts.*|volumeClaimTemplates.*|volumes(/\\d+/(persistentVolumeClaim|hostPath).*)?)");
+    private static final Pattern PLACEMENT = Pattern.compile(
+            ".*/(nodeName|nodeSelector|affinity|tolerations|topologySpreadConstraints|failurePolicy)(/.*)?");
+    private static final Pattern DATA_PATH = Pattern.compile("(?i).*(data|/db|store|/var/lib/).*");
+
+    /** The same cause, with advice in place of a harmful fix. */
+    FoundCause checked(FoundCause found) {
+        return found.fix().stream()
+                .flatMap(fix -> fix.patches().stream())
+                .flatMap(
+                        patch -> JsonMapper.shared().readTree(patch.jsonPatch()).valueStream())
+                .flatMap(operation ->
+                        found.about().stream().flatMap(workload -> objection(workload, operation).stream()))
+                .findFirst()
+                .map(found::advising)
+                .orElse(found);
+    }
+
+    private Optional<String> objection(PodSet workload, JsonNode operation) {
+        var path = operation.path("path").asString();
+        var value = operation.path("value");
+        var overwrites = !operation.path("op").asString().equals("add");
+        var surges = path.equals("/spec/strategy/type") && value.asString("").equals("RollingUpdate");
+        if ((surges || MORE_PODS.matcher(path).matches()) && mayHoldData(workload)) {
+            return Optional.of(
+                    "Shorten its restart, or use the application's own replication. A second pod alone would not share its data.");
+        }
+        if (overwrites && STORAGE.matcher(path).matches()) {
+            return Optional.of("Check where the application keeps its data before you change its volumes.");
+        }
+        // A hook takes its time from the grace period.
+        var crowds =
+                path.contains("/lifecycle") && (overwrites || mayHoldData(workload) || workload.gracePeriod() < 15);
+        if (crowds || (path.endsWith("/terminationGracePeriodSeconds") && value.asInt(0) < workload.gracePeriod())) {
+            return Optional.of(
+                    "Add a short preStop delay, and raise terminationGracePeriodSeconds by as much, so that the shutdown keeps its time.");
+        }
+        if (overwrites
+                && PLACEMENT.matcher(path).matches()
+                && !(path.endsWith("/podAffinity") && onlyPrefersItself(workload))) {
+            return Optional.of(
+                    "Let the pods run on more nodes and zones, as far as the reasons for their placement rules allow.");
+        }
+        if (path.equals("/spec/maxUnavailable") && needsEveryPod(workload)) {
+            return Optional.of(
+                    "Add replicas, in the way that the application supports, until it can spare one. Then allow one eviction.");
+        }
+        return Optional.empty();
+    }
+
+    private boolean mayHoldData(PodSet workload) {
+        return workload.keepsState()
+                || receivesWrites(workload)
+                || workload.written().stream()
+                        .flatMap(pods -> pods.containers().stream())
+                        .flatMap(container -> container.listAt("volumeMounts").stream())
+                        .anyMatch(mount -> !mount.isTrue("readOnly")
+                                && DATA_PATH
+                                        .matcher(mount.textAt("mountPath").orElse(""))
+                                        .matches());
+    }
+
+    /** Whether the clients' writes may end at this workload. */
+    private boolean receivesWrites(PodSet workload) {
+        return facts.history.externalClients().stream()
+                .filter(client -> client.kind() == Op.Kind.WRITE)
+                .map(client -> Hop.of(facts, client))
+                .anyMatch(path -> (path.isEmpty()
+                                || path.stream().anyMatch(hop -> hop.behind().contains(workload)))
+                        && path.stream().noneMatch(hop -> hop.caller().equals(Optional.of(workload))));
+    }
+
+    /** Such an affinity has no other effect than to gather the pods, and they must already work without it. */
+    private static boolean onlyPrefersItself(PodSet workload) {
+        var affinity = workload.podSpec("affinity", "podAffinity").orElseThrow();
+        var own = workload.spec("selector", "matchLabels").map(Yaml::textsAt);
+        return !affinity.has(PodController.REQUIRED)
+                && affinity.listAt(PodController.PREFERRED).stream()
+                        .allMatch(term -> own.equals(
+                                Optional.of(term.textsAt("podAffinityTerm", "labelSelector", "matchLabels"))));
+    }
+
+    private static boolean needsEveryPod(PodSet workload) {
+        return workload.before().size() == 1
+                || workload.written()
+                        .filter(pods -> pods.quorum().isPresent() && pods.voters() == 2)
+                        .isPresent();
+    }
+}
