@@ -83,11 +83,12 @@ final class DraftExperiments {
         podKill(first);
         nodeFailure(first);
         databases.stream().findFirst().ifPresent(this::inFlight);
-        others.forEach(this::podKill);
+
         targets.stream()
                 .filter(target -> target.is("Deployment") && target.keys().startsWith("workload"))
                 .findFirst()
                 .ifPresent(target -> add("rollout", "roll-out", target, Hold.oneShot(), limit, List.of()));
+        others.forEach(this::podKill);
         others.forEach(this::nodeFailure);
         // For a pod that cannot move, these would only repeat the node failure's result.
         if (targets.stream().noneMatch(this::isStuck)) {

@@ -52,6 +52,15 @@ record DraftHosts(CustomManifests manifests, Map<String, ManifestIndex> namespac
                 .toList();
     }
 
+    /** The names of the Services that a workload's settings point to. */
+    Stream<String> calledBy(Yaml workload) {
+        return settings(workload)
+                .flatMap(DraftHosts::hosts)
+                .flatMap(host -> Stream.of(host.split("\\.", -1)).limit(2))
+                .filter(name ->
+                        namespaces.get(namespace).object("Service", name).isPresent());
+    }
+
     /** A workload's variables, arguments and mounted files, line by line. */
     private Stream<String> settings(Yaml object) {
         var index = namespaces.get(object.textAt("metadata", "namespace").orElse(namespace));

@@ -43,6 +43,7 @@ final class DraftLimits {
     /** The limit, in steps of five seconds; empty if the target cannot recover while the fault lasts. */
     Optional<Duration> after(FailureMode failure, DraftTarget target) {
         var formula = target.owner()
+                .map(owner -> target.is("Rollout") ? owner.patched(Yaml.parse("pods", REPLICATED)) : owner)
                 .map(owner -> target.service().isPresent()
                         ? owner.patched(Yaml.parse("replicas", "spec: {replicas: " + (target.single() ? 1 : 2) + "}"))
                         : owner)
@@ -56,6 +57,7 @@ final class DraftLimits {
         }
         // The formula of an operator's resource includes its election.
         var complete = formula.isPresent()
+                && !target.is("Rollout")
                 && target.owner().filter(KubeObjects::isCustom).isPresent();
         var seconds = worst.total().toSeconds() + (complete ? STEP : margin(target));
         return Optional.of(Duration.ofSeconds((seconds + STEP - 1) / STEP * STEP));

@@ -28,9 +28,8 @@ record DraftSecrets(CustomManifests manifests, Map<String, ManifestIndex> namesp
         var generated = createdByHooks().or(generated()::contains);
         for (var object : manifests.objects()) {
             PodTemplates.workloadSpec(object).stream()
-                    .flatMap(ConfigReference::in)
-                    .filter(reference -> !reference.optional()
-                            && !generated.test(reference.name().text())
+                    .flatMap(ConfigReference::required)
+                    .filter(reference -> !generated.test(reference.name().text())
                             && !provided(reference.kind(), reference.name().text(), namespaceOf(object)))
                     .forEach(reference -> users.putIfAbsent(
                             reference.kind() + " '" + reference.name().text() + "'", KubeObjects.title(object)));

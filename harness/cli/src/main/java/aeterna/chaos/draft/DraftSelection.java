@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
 final class DraftSelection {
     private final DraftRoutes routes;
     private final boolean inCluster;
+    private final Optional<DraftedClient> entryPoint;
     private final Map<Object, List<DraftPort>> chosen = new HashMap<>();
     private final List<DraftedClient> clients = new ArrayList<>();
     private final Map<String, DraftLeader> leaders = new LinkedHashMap<>();
@@ -38,7 +39,8 @@ final class DraftSelection {
      * @param all the Services that may get a client, in all namespaces
      * @param inCluster whether clients will run in pods of an existing cluster
      */
-    DraftSelection(List<DraftService> all, ManifestIndex manifests, DraftRoutes routes, boolean inCluster) {
+    DraftSelection(
+            List<DraftService> all, ManifestIndex manifests, DraftRoutes routes, DraftHosts hosts, boolean inCluster) {
         this.routes = routes;
         this.inCluster = inCluster;
         var operators = new DraftOperators(manifests);
@@ -52,6 +54,7 @@ final class DraftSelection {
                 .filter(service -> !operated.contains(service.name()))
                 .sorted(Comparator.comparing((DraftService service) -> !service.forWrites())
                         .thenComparing(DraftService::selectsReplicas)
+                        .thenComparing(DraftService::isForNewVersion)
                         .thenComparing(service -> !service.exposed())
                         .thenComparing(DraftService::headless)
                         .thenComparing(DraftService::publishesUnready)
@@ -82,6 +85,16 @@ final class DraftSelection {
                             : client);
         }
         clients.addAll(operators.clients());
+        if (clients.stream()
+                .anyMatch(client -> !client.reachesUnreadyPods()
+                        && client.draft().obstacle().isEmpty())) {
+            clients.replaceAll(client -> client.reachesUnreadyPods()
+                            && client.service().orElseThrow().headless()
+                            && !client.writes()
+                    ? client.blockedBy("this Service is for peers, and also routes to pods that are not Ready")
+                    : client);
+        }
+        entryPoint = entryPoint(hosts);
         if (clients.isEmpty()) {
             fallBack(services, manifests);
         }
@@ -90,6 +103,29 @@ final class DraftSelection {
                 .forEach(service -> omitted.put(
                         service.name() + "." + service.manifests().namespace(),
                         "it is in another namespace. To test it, add a client with this name as its address"));
+    }
+
+    /** The web application that users call: one that is exposed, or that calls others and that no other calls. */
+    private Optional<DraftedClient> entryPoint(DraftHosts hosts) {
+        var calls = new HashMap<String, List<String>>();
+        clients.forEach(client -> calls.put(
+                client.name(),
+                client.owners().stream()
+                        .flatMap(hosts::calledBy)
+                        .distinct()
+                        .filter(name -> !name.equals(client.name()))
+                        .toList()));
+        var called = calls.values().stream().flatMap(List::stream).collect(Collectors.toSet());
+        return clients.stream()
+                .filter(client ->
+                        client.has(Feature.HEADERS) && client.draft().obstacle().isEmpty())
+                .filter(client -> client.isExposed()
+                        || (!called.contains(client.name())
+                                && !calls.get(client.name()).isEmpty()))
+                .min(Comparator.comparing(
+                                (DraftedClient client) -> client.entrance().isEmpty())
+                        .thenComparing(client -> !client.isExposed())
+                        .thenComparing(client -> -calls.get(client.name()).size()));
     }
 
     /** Without an application, the stack is an ingress controller, an unknown operator's resource, or an exporter. */
@@ -130,10 +166,10 @@ final class DraftSelection {
         return clients.stream()
                 .sorted(Comparator.comparing((DraftedClient client) ->
                                 client.draft().obstacle().isPresent())
+                        .thenComparing(client -> !entryPoint.equals(Optional.of(client)))
                         .thenComparing(client -> !client.writes())
                         .thenComparing(client -> client.entrance().isEmpty())
-                        .thenComparing(client ->
-                                client.service().filter(DraftService::exposed).isEmpty())
+                        .thenComparing(client -> !client.isExposed())
                         .thenComparing(client -> client.owners().stream().noneMatch(DataOwners::holdsData))
                         .thenComparing(client -> client.has(Feature.RAW)))
                 .toList();

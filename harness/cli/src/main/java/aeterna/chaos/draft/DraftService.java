@@ -125,6 +125,13 @@ final class DraftService {
         return leaderLabel().isPresent() || namedForWrites() || (selectsOnePod() && !addressesMember());
     }
 
+    /** Whether an Argo Rollout sends only the trial traffic of a new version to it. */
+    boolean isForNewVersion() {
+        return workloads.stream()
+                .anyMatch(one -> one.is(name(), "spec", "strategy", "canary", "canaryService")
+                        || one.is(name(), "spec", "strategy", "blueGreen", "previewService"));
+    }
+
     boolean namedForWrites() {
         return name().matches(".*-(rw|writer?|primary|master|leader)");
     }

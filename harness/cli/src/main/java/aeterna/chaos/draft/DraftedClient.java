@@ -61,6 +61,21 @@ record DraftedClient(
         return has(Feature.RAW) ? draft.match() == ClientDraft.PortMatch.STORE_NAME : writes() && !has(Feature.QUEUE);
     }
 
+    boolean isExposed() {
+        return service.filter(DraftService::exposed).isPresent();
+    }
+
+    /** Whether its requests fail while any one pod is down. */
+    boolean reachesUnreadyPods() {
+        return entrance.isEmpty()
+                && !has(Feature.NAMES_INSTANCE)
+                && service.filter(one -> one.publishesUnready()
+                                && one.replicas() > 1
+                                && one.leaderLabel().isEmpty()
+                                && !one.selectsOnePod())
+                        .isPresent();
+    }
+
     /** Whether it only reads the metrics of its pods. */
     boolean pollsMetrics() {
         return draft.protocol().name().matches("https?")

@@ -105,7 +105,8 @@ public record StackDraft(
                 .flatMap(index -> index.services().stream())
                 .filter(service -> own.contains(service.object()))
                 .toList();
-        var selection = new DraftSelection(services, namespaces.get(namespace), routes, deploy.isEmpty());
+        var addresses = new DraftHosts(manifests, namespaces, namespace);
+        var selection = new DraftSelection(services, namespaces.get(namespace), routes, addresses, deploy.isEmpty());
         var clientLines = new ArrayList<String>();
         var clients = clients(selection, clientLines);
         var leaders = leaders(selection, clients);
@@ -117,7 +118,7 @@ public record StackDraft(
                 timers);
 
         var lines = new ArrayList<String>();
-        var hosts = new DraftHosts(manifests, namespaces, namespace).outside();
+        var hosts = addresses.outside();
         Stream.concat(
                         routes.bypassed(clients.values()).stream(),
                         new DraftGaps(manifests, namespaces.get(namespace), clients, leaders, !hosts.isEmpty())
@@ -235,15 +236,9 @@ public record StackDraft(
                     .filter(any -> !disabled)
                     .ifPresent(
                             entrance -> lines.add("  # Enters through " + KubeObjects.title(entrance.route()) + "."));
-            if (!disabled
-                    && drafted.entrance().isEmpty()
-                    && !drafted.has(Feature.NAMES_INSTANCE)
-                    && drafted.service()
-                            .filter(service -> service.publishesUnready() && service.replicas() > 1)
-                            .filter(service -> service.leaderLabel().isEmpty() && !service.selectsOnePod())
-                            .isPresent()) {
+            if (!disabled && drafted.reachesUnreadyPods()) {
                 lines.add(
-                        "  # This Service also routes to pods that are not Ready, so requests fail while any pod is down.");
+                        "  # Expect BROKEN: this Service also routes to pods that are not Ready, so requests fail while any pod is down.");
             }
             client.lines(name).forEach(line -> lines.add((disabled ? "  # " : "  ") + line));
             if (!disabled) {

@@ -133,4 +133,59 @@ class ExperimentsDraftTest {
 
         assertThat(text(web, claim).contains("Expect BROKEN")).isEqualTo(stuck);
     }
+
+    @Test
+    void theFrontEndComesFirstAndIsRolledOut() throws IOException {
+        var apis = IntStream.range(0, 9)
+                .mapToObj(number -> served("Deployment", "api" + number, 2, ""))
+                .collect(Collectors.joining("\n---\n"));
+        var file = draft(apis, served("Deployment", "ui", 2, "env: [{name: API_URL, value: 'http://api3'}]"));
+
+        assertThat(file.clients().get(0).name()).isEqualTo("ui");
+        assertThat(file.experiment("rollout-ui")).isPresent();
+    }
+
+    @Test
+    void aServiceForPeersGetsNoClientBesideAnother() throws IOException {
+        var peers = served("StatefulSet", "peers", 3, "")
+                .replace("spec: {selector", "spec: {clusterIP: None, publishNotReadyAddresses: true, selector");
+
+        assertThat(draft(peers, served("Deployment", "web", 2, "")).clients())
+                .extracting(client -> client.name())
+                .containsExactly("web");
+        assertThat(text(peers)).contains("Expect BROKEN");
+    }
+
+    @Test
+    void zooKeeperMustHaveAQuorum() {
+        assertThat(text(pods("StatefulSet", "zk", 3, ""), service("zk", "app: zk", "port: 2181")))
+                .contains("expect: \"Mode:\"");
+    }
+
+    @Test
+    void anArgoRolloutIsReachedThroughItsStableService() throws IOException {
+        var rollout = pods("Rollout", "web", 1, "")
+                .replace("apps/v1", "argoproj.io/v1alpha1")
+                .replace("{replicas", "{strategy: {canary: {canaryService: canary}}, replicas");
+        var file = draft(rollout, service("canary", "app: web", "port: 80"), service("stable", "app: web", "port: 80"));
+
+        assertThat(file.clients()).extracting(client -> client.name()).containsExactly("stable");
+        assertThat(file.promises().recoveryTime()).hasSeconds(65);
+    }
+
+    @Test
+    void aServiceMayBeNamedNull() throws IOException {
+        assertThat(draft(served("Deployment", "'null'", 2, "")).clients().get(0).name())
+                .isEqualTo("null");
+    }
+
+    @Test
+    void onlyAMountedVolumeNeedsItsConfigMap() {
+        var web = served("Deployment", "web", 2, "volumeMounts: [{name: a}]")
+                .replace(
+                        "containers:",
+                        "volumes: [{name: a, configMap: {name: used}}, {name: b, configMap: {name: spare}}], containers:");
+
+        assertThat(text(web)).contains("ConfigMap 'used'").doesNotContain("spare");
+    }
 }

@@ -46,7 +46,8 @@ class StackDraftTest {
               replicas: %d
               template:
                 metadata: {labels: {app: %s}}
-                spec: {containers: [{%s}], volumes: [{name: login, secret: {secretName: mounted}}]}
+                spec: {containers: [{%s}], volumes: [{name: login, secret: {secretName: mounted}}],
+                  initContainers: [{volumeMounts: [{name: login}]}]}
             """.formatted(app, replicas, app, container);
     }
 

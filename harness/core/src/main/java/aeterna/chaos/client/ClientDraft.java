@@ -107,10 +107,11 @@ public record ClientDraft(
     @API(status = INTERNAL)
     public List<String> lines(String name) {
         var first = settings.get(0);
+        var key = name.equals("null") ? YamlText.of(name) : name;
         if (settings.size() == 1) {
-            return List.of(name + ": {" + first.key() + ": " + first.value() + "}" + first.comment());
+            return List.of(key + ": {" + first.key() + ": " + first.value() + "}" + first.comment());
         }
-        var lines = new ArrayList<>(List.of(name + ":"));
+        var lines = new ArrayList<>(List.of(key + ":"));
         settings.forEach(setting -> lines.add("  " + setting.key() + ": " + setting.value() + setting.comment()));
         return lines;
     }

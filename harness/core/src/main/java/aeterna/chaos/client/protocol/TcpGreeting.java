@@ -8,8 +8,9 @@ import java.util.Optional;
  * A request that makes a server of some protocol respond and changes nothing, for the {@code tcp} clients that {@code init} writes.
  *
  * @param send one character for each byte; empty if the server sends first
+ * @param expect what only a working server answers; empty if that depends on its configuration
  */
-public record TcpGreeting(String protocol, String send) {
+public record TcpGreeting(String protocol, String send, String expect) {
     public static final String REPLICA = "the Service may route to a replica, so this client does not write";
     public static final String NO_SECRET = "no Secret or ConfigMap with the password was found";
 
@@ -24,12 +25,17 @@ public record TcpGreeting(String protocol, String send) {
 
     public static final TcpGreeting AMQP = new TcpGreeting("AMQP", "AMQP\0\0\011\1");
 
+    public TcpGreeting(String protocol, String send) {
+        this(protocol, send, "");
+    }
+
     /** A {@code tcp} client, with the reason why no client of the protocol itself is proposed. */
     public ClientDraft draft(String address, String reason) {
         var draft = ClientDraft.of(new TcpProtocol(), address)
                 .matchedBy(ClientDraft.PortMatch.KNOWN_GREETING)
                 .guessed("checks only that " + protocol + " responds; " + reason);
-        return send.isEmpty() ? draft : draft.with("send", send);
+        var asking = send.isEmpty() ? draft : draft.with("send", send);
+        return expect.isEmpty() ? asking : asking.with("expect", expect);
     }
 
     /** The draft for a protocol that has no client. */
@@ -46,13 +52,13 @@ public record TcpGreeting(String protocol, String send) {
 
     private static TcpGreeting named(String word) {
         return switch (word) {
-            case "memcache", "memcached", "11211" -> new TcpGreeting("Memcached", "version\r\n");
+            case "memcache", "memcached", "11211" -> new TcpGreeting("Memcached", "version\r\n", "VERSION");
 
-            case "2181" -> new TcpGreeting("ZooKeeper", "srvr");
+            case "2181" -> new TcpGreeting("ZooKeeper", "srvr", "Mode:");
 
-            case "4222" -> new TcpGreeting("NATS", "");
-            case "smtp", "25", "587" -> new TcpGreeting("SMTP", "");
-            case "ssh", "22" -> new TcpGreeting("SSH", "");
+            case "4222" -> new TcpGreeting("NATS", "", "INFO");
+            case "smtp", "25", "587" -> new TcpGreeting("SMTP", "", "220");
+            case "ssh", "22" -> new TcpGreeting("SSH", "", "SSH-");
             default -> null;
         };
     }

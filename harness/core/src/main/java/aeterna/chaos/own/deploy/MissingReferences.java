@@ -92,8 +92,8 @@ record MissingReferences(CustomManifests manifests, Cluster cluster, String name
                         pod.listAt("volumes").stream()
                                 .flatMap(volume ->
                                         at("PersistentVolumeClaim", volume, "persistentVolumeClaim", "claimName")),
-                        ConfigReference.in(pod)
-                                .filter(one -> !one.optional() && !one.projected())
+                        ConfigReference.required(pod)
+                                .filter(one -> !one.projected())
                                 .map(one -> new Mentioned(one.kind(), one.name())))
                 .flatMap(all -> all);
     }

@@ -112,7 +112,7 @@ class DeploymentPreflightTest {
             apiVersion: apps/v1
             kind: Deployment
             metadata: {name: hook}
-            spec: {template: {spec: {volumes: [{name: tls, secret: {secretName: certificate}}]}}}
+            spec: {template: {spec: {containers: [{envFrom: [{secretRef: {name: certificate}}]}]}}}
             ---
             apiVersion: rbac.authorization.k8s.io/v1
             kind: Role
