@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Finds the log lines that are new since the fault. It reads the logs once, after the clients have stopped. */
 public record LogChanges(Cluster cluster, String namespace, SecretMask secrets) {
@@ -30,8 +31,15 @@ public record LogChanges(Cluster cluster, String namespace, SecretMask secrets) 
     /** The frames of a stack trace are as frequent as its message, and tell less. */
     private static final Pattern FRAME = Pattern.compile("\\s+(at |\\.\\.\\. |File \"|/)");
 
-    /** One entry for each pod that has such lines. */
-    public List<Entry> since(History history) {
+    /** The lines of one pod. */
+    public record PodLog(PodStatus pod, List<TimedLine> lines) {}
+
+    /**
+     * One entry for each pod that has such lines.
+     *
+     * @param kept logs that were read earlier, which stand in for pods that are gone
+     */
+    public List<Entry> since(History history, List<PodLog> kept) {
         if (history.injectedAt().isEmpty()) {
             return List.of();
         }
@@ -40,12 +48,17 @@ public record LogChanges(Cluster cluster, String namespace, SecretMask secrets) 
         var end = history.began(Phase.READ_BACK).orElse(history.lastTimestamp());
         ToLongFunction<TimedLine> moment = line ->
                 began.at() + Duration.between(began.wallTime(), line.at()).toNanos();
-        record PodLog(PodStatus pod, List<TimedLine> lines) {}
-        var logs = cluster.pods(namespace, Map.of()).stream().limit(PODS).toList().parallelStream()
+
+        var present = cluster.pods(namespace, Map.of()).stream().limit(PODS).toList().parallelStream()
                 .map(pod -> new PodLog(
                         pod,
                         cluster.logSince(namespace, pod.name(), began.wallTime().minus(BASELINE))))
                 .toList();
+        var uids = present.stream().map(log -> log.pod().uid()).toList();
+        var gone = kept.stream()
+                .filter(log -> log.pod().namespace().equals(namespace)
+                        && !uids.contains(log.pod().uid()));
+        var logs = Stream.concat(present.stream(), gone).toList();
         var usual = new HashMap<String, Set<String>>();
         for (var log : logs) {
             var known = usual.computeIfAbsent(log.pod().workload(), any -> new HashSet<>());

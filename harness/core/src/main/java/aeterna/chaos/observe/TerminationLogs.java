@@ -4,6 +4,7 @@ import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.state.PodListener;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.cluster.state.Subscription;
+import aeterna.chaos.cluster.state.TimedLine;
 import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Evidence;
@@ -161,6 +162,14 @@ public final class TerminationLogs implements Observer, Evidence {
                 Files.writeString(logs.resolve(entry.getKey() + ".log"), text);
             }
         }
+    }
+
+    /** What was kept of each container run. */
+    public synchronized List<LogChanges.PodLog> kept() {
+        return incarnations.values().stream()
+                .map(one -> new LogChanges.PodLog(
+                        one.pod, TimedLine.in(one.end.text()).toList()))
+                .toList();
     }
 
     private static String incarnation(PodStatus pod) {

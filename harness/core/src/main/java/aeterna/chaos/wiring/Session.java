@@ -499,7 +499,7 @@ public final class Session {
                 folder.evidence(setting),
                 previous,
                 tested.ledger(),
-                Diagnoses.of(testbed(), tested.setup().plan(), tested.setup()::objects, setup.mask()));
+                Diagnoses.of(testbed(), tested.setup().plan(), tested.setup()::objects, watch.logs(), setup.mask()));
     }
 
     /** No failure here may cost the run its report, or change its exit code. */

@@ -30,7 +30,7 @@ public final class WrittenKeys {
     private static final class Generation {
         final List<String> keys = new ArrayList<>();
         int next;
-        
+
         /**
          * A generation that still grows is read backwards. Otherwise it would run away from its readers, which would get only young keys
          * for seconds. Those may be missing because of lag.

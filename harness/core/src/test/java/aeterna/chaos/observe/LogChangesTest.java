@@ -30,7 +30,7 @@ class LogChangesTest {
         var mask = new SecretMask();
         mask.add("password", "hunter2");
         return new LogChanges(cluster, "aeterna", mask)
-                .since(new Histories().act(10_000).end(60_000).history()).stream()
+                .since(new Histories().act(10_000).end(60_000).history(), List.of()).stream()
                         .flatMap(entry -> ((Diagnostic.NewLogLines) entry).lines().stream())
                         .toList();
     }

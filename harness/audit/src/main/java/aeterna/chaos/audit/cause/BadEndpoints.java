@@ -157,12 +157,16 @@ record BadEndpoints(Facts facts, Failure failure, Hop hop, PodSet workload) {
         var finishedStarting = workload.pods().stream()
                 .flatMap(facts::log)
                 .anyMatch(line -> Math.abs(line.first() - failure.to()) < Facts.BLUR);
-        if (hop.caller().isPresent() && (failure.open() || !(refused || finishedStarting))) {
+        // Pods that failed until they were replaced, as by a rollback, did not just start late.
+        var neverServed = failure.open()
+                || workload.successors().stream()
+                        .anyMatch(pod -> !hop.routedTo(pod).isEmpty() && pod.stopped() < failure.to() + Facts.BLUR);
+        if (hop.caller().isPresent() && (neverServed || !(refused || finishedStarting))) {
             // The caller may just as well hold on to the old pods.
             return Optional.empty();
         }
         var place = ProbeFixes.place(Optional.of(container), READINESS);
-        if (failure.open()) {
+        if (neverServed) {
             return Optional.of(FoundCause.of(
                     "ready-but-failing",
                     workload,

@@ -56,7 +56,7 @@ final class Story {
                 pod -> pod.in(PodStep.UNREACHABLE).since(facts.fault).start(),
                 "was marked not Ready",
                 "were marked not Ready");
-        loss(losses, workload, PodLife::stopped, "stopped", "stopped");
+        loss(losses, workload, pod -> facts.isDisabled(pod) ? facts.fault : pod.stopped(), "stopped", "stopped");
         loss(losses, workload, pod -> pod.exits().stream().findFirst().orElse(Spans.NEVER), "restarted", "restarted");
         loss(
                 losses,

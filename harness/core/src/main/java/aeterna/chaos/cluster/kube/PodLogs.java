@@ -11,15 +11,12 @@ import io.fabric8.kubernetes.client.dsl.Loggable;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,8 +24,6 @@ import java.util.stream.Stream;
 record PodLogs(KubernetesClient client) {
     /** The limit for each running container's log in {@link #since}. */
     private static final int BYTES = 1024 * 1024;
-
-    private static final Pattern TIMED = Pattern.compile("(\\d{4}-\\d\\d-\\d\\dT[\\d:.]+(?:Z|[+-]\\d\\d:\\d\\d)) (.*)");
 
     String read(String namespace, String pod, boolean previous, int lines) {
         var found = client.pods().inNamespace(namespace).withName(pod).get();
@@ -81,10 +76,7 @@ record PodLogs(KubernetesClient client) {
                         found.getStatus().getContainerStatuses().stream()))
                 .flatMap(container -> (container.getRestartCount() > 0 ? Stream.of(true, false) : Stream.of(false))
                         .map(previous -> timed(namespace, pod, container.getName(), previous, since)))
-                .flatMap(String::lines)
-                .map(TIMED::matcher)
-                .filter(Matcher::matches)
-                .map(line -> new TimedLine(OffsetDateTime.parse(line.group(1)).toInstant(), line.group(2)))
+                .flatMap(TimedLine::in)
                 // A container that waits for its restart returns its previous log twice.
                 .distinct()
                 .sorted(Comparator.comparing(TimedLine::at))
@@ -126,6 +118,7 @@ record PodLogs(KubernetesClient client) {
                         .inNamespace(namespace)
                         .withName(pod)
                         .inContainer(container.getName())
+                        .usingTimestamps()
                         .tailingLines(lines)
                         .watchLog(stream))
                 .toList();

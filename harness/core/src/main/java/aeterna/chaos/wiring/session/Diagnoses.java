@@ -7,6 +7,7 @@ import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.History;
 import aeterna.chaos.observe.LogChanges;
+import aeterna.chaos.observe.TerminationLogs;
 import aeterna.chaos.plan.StackPlan;
 import aeterna.chaos.yaml.Yaml;
 import java.io.File;
@@ -23,13 +24,13 @@ public final class Diagnoses {
 
     /** The manifests are read only after a BROKEN result. */
     public static List<Function<History, List<Entry>>> of(
-            Testbed testbed, StackPlan plan, Supplier<List<Yaml>> objects, SecretMask mask) {
+            Testbed testbed, StackPlan plan, Supplier<List<Yaml>> objects, TerminationLogs logs, SecretMask mask) {
         return List.of(
                 history -> Stream.concat(
                                 Stream.of(plan.namespace()),
                                 plan.otherNamespaces().stream().filter(any -> testbed.disposable()))
-                        .flatMap(
-                                namespace -> new LogChanges(testbed.cluster(), namespace, mask).since(history).stream())
+                        .flatMap(namespace ->
+                                new LogChanges(testbed.cluster(), namespace, mask).since(history, logs.kept()).stream())
                         .toList(),
                 history -> ServiceLoader.load(Explainer.class, Explainer.class.getClassLoader()).findFirst().stream()
                         .<Entry>map(rules -> withShortPlace(

@@ -27,7 +27,7 @@ import java.util.List;
  * @param observers watch while the clients work
  * @param evidence is collected when they have stopped
  */
-public record StackObservers(List<Observer> observers, List<Evidence> evidence) {
+public record StackObservers(List<Observer> observers, List<Evidence> evidence, TerminationLogs logs) {
     /** Each trial needs new observers, because they are stateful. */
     public static StackObservers of(
             Testbed testbed, ComponentStack stack, List<String> otherNamespaces, Timekeeper time) {
@@ -51,7 +51,7 @@ public record StackObservers(List<Observer> observers, List<Evidence> evidence) 
                     cluster, stack.namespace(), () -> Adaptations.of(cluster).substituteClasses(), time));
         }
         observers.addAll(stack.observers(time));
-        return new StackObservers(observers, evidence);
+        return new StackObservers(observers, evidence, terminationLogs);
     }
 
     public List<Evidence> maskedEvidence(SecretMask mask) {
