@@ -19,7 +19,7 @@ for name in "$@"; do
 done
 
 mkdir -p $reports/image
-CGO_ENABLED=0 GOOS=linux go build -trimpath -ldflags '-s -w' -o $reports/image/app $files/app/main.go
+CGO_ENABLED=0 GOOS=linux go build -trimpath -ldflags '-s -w' -o $reports/image/app $files/app/*.go
 cp $files/app/Dockerfile $reports/image
 docker build --quiet --tag aeterna-chaos-app:dev $reports/image
 
@@ -54,7 +54,8 @@ def compare(result, workload, _setting, lines, fixable, rule):
         return result["verdict"]
     cause, trial = result["cause"], result["fix_trial"]
     if cause is None:
-        return "the cause is unknown"
+        shown = any(line.startswith(workload) for line in result["log_lines"] + result["limits_reached"])
+        return None if rule == "-" and shown else "the cause is unknown"
     if cause["id"] != rule or not re.search(rf"\b{workload}\b", cause["text"]) or not is_at(cause["place"], lines):
         return f"another cause: {cause}"
     if fixable == "no":

@@ -20,6 +20,10 @@ import (
 )
 
 func main() {
+	if len(os.Args) > 1 { // a preStop hook that flushes
+		time.Sleep(must(time.ParseDuration(os.Getenv("FLUSH_TIME"))))
+		return
+	}
 	server := http.Server{Addr: ":8080"}
 	stop := make(chan os.Signal, 1)
 	signal.Notify(stop, syscall.SIGTERM)
@@ -40,6 +44,11 @@ func main() {
 		call = perRequest(url)
 	} else if address := os.Getenv("BACKEND_ADDR"); address != "" {
 		call = overOneConnection(address)
+	} else if cost := os.Getenv("CPU_TIME"); cost != "" {
+		call = computing(must(time.ParseDuration(cost)))
+	}
+	if size := os.Getenv("POOL_SIZE"); size != "" {
+		call = leakingPool(must(strconv.Atoi(size)), call)
 	}
 	page := func(w http.ResponseWriter, r *http.Request) {
 		if err := call(); err != nil {
@@ -68,6 +77,12 @@ func serveItems(dir string) {
 	if size := os.Getenv("INDEX_MIB"); size != "" && len(must(filepath.Glob(filepath.Join(dir, "item-*")))) > 0 {
 		log.Print("indexing the items")
 		io.Discard.Write(bytes.Repeat([]byte{1}, must(strconv.Atoi(size))<<20))
+	}
+	if os.Getenv("SCHEMA") == "create" {
+		log.Print("dropping and creating the schema")
+		for _, item := range must(filepath.Glob(filepath.Join(dir, "item-*"))) {
+			os.Remove(item)
+		}
 	}
 	file := func(r *http.Request) string { return filepath.Join(dir, "item-"+filepath.Base(r.PathValue("id"))) }
 	http.HandleFunc("PUT /items/{id}", func(w http.ResponseWriter, r *http.Request) {

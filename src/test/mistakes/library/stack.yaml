@@ -1,0 +1,9 @@
+stack: library
+deploy: app.yaml
+clients:
+  orders: {http: "store:8080/", write: {put: "${value}", to: "/items/${id}"}, read: "/items/${id}"}
+promises: {recoveryTime: 15s, redundancyTime: 40s, noDataLoss: [orders]}
+observation: {window: 3s, errorBudget: 5%, baseline: 3s, quiet: 5s, timeout: 40s}
+experiments:
+  crash:
+    fault: {kill-pod-abruptly: {workload: store}}

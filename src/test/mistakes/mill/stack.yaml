@@ -1,0 +1,9 @@
+stack: mill
+deploy: app.yaml
+clients:
+  visitor: {http: "web:8080/"}
+promises: {recoveryTime: 10s, redundancyTime: 40s}
+observation: {window: 3s, errorBudget: 5%, baseline: 3s, quiet: 5s, timeout: 40s}
+experiments:
+  release:
+    fault: {apply: {manifests: next.yaml}, duration: 20s}
