@@ -60,12 +60,15 @@ public record LogChanges(Cluster cluster, String namespace, SecretMask secrets) 
                         && !uids.contains(log.pod().uid()));
         var logs = Stream.concat(present.stream(), gone).toList();
         var usual = new HashMap<String, Set<String>>();
+        // A replaced pod wrote the same lines at its start as its successor, and they can tell why data is gone.
         for (var log : logs) {
+            var remains = uids.contains(log.pod().uid());
             var known = usual.computeIfAbsent(log.pod().workload(), any -> new HashSet<>());
             log.lines().stream()
                     .filter(line -> moment.applyAsLong(line) < fault)
                     // An error from a pod's start or from an earlier experiment is not normal.
-                    .filter(line -> moment.applyAsLong(line) >= began.at() || !Diagnostic.LogLine.alarms(line.text()))
+                    .filter(line -> moment.applyAsLong(line) >= began.at()
+                            || (remains && !Diagnostic.LogLine.alarms(line.text())))
                     .forEach(line -> known.add(shape(line)));
         }
         return logs.stream()

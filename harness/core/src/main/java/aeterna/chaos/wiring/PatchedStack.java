@@ -79,7 +79,7 @@ final class PatchedStack implements FixTrials.Patchable {
                         .stream()
                         // Such a conflict is with a field that Helm owns, and would remove.
                         .filter(refusal -> !refusal.said().matches("(?s).*(more than 1|cannot be both set).*"))
-                        .map(refusal -> "Server-side apply cannot update the running " + KubeObjects.title(object)
+                        .map(refusal -> "Server-side apply cannot update " + KubeObjects.title(object)
                                 + ": " + refusal.field() + ": " + Words.sentence(refusal.said())
                                 + " Use kubectl replace once, or recreate the object."))
                 .toList();

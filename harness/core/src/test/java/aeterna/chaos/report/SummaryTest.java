@@ -79,7 +79,7 @@ class SummaryTest {
                 "flavours": {"postgres": "offline"}, "images": {}, "substitutes": [], "adaptations": [], "deployed": [], "left_out": [],
                 "stack_file": null, "context": null, "notes": [], "host": null, "release": null, "rate_percent": 100},
                "symptom": "Promise 'recovery time at most 30 s': w was served again after 47.3 s.",
-               "remarks": [], "events": [], "cause": null, "fix": null, "log_lines": []},
+               "remarks": [], "events": [], "cause": null, "fix": null, "log_lines": [], "limits_reached": []},
               {"name": "Other.died", "verdict": "VOID", "expected": "HELD",
                "because": "the history ends before the verdict, in the phase: none",
                "fault": "break the fake", "hit": {"pods": [], "nodes": [], "zones": []}, "floor_ms": null,
@@ -98,7 +98,7 @@ class SummaryTest {
                 "flavours": {"postgres": "offline"}, "images": {}, "substitutes": [], "adaptations": [], "deployed": [], "left_out": [],
                 "stack_file": null, "context": null, "notes": [], "host": null, "release": null, "rate_percent": 100},
                "symptom": "The history ends before the verdict, in the phase: none.",
-               "remarks": [], "events": [], "cause": null, "fix": null, "log_lines": []}]}
+               "remarks": [], "events": [], "cause": null, "fix": null, "log_lines": [], "limits_reached": []}]}
             """));
     }
 }

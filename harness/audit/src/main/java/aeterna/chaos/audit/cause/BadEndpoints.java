@@ -149,6 +149,11 @@ record BadEndpoints(Facts facts, Failure failure, Hop hop, PodSet workload) {
             return Optional.empty();
         }
         var container = container().get();
+        var stopping = Spans.union(workload.before().stream().map(pod -> pod.in(PodStep.TERMINATING)));
+        if (container.has(READINESS) && failure.shareIn(stopping) >= 0.9) {
+            // The old pods may just as well be the ones that failed.
+            return Optional.empty();
+        }
         var refused = hop.caller()
                 .map(caller -> facts.log(caller).stream()
                         .anyMatch(line -> line.text().toLowerCase(Locale.ROOT).contains("refused")

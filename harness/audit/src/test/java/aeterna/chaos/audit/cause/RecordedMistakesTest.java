@@ -46,6 +46,12 @@ class RecordedMistakesTest {
         laundry | application-not-recovered   | web     |    |
         museum  | one-node                    | web     | 12 | /affinity/podAffinity
         nursery | single-replica              | store   | 5  |
+        orchard | volume-in-use               | store   | 1  | Recreate
+        pharmacy| unready-published           | web     | 25 | /spec/publishNotReadyAddresses
+        bank    | single-replica              | rates   | 32 | bank-shared/rates
+        garage  | single-replica              | store   | 5  |
+        hotel   | single-replica              | web     | 5  | /spec/replicas
+        mill    | ready-but-failing           | web     |    |
         """)
     void theMistakeIsFound(String stack, String id, String workload, Integer line, String patch) {
         var found = explain(stack, entries(stack));
