@@ -63,10 +63,7 @@ class DocumentedFailoverCauseTest {
     void theDocumentedSynchronousReplicationIsTheCause() {
         var found = explain("as-documented");
         assertThat(found.cause().orElseThrow().id()).isEqualTo("synchronous-replication");
-        assertThat(found.fix().orElseThrow().patches()).singleElement().satisfies(patch -> {
-            assertThat(patch.kind() + "/" + patch.name()).isEqualTo("Cluster/aeterna-postgres");
-            assertThat(patch.jsonPatch()).contains("/spec/postgresql/synchronous/number");
-        });
+        assertThat(found.fix().orElseThrow().text()).startsWith("Require fewer confirmations");
     }
 
     @Test

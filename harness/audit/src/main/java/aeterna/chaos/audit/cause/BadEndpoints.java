@@ -1,6 +1,5 @@
 package aeterna.chaos.audit.cause;
 
-import aeterna.chaos.audit.kubernetes.pods.Backends;
 import aeterna.chaos.audit.kubernetes.pods.ContainerProbe;
 import aeterna.chaos.model.PodState.PodStep;
 import aeterna.chaos.model.Undo;
@@ -66,10 +65,7 @@ record BadEndpoints(Facts facts, Failure failure, Hop hop, PodSet workload) {
                                 Optional.of(place),
                                 "Service " + hop.service() + " sends requests to pods of " + workload.title()
                                         + " that are not Ready.")
-                        .fixedBy(Optional.of(hop.manifest(facts).orElseThrow())
-                                // The members of a StatefulSet may find each other through it.
-                                .filter(service -> !Backends.isHeadless(service)
-                                        || !workload.kind().equals("StatefulSet"))
+                        .fixedBy(hop.manifest(facts)
                                 .map(service ->
                                         new Fixes(facts).ofObject(service, setting, "spec: {" + setting + "}"))));
     }
@@ -101,7 +97,7 @@ record BadEndpoints(Facts facts, Failure failure, Hop hop, PodSet workload) {
                             || (frozen
                                     && !probe.get().written().has("tcpSocket")
                                     && probe.get().secondsToFail() * Spans.SECOND > routed.length()))) {
-                var setting = READINESS + ": {" + FAST + ", timeoutSeconds: 1}";
+                var setting = READINESS + ": {" + FAST + "}";
                 return FoundCause.of(
                                 "readiness-too-slow",
                                 workload,

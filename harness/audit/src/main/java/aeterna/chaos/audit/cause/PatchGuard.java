@@ -1,6 +1,8 @@
 package aeterna.chaos.audit.cause;
 
 import aeterna.chaos.audit.PodController;
+import aeterna.chaos.audit.kubernetes.pods.Backends;
+import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.yaml.Yaml;
 import java.util.Optional;
@@ -21,16 +23,17 @@ record PatchGuard(Facts facts) {
     FoundCause checked(FoundCause found) {
         return found.fix().stream()
                 .flatMap(fix -> fix.patches().stream())
-                .flatMap(
-                        patch -> JsonMapper.shared().readTree(patch.jsonPatch()).valueStream())
-                .flatMap(operation ->
-                        found.about().stream().flatMap(workload -> objection(workload, operation).stream()))
+                .flatMap(patch -> JsonMapper.shared()
+                        .readTree(patch.jsonPatch())
+                        .valueStream()
+                        .flatMap(operation -> found.about().stream()
+                                .flatMap(workload -> objection(workload, patch, operation).stream())))
                 .findFirst()
                 .map(found::advising)
                 .orElse(found);
     }
 
-    private Optional<String> objection(PodSet workload, JsonNode operation) {
+    private Optional<String> objection(PodSet workload, Explanation.ObjectPatch patch, JsonNode operation) {
         var path = operation.path("path").asString();
         var value = operation.path("value");
         var overwrites = !operation.path("op").asString().equals("add");
@@ -54,6 +57,12 @@ record PatchGuard(Facts facts) {
                 && !(path.endsWith("/podAffinity") && onlyPrefersItself(workload))) {
             return Optional.of(
                     "Let the pods run on more nodes and zones, as far as the reasons for their placement rules allow.");
+        }
+        if (facts.manifests
+                .named(patch.kind(), patch.name(), patch.namespace())
+                .filter(Backends::isHeadless)
+                .isPresent()) {
+            return Optional.of("The pods may find each other through this Service. Give the clients another one.");
         }
         if (path.equals("/spec/maxUnavailable") && needsEveryPod(workload)) {
             return Optional.of(

@@ -5,6 +5,7 @@ import aeterna.chaos.audit.kubernetes.pods.ByteSize;
 import aeterna.chaos.model.Diagnostic;
 import aeterna.chaos.model.PodState;
 import aeterna.chaos.model.PodState.PodStep;
+import aeterna.chaos.model.Undo;
 import aeterna.chaos.yaml.Yaml;
 import java.util.List;
 import java.util.Locale;
@@ -31,8 +32,18 @@ record Restarts(Facts facts, PodSet workload) {
             return pod.exits().stream().skip(1).toList();
         }
         return pod.exits().stream()
+                .filter(at -> !wasStressed(pod, at))
                 .filter(at -> !facts.isHit(pod) || probeKill(pod).isPresent() || !wasKilled(pod, at))
                 .toList();
+    }
+
+    /** The memory that a stress fault allocates is not the application's. */
+    private boolean wasStressed(PodLife pod, long at) {
+        return facts.isHit(pod)
+                && facts.undoneBy(Undo.EndStrain.class)
+                && pod.exitAt(at)
+                        .filter(exit -> exit.reason().equals("OOMKilled"))
+                        .isPresent();
     }
 
     private static boolean wasKilled(PodLife pod, long at) {

@@ -582,4 +582,14 @@ class OutageCausesTest {
                         "web")
                 .advises();
     }
+
+    @Test
+    void theMemoryOfAStressFaultIsNoCause() {
+        scene.workload("web", 1, container("resources: {limits: {memory: 100Mi}}"))
+                .hits("web-1")
+                .heldUntil(30, new Undo.EndStrain("tag", new TreeSet<>()));
+        scene.pod("web-1").restarts(1, 137, "OOMKilled").is(20, PodStep.READY);
+
+        cause(scene.failing(1, 20, REFUSED).outage(), "single-replica", "web");
+    }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real runs of the stacks in {@code src/test/mistakes}, without most of their requests and the entries that no rule reads. */
 class RecordedMistakesTest {
-    private static List<Entry> entries(String stack) {
+    static List<Entry> entries(String stack) {
         return JsonLines.read(Path.of("harness/audit/src/test/resources/causes", stack + ".jsonl"), Entry.class);
     }
 
@@ -48,6 +48,10 @@ class RecordedMistakesTest {
         nursery | single-replica              | store   | 5  |
         orchard | volume-in-use               | store   | 1  | Recreate
         pharmacy| unready-published           | web     | 25 | /spec/publishNotReadyAddresses
+        quarry  | quota-exceeded              | web     | 31 | /spec/hard/requests.cpu
+        ranch   | out-of-memory               | store   | 18 | 256Mi
+        stadium | readiness-too-slow          | web     | 16 | /readinessProbe/periodSeconds
+        theatre | no-prestop                  | web     | 12 | preStop
         bank    | single-replica              | rates   | 32 | bank-shared/rates
         garage  | single-replica              | store   | 5  |
         hotel   | single-replica              | web     | 5  | /spec/replicas
