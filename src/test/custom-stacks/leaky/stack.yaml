@@ -9,4 +9,4 @@ observation: {window: 5s, errorBudget: 5%, baseline: 6s, quiet: 6s, timeout: 2m}
 experiments:
   restart:
     fault: {kill-pod-abruptly: {label: app=web}}
-    expected: "BROKEN (recoveryTime): the only pod fails for its first 20 s"
+    expected: "BROKEN (recoveryTime under 60s): the only pod fails for its first 20 s"

@@ -182,12 +182,12 @@ record Hop(String service, List<Entry.RouteSeen> routes, List<PodSet> behind, Op
                 .orElse(Spans.NONE);
     }
 
-    /** While it had no endpoint that could run. */
+    /** While it had no endpoint that was Ready and could run. */
     Spans empty(Facts facts) {
         var serving = facts.workloads.stream()
                 .filter(workload -> workload.namespace().equals(namespace()))
                 .flatMap(workload -> workload.pods().stream())
-                .map(pod -> routedTo(pod).without(facts.silenced(pod)))
+                .map(pod -> routedTo(pod).and(facts.working(pod)))
                 .toList();
         return Spans.fewerThan(1, serving).and(Spans.of(facts.fault, facts.end));
     }

@@ -592,4 +592,16 @@ class OutageCausesTest {
 
         cause(scene.failing(1, 20, REFUSED).outage(), "single-replica", "web");
     }
+
+    @Test
+    void publishingAnUnreadyPodIsNoCauseWithoutAReadyOne() {
+        scene.workload("web", 1)
+                .object("{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web},"
+                        + " publishNotReadyAddresses: true, ports: [{port: 8080}]}}")
+                .pod("web-1")
+                .killed();
+        scene.successor("web", "a").published().starts(0.2, 20);
+
+        cause(scene.failing(0.1, 20, REFUSED).outage(), "single-replica", "web");
+    }
 }
