@@ -174,20 +174,17 @@ record MissingPods(Facts facts, PodSet workload, Spans window) {
         return workload.container(pod.last(step).map(PodState::container).orElse(""))
                 .filter(any -> pod.isNew() || !pod.restarts().isEmpty())
                 .flatMap(container -> ContainerProbe.of(container, name))
-                .flatMap(
-                        probe -> probe.written()
-                                .numberAt("initialDelaySeconds")
-                                .filter(delay ->
-                                        delay > 10 && waited <= (delay + probe.period()) * Spans.SECOND + Facts.BLUR)
-                                .map(
-                                        delay -> FoundCause.of(
-                                                        "probed-late",
-                                                        workload,
-                                                        probe.written().at("initialDelaySeconds"),
-                                                        "A pod of " + workload.title() + " cannot be Ready for " + delay
-                                                                + " s, which is the initial delay of its " + name + ".")
-                                                .advising(
-                                                        "Replace the delay with a startupProbe that has a short period and a high failureThreshold.")));
+                .flatMap(probe -> probe.written()
+                        .numberAt("initialDelaySeconds")
+                        .filter(delay -> delay > 10 && waited <= (delay + probe.period()) * Spans.SECOND + Facts.BLUR)
+                        .map(delay -> FoundCause.of(
+                                        "probed-late",
+                                        workload,
+                                        probe.written().at("initialDelaySeconds"),
+                                        "A pod of " + workload.title() + " cannot be Ready for " + delay
+                                                + " s, which is the initial delay of its " + name + ".")
+                                .advising("Replace the delay with a startupProbe that has"
+                                        + " a short period and a high failureThreshold.")));
     }
 
     /** Pods on a failed node, which their controller does not replace yet. */
@@ -327,6 +324,7 @@ record MissingPods(Facts facts, PodSet workload, Spans window) {
                             .orElseThrow();
                     var probe = state.step() == PodStep.STARTING ? "startupProbe" : "readinessProbe";
                     var failure = facts.events(pod, "Unhealthy")
+                            .filter(event -> event.message().contains("probe failed"))
                             .reduce((earlier, later) -> later)
                             .map(event -> ": " + FoundCause.quoted(event.message()))
                             .orElse(".");

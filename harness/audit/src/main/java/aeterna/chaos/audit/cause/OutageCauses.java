@@ -191,21 +191,19 @@ final class OutageCauses {
             return Optional.empty();
         }
         return path.stream()
-                .flatMap(
-                        hop -> hop.caller().stream()
-                                .filter(caller -> Set.copyOf(facts.hit())
-                                                .equals(Stream.concat(Stream.of(caller), hop.behind().stream())
-                                                        .collect(Collectors.toSet()))
-                                        && caller.pods().stream().noneMatch(facts::onHitNode))
-                                .map(
-                                        caller -> FoundCause.of(
-                                                        "needs-dependency",
-                                                        caller,
-                                                        Optional.empty(),
-                                                        caller.title() + " cannot serve while Service " + hop.service()
-                                                                + " is unreachable or slow.")
-                                                .advising(
-                                                        "Give these calls a short timeout and a fallback, or promise only recoveryAfterHealing.")))
+                .flatMap(hop -> hop.caller().stream()
+                        .filter(caller -> Set.copyOf(facts.hit())
+                                        .equals(Stream.concat(Stream.of(caller), hop.behind().stream())
+                                                .collect(Collectors.toSet()))
+                                && caller.pods().stream().noneMatch(facts::onHitNode))
+                        .map(caller -> FoundCause.of(
+                                        "needs-dependency",
+                                        caller,
+                                        Optional.empty(),
+                                        caller.title() + " cannot serve while Service " + hop.service()
+                                                + " is unreachable or slow.")
+                                .advising("Give these calls a short timeout and a fallback,"
+                                        + " or promise only recoveryAfterHealing.")))
                 .findFirst();
     }
 
