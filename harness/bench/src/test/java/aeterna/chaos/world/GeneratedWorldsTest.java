@@ -282,4 +282,18 @@ class GeneratedWorldsTest {
                                 1,
                                 false))));
     }
+
+    @Test
+    void aRefusedWriteIsFoundAlthoughItBecomesVisibleLate() {
+        assertRightVerdict(new World(
+                12321129L,
+                3,
+                new World.WorldClient(World.ClientType.BUILT_IN, true, 10, 2, 2, 0.003),
+                new World.FaultPlan(World.PlanType.KILLS, List.of(new World.PlanStep(0, 0, false))),
+                List.of(
+                        new Trait.RecoveryLimit(20, false),
+                        new Trait.Corruption(Trait.WriteDamage.STORED_BUT_REFUSED, 1.9, 1),
+                        new Trait.VisibilityLag(22.1),
+                        new Trait.AllowedLag(23.1))));
+    }
 }

@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** One client's acknowledged keys, and what all reads so far have found of its writes. Thread-safe. */
 final class ClientLedger implements AutoCloseable {
@@ -24,6 +26,7 @@ final class ClientLedger implements AutoCloseable {
     private final Map<String, Long> acknowledged = new HashMap<>();
     private final Set<String> missing = new HashSet<>();
     private final Set<String> missedOnce = new HashSet<>();
+    private final Set<String> refused = new HashSet<>();
     private final Map<String, Found> places = new LinkedHashMap<>();
     private final Arrivals arrivals = new Arrivals();
     private boolean lagging;
@@ -44,6 +47,11 @@ final class ClientLedger implements AutoCloseable {
             missing.add(key);
         }
         return !settled;
+    }
+
+    /** Adds a key that must not be stored. A lagging store may show it as late as the acknowledged ones. */
+    synchronized void refused(String key) {
+        refused.add(key);
     }
 
     /**
@@ -84,7 +92,7 @@ final class ClientLedger implements AutoCloseable {
     }
 
     private synchronized Set<String> retried() {
-        return lagging ? new HashSet<>(missing) : Set.of();
+        return lagging ? Stream.concat(missing.stream(), refused.stream()).collect(Collectors.toSet()) : Set.of();
     }
 
     private synchronized void merge(long began, List<Found> read) {

@@ -254,6 +254,9 @@ public final class OpenLoop implements Workload {
             }
 
             private void answered(long at, Answer answer) {
+                if (client.kind() == Op.Kind.WRITE && answer.outcome() == Outcome.FAIL) {
+                    ledger.refused(key);
+                }
                 var ok = answer.outcome() == Outcome.OK;
                 if (ok && at > deadline) {
                     settle(at, late("response after " + Words.of(time.since(scheduled)) + ", not"));

@@ -20,7 +20,7 @@ public interface Reader {
      */
     List<Found> read(String prefix) throws Exception;
 
-    /** Reads again because acknowledged keys were missing. It may leave out all other keys. */
+    /** Reads again because acknowledged keys were missing. The set also has the refused keys. It may leave out all others. */
     default List<Found> readAgain(String prefix, Set<String> missing) throws Exception {
         return read(prefix);
     }
