@@ -57,6 +57,7 @@ class RunConditionsTest {
                                 aeterna.with(aeterna.profile().without(Set.of("opal", "cache", "monitoring"))),
                                 Set.of("postgres", "api", "qdrant"),
                                 Set.of("api", "real.qdrant")),
+                        List.of(),
                         List.of()))
                 .isEqualTo(new ExperimentConditions(
                                 "tuned",
@@ -73,7 +74,8 @@ class RunConditionsTest {
 
     @Test
     void aCustomStackHasItsFileAndStockTimersAddNothing() {
-        assertThat(RunConditions.onTestbed(madeWith("stock"), of(custom(WEBSITE), Set.of("api"), Set.of()), List.of()))
+        assertThat(RunConditions.onTestbed(
+                        madeWith("stock"), of(custom(WEBSITE), Set.of("api"), Set.of()), List.of(), List.of()))
                 .isEqualTo(new ExperimentConditions(
                                 "stock", Duration.ZERO, Duration.ZERO, List.of(), WEBSITE.toString(), "")
                         .withFaultRevision(2));

@@ -7,7 +7,10 @@ import aeterna.chaos.process.Programs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /** Runs the programs that render manifests. */
 public final class RenderCommand {
@@ -17,16 +20,32 @@ public final class RenderCommand {
     private RenderCommand() {}
 
     /** Builds a kustomization. Throws a {@link Problem} if the program is missing or fails. */
-    public static String kustomize(Programs programs, Path directory) {
+    public static String kustomize(Programs programs, Path directory, String... options) {
         var path = directory.toAbsolutePath().toString();
-        var invocation = programs.find("kustomize").isPresent()
-                ? Invocation.of("kustomize", "build", path)
-                : Invocation.of("kubectl", "kustomize", path);
+        var invocation = (programs.find("kustomize").isPresent()
+                        ? Invocation.of("kustomize", "build", path)
+                        : Invocation.of("kubectl", "kustomize", path))
+                .and(List.of(options));
         return output(
                 programs,
                 invocation,
                 directory.toString(),
                 error -> "To reproduce the error, run `" + Shell.line(invocation.command()) + "`.");
+    }
+
+    /** How to render a file that configures Skaffold or helmfile; empty for any other file. */
+    public static Optional<Problem> ofOtherTool(String file) {
+        return Pattern.compile("(?:^|/)(skaffold|helmfile)\\.ya?ml(\\.gotmpl)?$")
+                .matcher(file)
+                .results()
+                .findFirst()
+                .map(tool -> new Problem(
+                        file + " must be rendered first",
+                        "Run `"
+                                + (tool.group(1).equals("skaffold")
+                                        ? "skaffold render --digest-source=tag"
+                                        : "helmfile template --include-crds")
+                                + " -f " + Shell.quote(file) + " > rendered.yaml`, and specify that file."));
     }
 
     /** @param remedy gives the fix for the program's error output */
@@ -50,7 +69,7 @@ public final class RenderCommand {
     }
 
     /** Helm 4 gives the reason last, after the templates that led to it. */
-    private static String shortened(String errors) {
+    public static String shortened(String errors) {
         var lines =
                 new ArrayList<>(errors.lines().filter(line -> !line.isBlank()).toList());
         if (lines.size() > ERROR_LINES + 1) {

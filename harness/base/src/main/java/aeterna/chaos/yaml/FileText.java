@@ -3,21 +3,29 @@ package aeterna.chaos.yaml;
 import aeterna.chaos.model.Problem;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.StringWriter;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.stream.IntStream;
 import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 
 /** Reads a user's text file. */
-final class FileText {
+public final class FileText {
+    /** About 100,000 typical objects. */
+    private static final int MOST_LINES = 2_000_000;
+
+    private static final int MOST_BYTES = 64 << 20;
+    private static final String SPLIT = "Split it into several files.";
+
     private FileText() {}
 
     /** Decodes UTF-8, or UTF-16 with a byte order mark, as some Windows editors write. */
-    static String of(Path file) {
-        try {
-            var bytes = Files.readAllBytes(file);
+    public static String of(Path file) {
+        try (var stream = Files.newInputStream(file)) {
+            var bytes = limited(file.toString(), stream);
             try (var marked = new YamlUnicodeReader(new ByteArrayInputStream(bytes))) {
                 var text = new StringWriter();
                 marked.transferTo(text);
@@ -33,5 +41,17 @@ final class FileText {
                     "It must be a readable UTF-8 text file.",
                     unreadable);
         }
+    }
+
+    /** All bytes of a stream, unless it is too large to parse. */
+    public static byte[] limited(String name, InputStream stream) throws IOException {
+        var bytes = stream.readNBytes(MOST_BYTES + 1);
+        if (bytes.length > MOST_BYTES) {
+            throw new Problem(name + " is larger than " + (MOST_BYTES >> 20) + " MiB", SPLIT);
+        }
+        if (IntStream.range(0, bytes.length).filter(i -> bytes[i] == '\n').count() > MOST_LINES) {
+            throw new Problem(name + " has more than " + MOST_LINES + " lines", SPLIT);
+        }
+        return bytes;
     }
 }

@@ -14,6 +14,7 @@ import aeterna.chaos.model.testbed.NodeTimers;
 import aeterna.chaos.own.deploy.CustomManifests;
 import aeterna.chaos.topology.NodeTimersFile;
 import aeterna.chaos.wiring.TestbedDefaults;
+import aeterna.chaos.yaml.FileText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -51,8 +52,8 @@ final class InitCommand implements Runnable {
             arity = "1..*",
             paramLabel = "FILE|DIRECTORY|URL|-",
             description =
-                    "Manifests, a local or oci:// Helm chart, or a directory with a kustomization.yaml. Several sources are deployed in"
-                            + " the given order, so name an operator first. Use - to read the objects of a running"
+                    "Manifests, a local or oci:// Helm chart, a kustomization, or objects of Flux or Argo CD. Several sources are"
+                            + " deployed in the given order, so name an operator first. Use - to read the objects of a running"
                             + " stack from standard input.")
     private List<String> sources;
 
@@ -162,7 +163,8 @@ final class InitCommand implements Runnable {
     private StackDraft fromInput() {
         try {
             var manifests = CustomManifests.parse(
-                    "standard input", new String(System.in.readAllBytes(), StandardCharsets.UTF_8));
+                    "standard input",
+                    new String(FileText.limited("standard input", System.in), StandardCharsets.UTF_8));
             return new StackDraft(
                     named(StackDraft.namespaceOf(manifests).orElse("stack")),
                     Optional.empty(),

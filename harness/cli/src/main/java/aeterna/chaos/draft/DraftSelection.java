@@ -242,6 +242,7 @@ final class DraftSelection {
             return Optional.of("in an existing cluster, the login must be in a Secret");
         }
         return blockingPolicy(port)
+                .filter(any -> inCluster)
                 .or(() -> Optional.of(
                                 "with internalTrafficPolicy: Local, a client reaches only the pods on its own node")
                         .filter(local -> new ServiceRouting(port.service().object()).nodeLocal()));
@@ -296,15 +297,14 @@ final class DraftSelection {
         });
     }
 
-    /** Clients in an existing cluster run in pods of another namespace. On a testbed, they connect from outside the cluster. */
+    /** Clients in an existing cluster run in pods of another namespace. A testbed admits its own. */
     private Optional<String> blockingPolicy(DraftPort port) {
         var service = port.service();
         var labels = new HashMap<>(service.selector());
         service.workloads().stream().findFirst().ifPresent(workload -> labels.putAll(PodTemplates.labels(workload)));
-        return ClientPolicies.blocking(service.manifests().policiesFor(labels), labels, port.target(), inCluster)
-                .stream()
+        return ClientPolicies.blocking(service.manifests().policiesFor(labels), labels, port.target(), true).stream()
                 .findFirst()
-                .map(policy -> "the NetworkPolicy " + policy + " admits no client from outside the "
-                        + (inCluster ? "namespace" : "cluster") + ". Allow ingress to this port for the test");
+                .map(policy -> "the NetworkPolicy " + policy
+                        + " admits no client from outside the namespace. Allow ingress to this port for the test");
     }
 }

@@ -3,7 +3,7 @@ package aeterna.chaos.draft;
 import aeterna.chaos.client.ClientProtocol;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.PodTemplates;
-import aeterna.chaos.own.deploy.SecretText;
+import aeterna.chaos.manifest.SecretText;
 import aeterna.chaos.stackfile.ClientSection;
 import aeterna.chaos.yaml.Yaml;
 import java.util.ArrayList;

@@ -4,22 +4,28 @@ import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.ManifestFiles;
 import aeterna.chaos.manifest.RemoteChart;
 import aeterna.chaos.manifest.RemoteManifests;
+import aeterna.chaos.manifest.RenderCommand;
 import aeterna.chaos.manifest.SourceFormat;
+import aeterna.chaos.manifest.gitops.Checkout;
+import aeterna.chaos.manifest.gitops.GitOps;
 import aeterna.chaos.model.testbed.NodeTimers;
 import aeterna.chaos.own.deploy.CustomManifests;
 import aeterna.chaos.own.deploy.RenderedSource;
 import aeterna.chaos.process.Programs;
-import aeterna.chaos.stackfile.DeployStep;
 import aeterna.chaos.stackfile.StackFile;
+import aeterna.chaos.stackfile.TestChanges;
 import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.yaml.YamlText;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Generates a stack file from sources that are deployed in the given order.
@@ -52,32 +58,45 @@ public record SourceListDraft(
      * @param timers those of a testbed whose stack file names none
      */
     public String verifiedText(String schema, Programs programs, NodeTimers timers) {
-        var entries = entries();
-        var list = "[" + String.join(", ", entries) + "]";
-        var rendered = new ArrayList<RenderedSource>();
-        for (var step : StackFile.source(list, directory).steps()) {
-            rendered.add(RenderedSource.of(
-                    (DeployStep.ApplyStep) step, name, name, programs, RemoteManifests::download, rendered));
-        }
+        var inputs = GitOps.TestInputs.guessed();
+        var entries = entries(programs, inputs);
+        var secrets = new TreeMap<String, Yaml>();
+        inputs.secrets().forEach((secret, values) -> secrets.put(secret, Yaml.parse("secrets", YamlText.of(values))));
+        var rendered = CustomManifests.sources(
+                StackFile.source(entries.toString(), directory).with(new TestChanges(List.of(), secrets, Map.of())),
+                name,
+                programs);
         var application = new ArrayList<Yaml>();
         var platform = new ArrayList<Yaml>();
         for (var i = 0; i < rendered.size(); i++) {
             var objects = rendered.get(i).objects();
             (i < rendered.size() - 1 && isPlatform(objects) ? platform : application).addAll(objects);
         }
-        return new StackDraft(name, Optional.of(list), new CustomManifests(application), platform, timers)
+        var namespace = StackDraft.namespaceOf(new CustomManifests(application)).orElse(name);
+        var omissions = DraftOmissions.of(
+                Stream.concat(platform.stream(), application.stream()).toList(), namespace, inputs.secrets());
+        var deploy = new StringJoiner("\n", "\n", "");
+        entries.forEach(entry -> deploy.add("  - " + entry));
+        if (!inputs.variables().isEmpty()) {
+            deploy.add("# Check before running: the values under 'variables' are guessed.");
+        }
+        omissions.lines().forEach(deploy::add);
+        return new StackDraft(
+                                name,
+                                Optional.of(deploy.toString()),
+                                new CustomManifests(omissions.appliedTo(application, namespace)),
+                                platform,
+                                timers)
                         .verifiedText(directory, schema, programs)
-                        .replace(
-                                "\ndeploy: " + list + "\n",
-                                entries.stream().collect(Collectors.joining("\n  - ", "\ndeploy:\n  - ", "\n")))
                 + skipped(rendered);
     }
 
-    private List<String> entries() {
+    private List<String> entries(Programs programs, GitOps.TestInputs inputs) {
         var entries = new ArrayList<String>();
         for (var i = 0; i < sources.size(); i++) {
             var source = sources.get(i);
-            var keys = new StringJoiner(", ", "{", "}").add(location(source));
+            var keys = new StringJoiner(", ", "{", "}")
+                    .add(gitOps(source, programs, inputs).orElseGet(() -> location(source)));
             if (isChart(source) && sources.stream().skip(i + 1L).anyMatch(this::isChart)) {
                 // Two charts with one release name may give their objects the same names.
                 var release = remote.containsKey(source)
@@ -98,6 +117,32 @@ public record SourceListDraft(
             entries.add(keys.toString());
         }
         return entries;
+    }
+
+    /** The keys of a source that has objects of Flux or Argo CD. */
+    private Optional<String> gitOps(String source, Programs programs, GitOps.TestInputs inputs) {
+        if (isChart(source) || RemoteManifests.isUrl(source)) {
+            return Optional.empty();
+        }
+        var path = Path.of(source);
+        Stream.of("", "skaffold.yaml", "helmfile.yaml", "helmfile.yaml.gotmpl")
+                .map(path::resolve)
+                .filter(file -> Files.isRegularFile(file) && SourceFormat.of(path) == SourceFormat.MANIFESTS)
+                .flatMap(file -> RenderCommand.ofOtherTool(file.toString()).stream())
+                .forEach(unrendered -> {
+                    throw unrendered;
+                });
+        var checkout = Checkout.around(path, directory);
+        var place = Yaml.parse(source, YamlText.of(source));
+        var gitOps = new GitOps(checkout, programs, inputs, any -> true);
+        if (!gitOps.isNeeded(place)) {
+            return Optional.empty();
+        }
+        gitOps.parts(place);
+        var root = StackDraft.relative(checkout.root(), directory);
+        return Optional.of("gitops: " + YamlText.of(StackDraft.relative(path, directory))
+                + (root.equals(".") ? "" : ", root: " + YamlText.of(root))
+                + (inputs.variables().isEmpty() ? "" : ", variables: " + YamlText.of(inputs.variables())));
     }
 
     private String location(String source) {

@@ -33,7 +33,7 @@ import org.apache.commons.lang3.StringUtils;
  * A stack file generated from manifests. Comments mark every guess and every omitted Service.
  *
  * @param name the stack's name
- * @param deploy the value of the {@code deploy} key; empty for a stack that is already deployed
+ * @param deploy the lines of {@code deploy} after its colon, and of the keys that belong to it; empty for a stack that is already deployed
  * @param manifests the objects of the application
  * @param platform the objects of operators and controllers that are deployed before it. Their Services get no clients of their own
  * @param timers those of a testbed whose stack file names none
@@ -140,15 +140,18 @@ public record StackDraft(
         }
         deploy.ifPresentOrElse(
                 source -> {
-                    lines.add("deploy: " + source);
+                    lines.addAll(("deploy:" + (source.startsWith("\n") ? "" : " ") + source)
+                            .lines()
+                            .toList());
                     lines.addAll(missingOperators(everything));
                     lines.addAll(experiments.timers());
                 },
                 () -> lines.add("# There is no 'deploy' key: the stack must already be running."));
         lines.addAll(clientLines);
+        lines.addAll(DraftDataClients.lines(manifests.in(namespace), selection.clients()));
         if (!leaders.isEmpty()) {
             lines.add("leaders:");
-            leaders.forEach(leader -> lines.add("  " + leader.name() + ": {" + leader.keys() + "}"));
+            leaders.forEach(leader -> lines.add("  " + YamlText.of(leader.name()) + ": {" + leader.keys() + "}"));
         }
         lines.addAll(promises(clients, experiments));
         lines.addAll(experiments.section());
@@ -222,6 +225,7 @@ public record StackDraft(
         lines.add("clients:");
         var names = new HashSet<String>();
         var enabled = new LinkedHashMap<String, DraftedClient>();
+
         var explained = false;
         for (var drafted : clients) {
             var client = drafted.draft();
@@ -243,7 +247,7 @@ public record StackDraft(
             client.lines(name).forEach(line -> lines.add((disabled ? "  # " : "  ") + line));
             if (!disabled) {
                 enabled.put(name, drafted);
-                if (!explained
+                if ((!explained || drafted.owners().stream().anyMatch(DataOwners::holdsData))
                         && !drafted.writes()
                         && !drafted.pollsMetrics()
                         && !client.protocol().writeExample().isEmpty()) {
@@ -280,7 +284,8 @@ public record StackDraft(
                 .map(KubeObjects::type)
                 .distinct()
                 .filter(type -> !defined.contains(type))
-                .map(type -> CHECK + "add the operator and the CRD of " + type + " to the manifests.")
+                .map(type -> CHECK + "add the operator and the CRD of " + type
+                        + " to the manifests, or list it under 'omit'.")
                 .toList();
     }
 

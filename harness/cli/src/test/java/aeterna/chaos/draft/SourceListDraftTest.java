@@ -1,9 +1,13 @@
 package aeterna.chaos.draft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.fakes.FakePrograms;
+import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.RemoteChart;
+import aeterna.chaos.own.deploy.CustomManifests;
+import aeterna.chaos.own.deploy.RenderedSource;
 import aeterna.chaos.stackfile.ClientSpec;
 import aeterna.chaos.stackfile.StackFile;
 import aeterna.chaos.yaml.Yaml;
@@ -93,5 +97,76 @@ class SourceListDraftTest {
         assertThat(draft.verifiedText("schema", programs, StackDraftTest.TUNED))
                 .contains("{helm: web, repo: team, version: \"1.10\"}");
         assertThat(programs.commands()).isNotEmpty().allMatch(command -> command.contains("a.io/v1/Queue"));
+    }
+
+    private String draftOf(String manifests) throws IOException {
+        programs.prints("helm template", WEB);
+        var source = Files.writeString(directory.resolve("app.yaml"), manifests);
+        return new SourceListDraft("shop", List.of(source.toString()), Map.of(), List.of(), List.of(), directory)
+                .verifiedText("schema", programs, StackDraftTest.TUNED);
+    }
+
+    private CustomManifests deployed(String text) {
+        return CustomManifests.of(StackFile.read(Yaml.parse("stack.yaml", text), directory), programs);
+    }
+
+    private static String helmRelease(String more) {
+        return """
+                apiVersion: helm.toolkit.fluxcd.io/v2
+                kind: HelmRelease
+                metadata: {name: web}
+                spec:
+                  chart: {spec: {chart: ./chart, sourceRef: {kind: GitRepository, name: shop}}}
+                  %s
+                """.formatted(more);
+    }
+
+    @Test
+    void theValuesStayInTheHelmRelease() throws IOException {
+        var text = draftOf(helmRelease("values: {host: 'a.${DOMAIN}'}"));
+        assertThat(text).contains("{gitops: app.yaml, variables: {DOMAIN: example.test}}");
+        Files.writeString(
+                directory.resolve("app.yaml"),
+                helmRelease("values: {host: 'b.${DOMAIN}', size: '${N:=3}', home: '$${HOME}'}"));
+
+        var chart =
+                ((RenderedSource) deployed(text).steps().get(0)).step().source().orElseThrow();
+        assertThat(Yaml.read(chart.values().get(0)).textMap())
+                .isEqualTo(Map.of("host", "b.example.test", "size", "3", "home", "${HOME}"));
+        assertThatThrownBy(() -> deployed(text.replace("DOMAIN", "OTHER")))
+                .hasMessageContainingAll("app.yaml:6", "${DOMAIN}");
+    }
+
+    @Test
+    void whatAHelmReleaseLacksOrNeedsIsNamedWithItsLine() {
+        assertThatThrownBy(() -> draftOf(helmRelease("valuesFrom: [{kind: ConfigMap, name: extra}]")))
+                .hasMessageContainingAll("app.yaml:6", "ConfigMap 'extra'");
+        assertThatThrownBy(() -> draftOf(helmRelease("postRenderers: [{kustomize: {}}]")))
+                .hasMessageContainingAll("app.yaml:6", "postRenderers");
+    }
+
+    @Test
+    void anApplicationGivesItsChartAndNamespace() throws IOException {
+        assertThat(draftOf("""
+                {apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: web},
+                 spec: {source: {path: chart}, destination: {namespace: prod}}}
+                """)).contains("{gitops: app.yaml}", "namespace: prod", "web:80");
+    }
+
+    @Test
+    void productionObjectsAreOmittedAndRoutesAreNot() throws IOException {
+        var text = draftOf(WEB + """
+                ---
+                {apiVersion: external-secrets.io/v1, kind: ExternalSecret, metadata: {name: login}, spec: {data: [{secretKey: token}]}}
+                ---
+                {apiVersion: monitoring.coreos.com/v1, kind: ServiceMonitor, metadata: {name: web}}
+                ---
+                {apiVersion: traefik.io/v1alpha1, kind: IngressRoute, metadata: {name: web}}
+                """);
+
+        assertThat(text).contains("login: {token: ");
+        assertThat(deployed(text).objects())
+                .extracting(KubeObjects::id)
+                .containsExactly("Secret/login", "Service/web", "Deployment/web", "IngressRoute/web");
     }
 }

@@ -8,6 +8,7 @@ import aeterna.chaos.client.TestCertificates;
 import aeterna.chaos.client.protocol.ClientKeys;
 import aeterna.chaos.fakes.ExtensionPath;
 import aeterna.chaos.model.testbed.NodeTimers;
+import aeterna.chaos.own.connect.ClientPolicies;
 import aeterna.chaos.own.deploy.CustomManifests;
 import aeterna.chaos.stackfile.ClientSection;
 import aeterna.chaos.stackfile.ClientSpec;
@@ -23,6 +24,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -298,12 +300,14 @@ class StackDraftTest {
         podSelector: {}, policyTypes: [Egress]                                   | false
         podSelector: {matchExpressions: [{key: app, operator: In, values: [a]}]} | false
         """)
-    void namesAPolicyThatBlocksTheClient(String spec, boolean blocks) {
-        var text = text(
-                service("web", "app: web", "port: 80"),
-                "{kind: NetworkPolicy, metadata: {name: wall}, spec: {" + spec + "}}");
+    void aTestbedKeepsAClientThatAPolicyBlocks(String spec, boolean blocks) {
+        var policy = "{kind: NetworkPolicy, metadata: {name: wall}, spec: {" + spec + "}}";
 
-        assertThat(text.contains("NetworkPolicy wall")).isEqualTo(blocks);
+        assertThat(ClientPolicies.blocking(
+                        List.of(Yaml.parse("wall", policy)), Map.of("app", "web"), Set.of("80"), false))
+                .hasSize(blocks ? 1 : 0);
+        assertThat(text(service("web", "app: web", "port: 80"), policy))
+                .doesNotContain("NetworkPolicy wall");
     }
 
     @Test
@@ -457,5 +461,11 @@ class StackDraftTest {
                         .map(found -> found.group(1))
                         .collect(Collectors.joining(" ")))
                 .isEqualTo(hosts);
+    }
+
+    @Test
+    void aStoreWithoutALoginGetsAnExpectedAnswerAndACommentedDataClient() {
+        assertThat(text(service("db", "app: db", "port: 5432"), workload("db", 3, "image: postgres")))
+                .contains("expect: \"R", "# data-db: {postgres: \"db:5432/DATABASE\", secret: data-db}");
     }
 }

@@ -107,7 +107,7 @@ public record ClientDraft(
     @API(status = INTERNAL)
     public List<String> lines(String name) {
         var first = settings.get(0);
-        var key = name.equals("null") ? YamlText.of(name) : name;
+        var key = YamlText.of(name);
         if (settings.size() == 1) {
             return List.of(key + ": {" + first.key() + ": " + first.value() + "}" + first.comment());
         }

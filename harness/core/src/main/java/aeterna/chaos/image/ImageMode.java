@@ -15,12 +15,14 @@ public enum ImageMode {
     /** Local builds only. */
     OFFLINE,
     /** Our node image, for a machine on which upstream's fails. All other images are chosen as by {@link #AUTO}. */
-    LOCAL_NODE;
+    LOCAL_NODE,
+    /** As {@link #AUTO}, but nothing is pulled. */
+    NO_PULL;
 
-    /** The mode that applies to one recipe or component; never {@link #LOCAL_NODE}. */
+    /** The mode that applies to one recipe or component; never {@link #LOCAL_NODE} or {@link #NO_PULL}. */
     public ImageMode forImage(String name) {
         if (this != LOCAL_NODE) {
-            return this;
+            return this == NO_PULL ? AUTO : this;
         }
         return List.of("node", "kind-node").contains(name) ? OFFLINE : AUTO;
     }

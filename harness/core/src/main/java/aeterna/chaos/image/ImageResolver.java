@@ -36,6 +36,7 @@ public final class ImageResolver {
     private final Retries retries;
     private final ConfigDigests configurations;
     private final Map<String, LocalImage> found = new HashMap<>();
+    private final boolean mayPull;
     private Platform engine;
 
     private record LocalImage(String id, String platform) {
@@ -45,7 +46,8 @@ public final class ImageResolver {
         }
     }
 
-    ImageResolver(Programs programs, HubMirror mirror, Retries retries, ConfigDigests configurations) {
+    ImageResolver(Programs programs, HubMirror mirror, Retries retries, ConfigDigests configurations, boolean mayPull) {
+        this.mayPull = mayPull;
         this.programs = programs;
         this.mirror = mirror;
         this.retries = retries;
@@ -79,6 +81,7 @@ public final class ImageResolver {
                     "invalid image reference '" + reference + "'",
                     "Use a reference such as busybox:1.37.0, with a lower-case name.");
         }
+        requireObtainable(List.of(reference));
         var failure = inspect(reference).isPresent() ? Optional.<String>empty() : pull(reference, progress);
         if (failure.isEmpty()) {
             id(reference);
@@ -90,6 +93,20 @@ public final class ImageResolver {
         progress.report(
                 "images: Docker cannot pull " + reference + ", so the nodes pull it with the stack's pull Secret");
         return false;
+    }
+
+    /** Names all the images that would have to be pulled, if pulls are forbidden. */
+    public void requireObtainable(Collection<String> references) {
+        var missing = references.stream()
+                .filter(reference -> !mayPull && inspect(reference).isEmpty())
+                .toList();
+        if (!missing.isEmpty()) {
+            // Reports a stopped Docker as such.
+            new EngineCommand(programs).references();
+            throw new Problem(
+                    "pulls are forbidden, and Docker lacks these images: " + String.join(", ", missing),
+                    "Build or load them, or allow pulls with --images auto.");
+        }
     }
 
     /** The registry is not probed first: only Docker knows its proxy, its mirrors and its certificates. */

@@ -46,7 +46,7 @@ public final class Images {
         this.mode = mode;
         this.programs = programs;
         this.cache = cache;
-        this.registries = registries;
+        this.registries = mode == ImageMode.NO_PULL ? host -> false : registries;
         this.builder = builder;
         this.engineCommand = new EngineCommand(programs);
         this.mirror = mirror;
@@ -83,7 +83,8 @@ public final class Images {
 
     /** A new resolver, which looks up each reference once. */
     public ImageResolver resolver() {
-        return new ImageResolver(programs, mirror, retries, new ConfigDigests(programs, cache));
+        return new ImageResolver(
+                programs, mirror, retries, new ConfigDigests(programs, cache), mode != ImageMode.NO_PULL);
     }
 
     public Recipes recipes() {

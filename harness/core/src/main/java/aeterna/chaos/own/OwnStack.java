@@ -134,6 +134,15 @@ public final class OwnStack extends ComponentStack {
                 .collect(Collectors.toSet());
     }
 
+    @Override
+    @API(status = INTERNAL)
+    public List<String> adaptations() {
+        return Stream.concat(
+                        file.source().stream().flatMap(deploy -> deploy.changes().statements().stream()),
+                        component().clientSide().adaptations().stream())
+                .toList();
+    }
+
     private CustomComponent component() {
         return component(CustomComponent.class);
     }

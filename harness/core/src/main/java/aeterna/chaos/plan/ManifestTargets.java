@@ -41,6 +41,12 @@ record ManifestTargets(CustomManifests manifests, String namespace, ValidationEr
             var place = fault.form().twoSided() ? settings.get(i == 0 ? "from" : "to") : settings;
             checkPick(fault.targets().get(i), place.atOrSelf("pick"));
         }
+        if (fault.is("roll-out") && fault.targets().stream().anyMatch(this::isArgoRollout)) {
+            objections.add(
+                    settings,
+                    "roll-out cannot restart an Argo Rollout",
+                    "Use the fault apply with a changed pod template.");
+        }
         if (fault.form() == FaultForm.DEPENDENCY) {
             checkSides(fault, settings.get("to"));
         }
@@ -51,6 +57,12 @@ record ManifestTargets(CustomManifests manifests, String namespace, ValidationEr
                             requireAmong(target, name, "container", container -> container.textAt("name").stream()));
             settings.at("path").ifPresent(path -> requireAmong(target, path, "volume at", ManifestTargets::mountPaths));
         }
+    }
+
+    private boolean isArgoRollout(TargetSpec target) {
+        return workloads(target).isEmpty()
+                && manifests.ofKind("Rollout").stream()
+                        .anyMatch(rollout -> KubeObjects.name(rollout).equals(target.name()));
     }
 
     private static Stream<String> mountPaths(Yaml container) {

@@ -72,7 +72,7 @@ public final class VerdictConditions {
                 .ifPresentOrElse(
                         parts::add, () -> add(parts, "node timers", distinct(all, one -> List.of(one.nodeTimers()))));
         add(parts, "substitutes", distinct(all, ExperimentConditions::substitutes));
-        add(parts, "supplied by the testbed", distinct(all, ExperimentConditions::adaptations));
+        add(parts, "adapted for the testbed", distinct(all, ExperimentConditions::adaptations));
         add(parts, "not deployed", distinct(all, ExperimentConditions::leftOut));
         for (var history : histories) {
             var flavours = flavours(history.began().setting());
@@ -146,7 +146,7 @@ public final class VerdictConditions {
         add(parts, "context", conditions.context());
         add(parts, "node timers", conditions.nodeTimers());
         add(parts, "substitutes", String.join(", ", conditions.substitutes()));
-        add(parts, "supplied by the testbed", String.join(", ", conditions.adaptations()));
+        add(parts, "adapted for the testbed", String.join(", ", conditions.adaptations()));
         if (!conditions.leftOut().isEmpty()) {
             add(parts, "deployed", String.join(", ", conditions.deployed()));
             add(parts, "not deployed", String.join(", ", conditions.leftOut()));

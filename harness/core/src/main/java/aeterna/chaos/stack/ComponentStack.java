@@ -95,6 +95,12 @@ public class ComponentStack {
         return this;
     }
 
+    /** How the stack was changed for the testbed, for the conditions of a result. */
+    @API(status = INTERNAL)
+    public List<String> adaptations() {
+        return List.of();
+    }
+
     /** The run label of the pods in which the stack's clients run; empty if the clients run in this process. */
     public Optional<String> clientRunLabel() {
         return Optional.empty();
@@ -280,7 +286,7 @@ public class ComponentStack {
     }
 
     private Readiness readiness() {
-        return Readiness.take(cluster, definition.namespace(), known);
+        return Readiness.take(cluster, definition.namespace(), known).of(components);
     }
 
     /** The profile's known issues on this testbed. */

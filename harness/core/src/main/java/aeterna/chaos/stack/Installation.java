@@ -3,6 +3,7 @@ package aeterna.chaos.stack;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.SteadyCheck;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 
 /** A deployment in steps. */
@@ -22,4 +23,9 @@ public interface Installation {
 
     /** Checks what the pods in the stack's namespace do not show, such as an operator or the status of its resources. */
     Optional<SteadyCheck> ready();
+
+    /** How many pods must be Ready, for the workloads that have unready standbys. */
+    default Map<String, Integer> leastReady() {
+        return Map.of();
+    }
 }

@@ -7,6 +7,7 @@ import aeterna.chaos.model.Issue;
 import aeterna.chaos.model.SteadyCheck.Look;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,8 +21,10 @@ import java.util.stream.Collectors;
  * @param rollouts by name
  * @param pods all pods except those that have succeeded
  * @param known the known issues, which may allow unschedulable pods
+ * @param leastReady the workloads that are healthy with fewer Ready pods than replicas
  */
-public record Readiness(Map<String, Rollout> rollouts, List<PodStatus> pods, ExpectedIssues known) {
+public record Readiness(
+        Map<String, Rollout> rollouts, List<PodStatus> pods, ExpectedIssues known, Map<String, Integer> leastReady) {
     public static Readiness take(Cluster cluster, String namespace, ExpectedIssues known) {
         return new Readiness(
                 cluster.rollouts(namespace).stream()
@@ -30,7 +33,40 @@ public record Readiness(Map<String, Rollout> rollouts, List<PodStatus> pods, Exp
                 cluster.pods(namespace, Map.of()).stream()
                         .filter(pod -> !pod.phase().equals("Succeeded"))
                         .toList(),
-                known);
+                known,
+                Map.of());
+    }
+
+    /** The same snapshot, with the standbys that those components declare. */
+    Readiness of(List<Component> components) {
+        var least = new HashMap<String, Integer>();
+        components.stream()
+                .filter(HasInstallation.class::isInstance)
+                .flatMap(component -> ((HasInstallation) component).installation().stream())
+                .forEach(installation -> least.putAll(installation.leastReady()));
+        return new Readiness(rollouts, pods, known, least);
+    }
+
+    private boolean hasEnoughReady(String workload) {
+        return leastReady.containsKey(workload)
+                && rollouts.containsKey(workload)
+                && rollouts.get(workload).runsWith(leastReady.get(workload), pods);
+    }
+
+    /** How a stack file allows a pod that runs and is not Ready; empty if there is no such pod. */
+    String standbyAdvice() {
+        return awaited().stream()
+                .filter(pod -> pod.runsUnready() && rollouts.containsKey(pod.controller()))
+                .findFirst()
+                .map(pod -> {
+                    var rollout = rollouts.get(pod.controller());
+                    return rollout.ready() > 0
+                            ? " If its standbys are never Ready, add readyPods: {" + rollout.name() + ": "
+                                    + rollout.ready() + "} to the stack file."
+                            : " If its pods need a command first, add waitFor: {" + rollout.kind() + "/"
+                                    + rollout.name() + ": Running} to the entry, and a 'run' entry after it.";
+                })
+                .orElse("");
     }
 
     /** Whether one component is rolled out, and all of its pods are Ready. */
@@ -61,11 +97,12 @@ public record Readiness(Map<String, Rollout> rollouts, List<PodStatus> pods, Exp
     private Look complete(Collection<Rollout> rollouts, List<PodStatus> pods) {
         var pending = new ArrayList<String>();
         rollouts.stream()
-                .filter(rollout -> !rollout.complete() && !completeExceptUnschedulable(rollout))
+                .filter(rollout ->
+                        !rollout.complete() && !completeExceptUnschedulable(rollout) && !hasEnoughReady(rollout.name()))
                 .map(Rollout::toString)
                 .forEach(pending::add);
         pods.stream()
-                .filter(pod -> unready(pod) && !isKnown(pod))
+                .filter(pod -> unready(pod) && !isAllowed(pod))
                 .map(Readiness::describe)
                 .forEach(pending::add);
         var ready = pods.stream().filter(pod -> !unready(pod)).count();
@@ -73,7 +110,10 @@ public record Readiness(Map<String, Rollout> rollouts, List<PodStatus> pods, Exp
                 ? new Look(
                         true,
                         ready + (ready == 1 ? " pod" : " pods") + " ready"
-                                + (ready == pods.size() ? "" : ", " + (pods.size() - ready) + " unschedulable"))
+                                + (ready == pods.size()
+                                        ? ""
+                                        : ", " + (pods.size() - ready)
+                                                + (leastReady.isEmpty() ? " unschedulable" : " on standby")))
                 : new Look(false, String.join("; ", pending));
     }
 
@@ -87,6 +127,10 @@ public record Readiness(Map<String, Rollout> rollouts, List<PodStatus> pods, Exp
                 && rollout.existing() == rollout.wanted()
                 && rollout.updated() == rollout.wanted()
                 && rollout.ready() + unschedulable == rollout.wanted();
+    }
+
+    private boolean isAllowed(PodStatus pod) {
+        return isKnown(pod) || (pod.runsUnready() && hasEnoughReady(pod.controller()));
     }
 
     private boolean isKnown(PodStatus pod) {
@@ -122,7 +166,7 @@ public record Readiness(Map<String, Rollout> rollouts, List<PodStatus> pods, Exp
 
     /** The unready pods that no known issue allows. */
     List<PodStatus> awaited() {
-        return unready().stream().filter(pod -> !isKnown(pod)).toList();
+        return unready().stream().filter(pod -> !isAllowed(pod)).toList();
     }
 
     private static boolean unready(PodStatus pod) {

@@ -227,7 +227,7 @@ final class StackDeployer {
     private void settle(Progress.Step step, StuckPods stuck, List<Component> components) {
         var unsettled = new ArrayList<>(components);
         await(step, stuck, () -> components.size() - unsettled.size(), components.size(), () -> {
-            var readiness = Readiness.take(cluster, namespace, known);
+            var readiness = Readiness.take(cluster, namespace, known).of(components);
             var unsteady = new ArrayList<Unsteady>();
             for (var component : List.copyOf(unsettled)) {
                 firstUnsteady(List.of(rolledOut(component, readiness), settled(component)))
@@ -293,13 +293,22 @@ final class StackDeployer {
             throw new Problem(
                     "the stack was not steady after " + DurationText.of(timeout) + ": " + failing + "\n"
                             + diagnosis(cluster, namespace, known),
-                    "Fix the reported cause and run again.");
+                    "Fix the reported cause and run again."
+                            + (definition.components().size() == 1 ? standbyAdvice(cluster, namespace) : ""));
         }
     }
 
     /** Other namespaces may hold the pods of other stacks, so those only count as progress. */
     private boolean isAwaited(PodStatus pod) {
         return pod.namespace().equals(namespace) && !known.has(Issue.Kind.PENDING, pod.controller());
+    }
+
+    static String standbyAdvice(Cluster cluster, String namespace) {
+        try {
+            return Readiness.take(cluster, namespace, ExpectedIssues.none()).standbyAdvice();
+        } catch (RuntimeException unreachable) {
+            return "";
+        }
     }
 
     /** The last log lines of the pods that are not Ready, and the last warning events. */

@@ -68,7 +68,11 @@ public final class StepWait {
                                                 + StackDeployer.diagnosis(
                                                         settings.testbed().cluster(), namespace, ExpectedIssues.none()))
                                         .collect(Collectors.joining()),
-                        "Fix the reported cause, or raise the entry's 'timeout'.");
+                        "Fix the reported cause, or raise the entry's 'timeout'."
+                                + namespaces.stream()
+                                        .map(namespace -> StackDeployer.standbyAdvice(
+                                                settings.testbed().cluster(), namespace))
+                                        .collect(Collectors.joining()));
             }
             pause();
         }

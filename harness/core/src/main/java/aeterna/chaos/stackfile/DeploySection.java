@@ -30,6 +30,9 @@ record DeploySection(Path directory) {
             "manifests",
             "helm",
             "kustomize",
+            "gitops",
+            "root",
+            "variables",
             "run",
             "repo",
             "version",
@@ -43,7 +46,7 @@ record DeploySection(Path directory) {
             "waitFor",
             "timeout");
 
-    private static final List<String> ACTIONS = List.of("manifests", "helm", "kustomize", "run");
+    private static final List<String> ACTIONS = List.of("manifests", "helm", "kustomize", "gitops", "run");
     private static final int MAX_RELEASE = 53;
 
     /** A single local source with none of the keys of a list entry is applied all at once. Anything else is a list. */
@@ -64,7 +67,7 @@ record DeploySection(Path directory) {
                 && only.source().filter(source -> source.remote().isEmpty()).isPresent()
                 && Stream.of("namespace", "release", "wait", "waitFor", "timeout")
                         .noneMatch(Section.of(value, KEYS)::has);
-        return new DeploySpec(single ? steps.get(0).place() : value, List.copyOf(steps), !single);
+        return new DeploySpec(single ? steps.get(0).place() : value, List.copyOf(steps), !single, TestChanges.NONE);
     }
 
     private DeployStep detected(Yaml place) {
@@ -72,7 +75,7 @@ record DeploySection(Path directory) {
                 ? SourceFormat.HELM
                 : RemoteManifests.isUrl(place.text()) ? SourceFormat.MANIFESTS : SourceFormat.of(existing(place));
         var source = source(format, place, Section.empty(place));
-        return new ApplyStep(place, source, Optional.empty(), Optional.empty(), Map.of(), false, Optional.empty());
+        return new ApplyStep(place, source);
     }
 
     private List<DeployStep> entry(Yaml value) {
@@ -81,8 +84,8 @@ record DeploySection(Path directory) {
         if (actions.size() != 1) {
             throw value.problem(
                     "'deploy' has " + (actions.isEmpty() ? "no source" : "more than one source") + " in one entry",
-                    "Specify one of manifests: ./k8s, helm: ./chart, kustomize: ./overlay and run: COMMAND. Use a list"
-                            + " for several sources. Omit 'deploy' if the stack is already deployed.");
+                    "Specify one of manifests: ./k8s, helm: ./chart, kustomize: ./overlay, gitops: ./apps and run: COMMAND."
+                            + " Use a list for several sources. Omit 'deploy' if the stack is already deployed.");
         }
         var action = actions.get(0);
         if (!action.equals("helm")) {
@@ -102,6 +105,18 @@ record DeploySection(Path directory) {
         if (timeout.filter(time -> time.isZero() || time.isNegative()).isPresent()) {
             throw entry.get("timeout").problem("'timeout' must be more than zero", "Use a time such as 10m.");
         }
+        var waitFor = entry.find("waitFor").map(DeploySection::conditions).orElse(Map.of());
+        if (action.equals("gitops")) {
+            reject(entry, "is set by the objects of a GitOps source", "namespace");
+            return List.of(new DeployStep.GitOpsStep(
+                    entry.get(action),
+                    existing(entry.get(action)),
+                    entry.find("root").map(this::existing).orElse(directory),
+                    entry.find("variables").map(Yaml::textMap).orElse(Map.of()),
+                    waitFor,
+                    timeout));
+        }
+        reject(entry, "applies only to 'gitops'", "root", "variables");
         if (action.equals("run")) {
             reject(entry, "does not apply to a command", "namespace", "waitFor");
             var command = entry.get("run");
@@ -123,9 +138,10 @@ record DeploySection(Path directory) {
                         source(SourceFormat.valueOf(action.toUpperCase(Locale.ROOT)), place, entry),
                         entry.find("namespace").map(name -> StackFileParser.name(name, StackFileParser.MAX_NAMESPACE)),
                         entry.find("release").map(name -> StackFileParser.name(name, MAX_RELEASE)),
-                        entry.find("waitFor").map(DeploySection::conditions).orElse(Map.of()),
+                        waitFor,
                         entry.find("wait").map(ValueType.flag()::read).orElse(false),
-                        timeout))
+                        timeout,
+                        Optional.empty()))
                 .toList();
     }
 

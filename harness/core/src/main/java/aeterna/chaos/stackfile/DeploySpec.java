@@ -8,4 +8,8 @@ import java.util.List;
  *
  * @param ordered false for a single local source that is not in a list: its objects are applied all at once
  */
-public record DeploySpec(Yaml place, List<DeployStep> steps, boolean ordered) {}
+public record DeploySpec(Yaml place, List<DeployStep> steps, boolean ordered, TestChanges changes) {
+    public DeploySpec with(TestChanges others) {
+        return new DeploySpec(place, steps, ordered || !others.equals(TestChanges.NONE), others);
+    }
+}

@@ -1,5 +1,6 @@
 package aeterna.chaos.stackfile;
 
+import aeterna.chaos.manifest.gitops.GitOpsPart;
 import aeterna.chaos.yaml.Yaml;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +20,7 @@ public sealed interface DeployStep {
      * @param release the name of a chart's release; empty for the stack's name
      * @param waitFor the condition that must be true, by {@code Kind/name}
      * @param helmWaits whether Helm gets {@code --wait}
+     * @param part present if a GitOps source names these manifests; {@code source} is then empty unless Helm installs them
      */
     record ApplyStep(
             Yaml place,
@@ -27,6 +29,29 @@ public sealed interface DeployStep {
             Optional<String> release,
             Map<String, Yaml> waitFor,
             boolean helmWaits,
+            Optional<Duration> timeout,
+            Optional<GitOpsPart> part)
+            implements DeployStep {
+        public ApplyStep(Yaml place, Optional<ManifestSource> source) {
+            this(
+                    place,
+                    source,
+                    Optional.empty(),
+                    Optional.empty(),
+                    Map.of(),
+                    false,
+                    Optional.empty(),
+                    Optional.empty());
+        }
+    }
+
+    /** Manifests with objects of Flux or Argo CD, whose paths start at {@code root}. */
+    record GitOpsStep(
+            Yaml place,
+            Path path,
+            Path root,
+            Map<String, String> variables,
+            Map<String, Yaml> waitFor,
             Optional<Duration> timeout)
             implements DeployStep {}
 

@@ -24,6 +24,9 @@ public final class StackFileParser {
             "stack",
             "namespace",
             "deploy",
+            "omit",
+            "secrets",
+            "readyPods",
             "productionHas",
             "nodeTimers",
             "clients",
@@ -58,6 +61,7 @@ public final class StackFileParser {
                 file.has("namespace") ? objections.reading(() -> name(file.get("namespace"), MAX_NAMESPACE)) : name;
         var source = objections.reading(
                 () -> file.find("deploy").filter(deploy -> !deploy.isEmpty()).map(new DeploySection(directory)::read));
+        var changes = objections.reading(() -> TestChanges.read(file));
         var timers = objections.reading(() -> file.find("nodeTimers").map(StackFileParser::nodeTimers));
         var declared = objections.reading(this::declaredClients);
         var clients = declared.isEmpty()
@@ -112,7 +116,7 @@ public final class StackFileParser {
         var stack = new StackFile(
                 name.orElseThrow(),
                 namespace.orElseThrow(),
-                source.orElseThrow(),
+                source.orElseThrow().map(deploy -> deploy.with(changes.orElseThrow())),
                 clients,
                 leaders,
                 times,

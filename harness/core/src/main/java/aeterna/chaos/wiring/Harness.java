@@ -76,7 +76,12 @@ public final class Harness {
     }
 
     public static Harness of(RunRequest request, Programs programs, Map<String, String> environment) {
-        return new Harness(request.home(), request.testbed().name(), request.images(), programs, environment);
+        return new Harness(
+                request.home(),
+                request.testbed().name(),
+                request.trials().dryRun() ? ImageMode.NO_PULL : request.images(),
+                programs,
+                environment);
     }
 
     public StackPlan plan(StackRequest stack) {

@@ -66,7 +66,7 @@ final class StackUnderTest implements AutoCloseable {
             watcher.start();
         }
         stack = dryRun
-                ? setup.stack(request.stack().profile())
+                ? setup.plan().deployedOn(testbed, time)
                 : setup.deploy(steady -> setup.plan().requireKnownIssues(steady, progress, time, line -> {}));
     }
 

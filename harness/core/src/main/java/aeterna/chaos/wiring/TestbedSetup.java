@@ -190,7 +190,6 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
 
     /** Finds the existing testbed without changing it. */
     Testbed find() {
-        images();
         reservation = provider.reserve(request.name());
         testbed = provider.find(request.name())
                 .orElseThrow(() -> new Problem(
@@ -259,7 +258,8 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
                                 ofStack,
                                 wanted.own()
                                         .map(own -> own.file().productionHas())
-                                        .orElse(List.of()))
+                                        .orElse(List.of()),
+                                stack.adaptations())
                         .withHost(host().speed()))
                 .withImages(imageIds)
                 .withRelease(stack.release());

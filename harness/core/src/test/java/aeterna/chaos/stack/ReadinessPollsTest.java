@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 class ReadinessPollsTest {
     private List<PodStatus> actual = pod(false);
     private List<PodStatus> watched = actual;
-    private final ReadinessPolls polls = new ReadinessPolls(() -> new Readiness(Map.of(), actual, null), () -> watched);
+    private final ReadinessPolls polls =
+            new ReadinessPolls(() -> new Readiness(Map.of(), actual, null, Map.of()), () -> watched);
 
     private static List<PodStatus> pod(boolean ready) {
         return List.of(new PodStatus("shop", "web", "node-1", "Running", ready, false, "uid", 0, "", Map.of(), "", ""));

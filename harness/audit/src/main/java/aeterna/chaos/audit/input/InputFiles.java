@@ -2,6 +2,7 @@ package aeterna.chaos.audit.input;
 
 import aeterna.chaos.manifest.ManifestFiles;
 import aeterna.chaos.manifest.SourceFormat;
+import aeterna.chaos.manifest.gitops.Checkout;
 import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.yaml.Yaml;
@@ -32,6 +33,7 @@ public final class InputFiles {
     private final List<InputChart> charts = new ArrayList<>();
     private final Map<Path, Kustomization> overlays = new TreeMap<>();
     private final Map<Path, Path> visited = new HashMap<>();
+    private final Map<Path, Checkout> checkouts = new HashMap<>();
     private final List<String> skipped = new ArrayList<>();
     private final List<Problem> problems = new ArrayList<>();
 
@@ -66,6 +68,17 @@ public final class InputFiles {
     /** The charts in the order of the arguments, and by path within a directory. */
     public List<InputChart> charts() {
         return charts.stream().distinct().toList();
+    }
+
+    /** Whether the search has read that directory. */
+    boolean covers(Path path) {
+        return visited.values().stream().anyMatch(path::startsWith);
+    }
+
+    /** The repository of the file with that {@link #name}. Each is searched only once. */
+    Checkout checkout(String name) {
+        var checkout = Checkout.around(directory.resolve(name), directory);
+        return checkouts.computeIfAbsent(checkout.root(), root -> checkout);
     }
 
     boolean hasStandardInput() {

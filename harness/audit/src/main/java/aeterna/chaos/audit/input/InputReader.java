@@ -3,10 +3,12 @@ package aeterna.chaos.audit.input;
 import aeterna.chaos.audit.Allowance;
 import aeterna.chaos.audit.AuditInput;
 import aeterna.chaos.audit.Command;
+import aeterna.chaos.manifest.ArgoHooks;
 import aeterna.chaos.manifest.HelmHooks;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.RenderCommand;
 import aeterna.chaos.manifest.SourceFormat;
+import aeterna.chaos.manifest.gitops.GitOps;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.yaml.Yaml;
 import java.io.InputStream;
@@ -59,6 +61,7 @@ public final class InputReader {
     private final Set<String> pages = new HashSet<>();
     private final Set<String> templates = new HashSet<>();
     private final Set<String> conflicting = new HashSet<>();
+    private final Set<Path> released = new HashSet<>();
     private int texts;
     private int definitions;
 
@@ -95,11 +98,15 @@ public final class InputReader {
                     target.attempt(
                             () -> target.addOverlay(files, overlay, require(renderer, files.name(overlay.file()))));
                     if (sharesBase) {
+                        renderer.ifPresent(helm -> target.addGitOps(files, helm));
                         reader.environments.add(target.input());
+                        reader.released.addAll(target.released);
                     }
                 }));
+        renderer.ifPresent(helm -> reader.addGitOps(files, helm));
         // Charts come last, so that they see the CRDs of the other input.
-        files.charts()
+        files.charts().stream()
+                .filter(chart -> chart.path().filter(reader.released::contains).isEmpty())
                 .forEach(chart -> reader.attempt(() -> reader.addChart(files, chart, require(renderer, chart.name()))));
         return reader.input();
     }
@@ -126,6 +133,45 @@ public final class InputReader {
             reading.run();
         } catch (Problem problem) {
             problems.add(problem);
+        }
+    }
+
+    /** A repository may name charts that cannot be downloaded here, so a failure does not end the audit of the rest. */
+    private void addGitOps(InputFiles files, AuditRenderer renderer) {
+        var written = List.copyOf(objects);
+        for (var owner : written.stream()
+                .filter(object -> GitOps.deploys(object) && !pages.contains(object.file()))
+                .toList()) {
+            var inputs = GitOps.TestInputs.guessed();
+            var gitOps = new GitOps(
+                    files.checkout(rendered.getOrDefault(owner.file(), owner.file())),
+                    renderer.programs(),
+                    inputs,
+                    path -> !files.covers(path));
+            try {
+                for (var part : gitOps.parts(owner, written)) {
+                    var namespace = part.namespace().orElse(renderer.namespace());
+                    part
+                            .chart()
+                            .map(chart -> chart.render(
+                                    renderer.programs(),
+                                    namespace,
+                                    renderer.capabilities().after(objects),
+                                    part.place()))
+                            .orElse(part.objects())
+                            .stream()
+                            .filter(ArgoHooks::isSynced)
+                            .forEach(object -> addObject(KubeObjects.inNamespace(object, namespace)));
+                }
+                released.addAll(gitOps.localCharts());
+                objects.remove(owner);
+                inputs.variables()
+                        .keySet()
+                        .forEach(name -> skipped.add(owner.place() + ": the value of ${" + name + "} is guessed"));
+            } catch (Problem unavailable) {
+                skipped.add(owner.place() + ": " + KubeObjects.id(owner) + " was not rendered: "
+                        + unavailable.getMessage());
+            }
         }
     }
 
@@ -209,6 +255,14 @@ public final class InputReader {
      * @param named whether the command line names it: then it must contain an object, and Helm values are read as workloads
      */
     private void add(InputText text, boolean named) {
+        var otherTool = RenderCommand.ofOtherTool(text.name());
+        if (otherTool.isPresent()) {
+            if (named) {
+                throw otherTool.get();
+            }
+            skipped.add(otherTool.get().getMessage() + ". " + otherTool.get().remedy());
+            return;
+        }
         texts++;
         var before = definitions + problems.size();
         var lines = text.lines();

@@ -1,6 +1,7 @@
 package aeterna.chaos.audit.input;
 
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.yaml.FileText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -17,11 +18,7 @@ import java.util.List;
  * @param name what messages call it
  */
 record InputText(String name, String text) {
-    /** About 100,000 typical objects. */
-    private static final int MOST_LINES = 2_000_000;
 
-    private static final int MOST_BYTES = 64 << 20;
-    private static final String SPLIT = "Split it into several files.";
     private static final char BYTE_ORDER_MARK = '\uFEFF';
 
     static InputText read(String name, Path file) {
@@ -36,20 +33,14 @@ record InputText(String name, String text) {
     static InputText read(String name, InputStream stream) {
         byte[] bytes;
         try {
-            bytes = stream.readNBytes(MOST_BYTES + 1);
+            bytes = FileText.limited(name, stream);
         } catch (IOException unreadable) {
             throw new Problem(
                     "cannot read " + name + ": " + unreadable.getMessage(),
                     "Check the source and try again.",
                     unreadable);
         }
-        if (bytes.length > MOST_BYTES) {
-            throw new Problem(name + " is larger than " + (MOST_BYTES >> 20) + " MiB", SPLIT);
-        }
         var text = decoded(name, bytes);
-        if (text.chars().filter(character -> character == '\n').count() > MOST_LINES) {
-            throw new Problem(name + " has more than " + MOST_LINES + " lines", SPLIT);
-        }
         // JSON may be indented with tabs, which are nowhere else in it; YAML may not.
         return new InputText(name, text.stripLeading().startsWith("{") ? text.replace('\t', ' ') : text);
     }

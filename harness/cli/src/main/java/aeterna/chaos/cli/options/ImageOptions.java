@@ -13,7 +13,8 @@ public final class ImageOptions {
             defaultValue = "${sys:chaos.images:-auto}",
             description =
                     "Image source: real (upstream images), offline (locally built images), auto (upstream if available,"
-                            + " otherwise local) or local-node (auto, with the locally built node image). Default: ${DEFAULT-VALUE}.")
+                            + " otherwise local), local-node (auto, with the locally built node image) or no-pull (auto, without any pull)."
+                            + " Default: ${DEFAULT-VALUE}.")
     private ImageMode mode;
 
     public ImageMode mode() {

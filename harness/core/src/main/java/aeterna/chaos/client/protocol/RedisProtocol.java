@@ -163,9 +163,10 @@ record RedisProtocol() implements ClientProtocol {
                 || port.variable("(REDIS|VALKEY)_NODES").isPresent()) {
             return withLogin(port, draft.withYaml(CLUSTER.name(), "true"));
         }
-        return port.mayReachReplica()
-                ? TcpGreeting.REDIS.draft(port.address(), TcpGreeting.REPLICA)
-                : withLogin(port, draft);
+        var writer = withLogin(port, draft);
+        var greeting =
+                writer.settings().size() > draft.settings().size() ? TcpGreeting.REDIS_WITH_LOGIN : TcpGreeting.REDIS;
+        return port.mayReachReplica() ? greeting.draft(port.address(), TcpGreeting.REPLICA) : writer;
     }
 
     private static ClientDraft withLogin(ServicePort port, ClientDraft draft) {
@@ -178,7 +179,7 @@ record RedisProtocol() implements ClientProtocol {
             return draft.withPassword(password.get(), known.isPresent());
         }
         return known.isPresent() || required.isPresent() || port.containersMention("requirepass")
-                ? TcpGreeting.REDIS.draft(port.address(), TcpGreeting.NO_SECRET)
+                ? TcpGreeting.REDIS_WITH_LOGIN.draft(port.address(), TcpGreeting.NO_SECRET)
                 : draft.guessed("no password is required");
     }
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
  * A request that makes a server of some protocol respond and changes nothing, for the {@code tcp} clients that {@code init} writes.
  *
  * @param send one character for each byte; empty if the server sends first
- * @param expect what only a working server answers; empty if that depends on its configuration
+ * @param expect what only a working server answers
  */
 public record TcpGreeting(String protocol, String send, String expect) {
     public static final String REPLICA = "the Service may route to a replica, so this client does not write";
@@ -16,26 +16,26 @@ public record TcpGreeting(String protocol, String send, String expect) {
 
     /** A TLS 1.2 ClientHello with two cipher suites. A server responds with a ServerHello or an alert. */
     static final TcpGreeting TLS = new TcpGreeting(
-            "TLS", "\026\3\1\0\057\1\0\0\053\3\3" + "aeterna-chaos-tls-client-hello--" + "\0\0\4\300\057\300\053\1\0");
+            "TLS",
+            "\026\3\1\0\057\1\0\0\053\3\3" + "aeterna-chaos-tls-client-hello--" + "\0\0\4\300\057\300\053\1\0",
+            "\3");
 
-    /** A GSSENCRequest, which needs no credentials and does not start a TLS handshake. */
-    public static final TcpGreeting POSTGRES = new TcpGreeting("PostgreSQL", "\0\0\0\010\4\322\026\060");
+    /** A StartupMessage. A server that accepts sessions asks for a login, and one that is starting or stopping sends an error. */
+    public static final TcpGreeting POSTGRES =
+            new TcpGreeting("PostgreSQL", "\0\0\0\027\0\3\0\0user\0postgres\0\0", "R\0\0\0");
 
-    static final TcpGreeting REDIS = new TcpGreeting("Redis", "PING\r\n");
+    static final TcpGreeting REDIS = new TcpGreeting("Redis", "PING\r\n", "+PONG");
+    static final TcpGreeting REDIS_WITH_LOGIN = new TcpGreeting("Redis", "PING\r\n", "NOAUTH");
 
-    public static final TcpGreeting AMQP = new TcpGreeting("AMQP", "AMQP\0\0\011\1");
-
-    public TcpGreeting(String protocol, String send) {
-        this(protocol, send, "");
-    }
+    /** The answer is the method Connection.Start. */
+    public static final TcpGreeting AMQP = new TcpGreeting("AMQP", "AMQP\0\0\011\1", "\0\012\0\012");
 
     /** A {@code tcp} client, with the reason why no client of the protocol itself is proposed. */
     public ClientDraft draft(String address, String reason) {
         var draft = ClientDraft.of(new TcpProtocol(), address)
                 .matchedBy(ClientDraft.PortMatch.KNOWN_GREETING)
                 .guessed("checks only that " + protocol + " responds; " + reason);
-        var asking = send.isEmpty() ? draft : draft.with("send", send);
-        return expect.isEmpty() ? asking : asking.with("expect", expect);
+        return (send.isEmpty() ? draft : draft.with("send", send)).with("expect", expect);
     }
 
     /** The draft for a protocol that has no client. */

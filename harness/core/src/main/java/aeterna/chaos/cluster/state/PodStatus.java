@@ -98,6 +98,11 @@ public record PodStatus(
         return kind.equals("ReplicaSet") ? "Deployment" : kind;
     }
 
+    /** Whether only a readiness probe keeps it from being Ready. */
+    public boolean runsUnready() {
+        return state.step() == PodState.PodStep.UNREADY;
+    }
+
     /** Whether a container has exited, and has not been started again yet. */
     public boolean awaitsRestart() {
         return notReadyReason.contains("exit code") || notReadyReason.startsWith("CrashLoopBackOff");

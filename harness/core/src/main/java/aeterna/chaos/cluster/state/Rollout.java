@@ -4,6 +4,7 @@ import aeterna.chaos.yaml.Yaml;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -91,6 +92,18 @@ public record Rollout(
     /** Whether all desired pods are updated and Ready, with no surplus pods. */
     public boolean complete() {
         return observed && existing == wanted && updated == wanted && ready == wanted;
+    }
+
+    /** Whether all desired pods are updated and running, and at least that many of them are Ready. */
+    public boolean runsWith(int leastReady, List<PodStatus> pods) {
+        var running = pods.stream()
+                .filter(pod ->
+                        pod.controller().equals(name) && !pod.terminating() && (pod.ready() || pod.runsUnready()))
+                .toList();
+        return observed
+                && updated == wanted
+                && running.size() == wanted
+                && running.stream().filter(PodStatus::ready).count() >= leastReady;
     }
 
     @Override

@@ -2,6 +2,7 @@ package aeterna.chaos.fault.change;
 
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.RenderCommand;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.process.Invocation;
 import aeterna.chaos.process.Programs;
@@ -24,7 +25,7 @@ import org.apache.commons.lang3.StringUtils;
  */
 public record HelmRelease(
         Programs programs, Testbed testbed, String name, String namespace, Duration timeout, boolean waits) {
-    private static final int ERROR_LINES = 8;
+
     private static final int ERROR_WIDTH = 400;
 
     /** An entry of the release's history. */
@@ -137,12 +138,11 @@ public record HelmRelease(
 
     /** Helm prints warnings before its error. */
     private Problem failure(String command, String errors) {
-        var said = errors.substring(Math.max(0, errors.indexOf("Error: ")))
+        var said = RenderCommand.shortened(errors.substring(Math.max(0, errors.indexOf("Error: ")))
                 .replaceFirst("^Error: ([A-Z ]+FAILED: )?", "")
                 .lines()
-                .limit(ERROR_LINES)
                 .map(line -> StringUtils.abbreviateMiddle(line, "…", ERROR_WIDTH))
-                .collect(Collectors.joining("\n    "));
+                .collect(Collectors.joining("\n")));
         return new Problem(
                 "helm " + command + " failed for the release " + name + ": " + said,
                 said.matches("(?is).*(too long: m|entity too large).*")

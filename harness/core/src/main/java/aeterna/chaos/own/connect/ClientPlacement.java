@@ -26,4 +26,9 @@ public interface ClientPlacement {
 
     /** The checks that must pass while the clients run. */
     List<SteadyCheck> required();
+
+    /** What was changed in the cluster so that the clients can connect. */
+    default List<String> adaptations() {
+        return List.of();
+    }
 }

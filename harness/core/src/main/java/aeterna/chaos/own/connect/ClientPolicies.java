@@ -17,30 +17,29 @@ public final class ClientPolicies {
     private ClientPolicies() {}
 
     /**
-     * Names the policies that keep a client from its Service. A request decides, because the network plugin may not enforce policies,
-     * and an address range may include the client.
+     * Names the policies that keep a client pod from its Service. A request decides, because the network plugin may not enforce
+     * policies, and an address range may include the client.
      *
      * @throws aeterna.chaos.model.Problem if policies do not admit the client, and a request fails
      */
-    static void requireAdmitted(StackObjects objects, ClientSpec client, Endpoint endpoint, boolean inCluster) {
-        var readable = !inCluster || client.otherNamespace().isEmpty();
-        var names = new TreeSet<>(readable ? blockingIngress(objects, client, inCluster) : List.of());
-        if (inCluster) {
-            names.addAll(blockingEgress(objects.cluster().networkPolicies(Probes.NAMESPACE)));
-        }
+    static void requireAdmitted(StackObjects objects, ClientSpec client, Endpoint endpoint) {
+        var names =
+                new TreeSet<>(client.otherNamespace().isEmpty() ? blockingIngress(objects, client, true) : List.of());
+        names.addAll(blockingEgress(objects.cluster().networkPolicies(Probes.NAMESPACE)));
         var error = names.isEmpty() ? "" : endpoint.ping().error();
         if (!error.isEmpty()) {
-            var source = inCluster ? "the namespace " + Probes.NAMESPACE : "outside the cluster (ipBlock 0.0.0.0/0)";
+
             throw client.place()
                     .problem(
-                            "the NetworkPolicy " + String.join(", ", names) + " does not allow traffic from " + source
+                            "the NetworkPolicy " + String.join(", ", names)
+                                    + " does not allow traffic from the namespace " + Probes.NAMESPACE
                                     + " to the Service '" + client.service() + "', and the client '" + client.name()
                                     + "' fails: " + error,
                             "Add a NetworkPolicy that allows this traffic for the test.");
         }
     }
 
-    private static List<String> blockingIngress(StackObjects objects, ClientSpec client, boolean inCluster) {
+    static List<String> blockingIngress(StackObjects objects, ClientSpec client, boolean inCluster) {
         var namespace = client.namespace(objects.namespace());
         var policies = objects.cluster().networkPolicies(namespace);
         if (policies.isEmpty()) {
@@ -85,7 +84,8 @@ public final class ClientPolicies {
     public static List<String> blocking(
             List<Yaml> all, Map<String, String> labels, Set<String> port, boolean inCluster) {
         var policies = all.stream()
-                .filter(policy -> restrictsIngress(policy) && selects(policy, labels))
+                .filter(policy ->
+                        !PolicyExceptions.isCompanion(policy) && restrictsIngress(policy) && selects(policy, labels))
                 .toList();
         var admitted = policies.stream()
                 .flatMap(policy -> policy.listAt("spec", "ingress").stream())
@@ -93,7 +93,7 @@ public final class ClientPolicies {
         return admitted ? List.of() : policies.stream().map(KubeObjects::name).toList();
     }
 
-    private static boolean restrictsIngress(Yaml policy) {
+    static boolean restrictsIngress(Yaml policy) {
         var types = policy.textListAt("spec", "policyTypes");
         return types.isEmpty() || types.contains("Ingress");
     }

@@ -17,15 +17,19 @@ import java.util.stream.IntStream;
 public final class NodePortClients implements ClientPlacement {
     private final StackFile file;
     private final NodePortClaims ports;
+    private final StackObjects objects;
+    private final PolicyExceptions exceptions;
+    private volatile List<String> admitted = List.of();
     private final List<NodePortEndpoint> endpoints = new ArrayList<>();
     private final Map<String, RelayedRoutes> routes = new TreeMap<>();
 
     public NodePortClients(StackContext context, StackFile file) {
         this.file = file;
         ports = new NodePortClaims(context.cluster());
-        var objects = StackObjects.of(context);
+        objects = StackObjects.of(context);
         var testbed = context.settings().testbed();
         var entryNode = testbed.topology().controlPlane().name();
+        exceptions = new PolicyExceptions(context.cluster(), entryNode);
         UserProgram relay =
                 listener -> testbed.userContainers().orElseThrow().relay().start(listener);
         for (var client : file.clients()) {
@@ -44,7 +48,22 @@ public final class NodePortClients implements ClientPlacement {
     public void open() {
         ports.take(file);
         endpoints.forEach(NodePortEndpoint::open);
-        endpoints.forEach(NodePortEndpoint::requireAdmitted);
+        // A container may connect to any Service.
+        var blocked = new TreeMap<>(
+                Map.of(objects.namespace(), !file.userWork().images().isEmpty()));
+        file.clients()
+                .forEach(client -> blocked.merge(
+                        client.namespace(objects.namespace()),
+                        !ClientPolicies.blockingIngress(objects, client, false).isEmpty(),
+                        Boolean::logicalOr));
+        admitted = blocked.entrySet().stream()
+                .flatMap(namespace -> exceptions.update(namespace.getKey(), namespace.getValue()).stream())
+                .toList();
+    }
+
+    @Override
+    public List<String> adaptations() {
+        return admitted;
     }
 
     @Override

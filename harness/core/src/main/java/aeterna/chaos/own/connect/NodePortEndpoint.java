@@ -98,11 +98,6 @@ final class NodePortEndpoint implements ForwardingEndpoint, CustomEndpoint {
         return address;
     }
 
-    /** Throws a {@link Problem} if a NetworkPolicy blocks the client. */
-    void requireAdmitted() {
-        ClientPolicies.requireAdmitted(objects, client, this, false);
-    }
-
     /** Opens on first use, because a stack that is already deployed is not set up again. */
     @Override
     public CustomEndpoint delegate() {

@@ -112,7 +112,7 @@ public final class PodClients implements ClientPlacement {
     public void open() {
         probes.open(() -> file.clients().stream().map(this::planned).toList());
         for (var client : file.clients()) {
-            ClientPolicies.requireAdmitted(objects, client, probes.endpoint(client.name()), true);
+            ClientPolicies.requireAdmitted(objects, client, probes.endpoint(client.name()));
         }
     }
 

@@ -5,9 +5,11 @@ import aeterna.chaos.fault.change.ExpiringJobs;
 import aeterna.chaos.manifest.RemoteManifests;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.stackfile.ChangeSpec;
+import aeterna.chaos.stackfile.DeploySpec;
 import aeterna.chaos.stackfile.DeployStep.ApplyStep;
 import aeterna.chaos.stackfile.ManifestSource;
 import aeterna.chaos.stackfile.StackFile;
+import aeterna.chaos.stackfile.TestChanges;
 import aeterna.chaos.yaml.Yaml;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +32,8 @@ record ChangeRenderer(StackFile file, List<RenderedSource> deployed, Programs pr
         var objects = new LinkedHashMap<ObjectId, Yaml>();
         change.manifests()
                 .map(step -> RenderedSource.of(step, file.name(), file.namespace(), programs, remote, deployed))
+                .map(source ->
+                        source.changed(file.source().map(DeploySpec::changes).orElse(TestChanges.NONE)))
                 .ifPresent(source -> Stream.of(source.definitions(), source.resources(), source.objects())
                         .flatMap(List::stream)
                         .forEach(object -> objects.put(source.id(object), ExpiringJobs.kept(object))));
@@ -40,7 +44,7 @@ record ChangeRenderer(StackFile file, List<RenderedSource> deployed, Programs pr
         var step = change.manifests().orElseThrow();
         var release = release(step);
         var objects = new LinkedHashMap<ObjectId, Yaml>();
-        var next = release.with(render(step, release));
+        var next = release.with(render(step, release)).changed(release.changes());
         next.objects().forEach(object -> objects.put(next.id(object), object));
         return new RenderedChange(experiment, change, objects, Optional.of(release));
     }

@@ -65,7 +65,7 @@ record ChartInstaller(
         var installed = source.with(release.objects(source.place()));
         if (source.ordered()) {
             var jobs = tasks(installed, false);
-            waiting.until(() -> pending(jobs).or(new SourceReadiness(cluster(), installed)::resources));
+            waiting.until(() -> pending(jobs).or(new SourceReadiness(cluster(), installed)::beforeNext));
         }
         inventory.done(mark(source, "ready"));
         return installed;

@@ -149,6 +149,12 @@ public record CustomManifests(
         return new SourceRenderer(name, name, programs, RemoteManifests::download).render(source);
     }
 
+    /** The same for each source, with all of its objects. */
+    public static List<RenderedSource> sources(DeploySpec deploy, String name, Programs programs) {
+        return RenderedSource.among(new SourceRenderer(name, name, programs, RemoteManifests::download)
+                .unchanged(deploy.steps(), deploy.changes()));
+    }
+
     /** Parses a YAML text; {@code place} names it in errors. */
     public static CustomManifests parse(String place, String text) {
         return new CustomManifests(KubeObjects.flatten(Yaml.parseAll(place, text)));

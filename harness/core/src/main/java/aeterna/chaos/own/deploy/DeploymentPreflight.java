@@ -95,7 +95,7 @@ public record DeploymentPreflight(
             return "Raise the ResourceQuota, or lower the resource requests.";
         }
         if (field.equals("kind")) {
-            return "Add its CustomResourceDefinition and its operator to the manifests, or as an earlier entry of 'deploy'.";
+            return "Add its CustomResourceDefinition and its operator as an earlier entry of 'deploy', or list it under 'omit'.";
         }
         return FIX;
     }

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The locally built images that replace upstream's images and operator manifests where those are not available.
@@ -74,17 +75,16 @@ public record LocalBuilds(Images images, ImageMode mode, Function<String, Option
         var recipes = new TreeMap<String, String>();
         var local = new ArrayList<String>();
         for (var reference : references) {
-            var recipe = images.recipes()
+            images.recipes()
                     .replacing(reference)
                     .map(Recipe::name)
-                    .or(() -> manifests.ordered() ? operatorRecipe(reference, progress) : Optional.empty());
-            if (recipe.isPresent()) {
-                recipes.put(reference, recipe.get());
-            } else if (resolver.obtain(
-                    reference, withSecret.contains(reference) && !containers.contains(reference), progress)) {
-                local.add(reference);
-            }
+                    .or(() -> manifests.ordered() ? operatorRecipe(reference, progress) : Optional.empty())
+                    .ifPresentOrElse(recipe -> recipes.put(reference, recipe), () -> local.add(reference));
         }
+        resolver.requireObtainable(
+                Stream.concat(local.stream(), named.values().stream()).toList());
+        local.removeIf(reference -> !resolver.obtain(
+                reference, withSecret.contains(reference) && !containers.contains(reference), progress));
         if (!recipes.isEmpty()) {
             // Docker may have upstream's image for another architecture.
             images.have(recipes.values()).values().forEach(image -> resolver.id(image.reference()));

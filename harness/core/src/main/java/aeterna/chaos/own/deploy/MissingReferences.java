@@ -76,7 +76,8 @@ record MissingReferences(CustomManifests manifests, Cluster cluster, String name
     private String remedy(Mentioned one) {
         var known = manifests.names(one.kind());
         return Nearest.to(one.name().text(), known).isEmpty()
-                ? "Add it to the manifests. Dummy values are enough on a testbed."
+                ? "Add it to the manifests" + (one.kind().equals("Secret") ? ", or under 'secrets'" : "")
+                        + ". Dummy values are enough on a testbed."
                 : Nearest.remedy(one.name().text(), known);
     }
 

@@ -17,7 +17,9 @@ import aeterna.chaos.stack.StackSettings;
 import aeterna.chaos.stack.StartupScope;
 import aeterna.chaos.stack.StepWait;
 import aeterna.chaos.stack.adapt.TestbedAdapter;
+import aeterna.chaos.stackfile.DeploySpec;
 import aeterna.chaos.stackfile.StackFile;
+import aeterna.chaos.stackfile.TestChanges;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -207,6 +209,11 @@ public record OrderedInstallation(
                                 .map(source::id)))
                 .distinct()
                 .toList();
+    }
+
+    @Override
+    public Map<String, Integer> leastReady() {
+        return file.source().map(DeploySpec::changes).orElse(TestChanges.NONE).leastReady();
     }
 
     @Override

@@ -5,6 +5,7 @@ import aeterna.chaos.format.JsonText;
 import aeterna.chaos.manifest.HelmHooks;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.process.Invocation;
+import aeterna.chaos.stackfile.TestChanges;
 import aeterna.chaos.yaml.Yaml;
 import java.io.File;
 import java.io.IOException;
@@ -12,14 +13,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The program through which Helm passes a chart's objects. It substitutes the images that the nodes have, and applies a fix. */
+/** The program through which Helm passes a chart's objects. It substitutes the images of the nodes, omits objects, and applies a fix. */
 public final class PostRenderer {
     private static final String PATCHES = "CHAOS_FIX_PATCHES";
     private static final String NAMESPACE = "CHAOS_FIX_NAMESPACE";
+
+    private static final String OMITTED = "CHAOS_OMITTED";
 
     private PostRenderer() {}
 
@@ -34,7 +38,10 @@ public final class PostRenderer {
             substitutes.put(arguments[i], arguments[i + 1]);
         }
         var text = new String(System.in.readAllBytes(), StandardCharsets.UTF_8);
-        var objects = KubeObjects.flatten(Yaml.parseAll("the rendered chart", text));
+        var omitted = Objects.toString(System.getenv(OMITTED), "").lines().toList();
+        var objects = KubeObjects.flatten(Yaml.parseAll("the rendered chart", text)).stream()
+                .filter(object -> !TestChanges.isAmong(object, omitted))
+                .toList();
         var patches = System.getenv(PATCHES);
         if (patches != null) {
             objects = JsonText.read(patches, ManifestPatches.class).appliedTo(objects, System.getenv(NAMESPACE));
@@ -48,6 +55,12 @@ public final class PostRenderer {
                 .map(object -> HelmHooks.isAnyHook(object) ? object : ExpiringJobs.kept(object))
                 .map(object -> CustomManifests.withImages(object, substitutes).document())
                 .collect(Collectors.joining("---\n"));
+    }
+
+    /** The program for a chart of the stack file. */
+    static Invocation invocation(Map<String, String> substitutes, RenderedSource chart) {
+        return invocation(substitutes, chart.patches(), chart.releaseNamespace())
+                .with(OMITTED, String.join("\n", chart.changes().omitted()));
     }
 
     /** The program for a chart that may have a fix, and whose release is in that namespace. */

@@ -66,9 +66,7 @@ public record RenderedChange(
         var source = release.orElseThrow();
         return HelmUpgrade.of(
                 deployed,
-                new HelmChart(
-                        chart.arguments(),
-                        PostRenderer.invocation(substitutes, source.patches(), source.releaseNamespace())),
+                new HelmChart(chart.arguments(), PostRenderer.invocation(substitutes, source)),
                 source.patches().appliedTo(List.copyOf(objects.values()), source.releaseNamespace()),
                 chart.place());
     }

@@ -3,15 +3,17 @@ package aeterna.chaos.own.deploy;
 import aeterna.chaos.cluster.ObjectId;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.change.HelmRelease;
+import aeterna.chaos.manifest.ArgoHooks;
 import aeterna.chaos.manifest.HelmHooks;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.manifest.RemoteManifests;
 import aeterna.chaos.manifest.SourceFormat;
-import aeterna.chaos.model.Nearest;
+import aeterna.chaos.manifest.gitops.GitOpsPart;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.stackfile.DeployStep.ApplyStep;
+import aeterna.chaos.stackfile.TestChanges;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import java.util.Comparator;
@@ -38,13 +40,14 @@ public record RenderedSource(
         String namespace,
         List<Yaml> objects,
         boolean ordered,
-        ManifestPatches patches)
+        ManifestPatches patches,
+        TestChanges changes)
         implements RenderedStep {
     static final Set<String> WEBHOOKS = Set.of("MutatingWebhookConfiguration", "ValidatingWebhookConfiguration");
 
     RenderedSource(
             ApplyStep step, Programs programs, String release, String namespace, List<Yaml> objects, boolean ordered) {
-        this(step, programs, release, namespace, objects, ordered, ManifestPatches.NONE);
+        this(step, programs, release, namespace, objects, ordered, ManifestPatches.NONE, TestChanges.NONE);
     }
 
     /**
@@ -52,7 +55,7 @@ public record RenderedSource(
      *
      * @param earlier the sources that are deployed before it, whose APIs a chart sees
      */
-    public static RenderedSource of(
+    static RenderedSource of(
             ApplyStep step,
             String stack,
             String namespace,
@@ -65,25 +68,17 @@ public record RenderedSource(
                 .source()
                 .map(source -> source.objects(
                         programs, step.release().orElse(stack), step.namespace().orElse(namespace), deployed))
+                .or(() -> step.part().map(GitOpsPart::objects))
                 .orElseGet(() -> downloaded(step.place(), remote))
                 .stream()
                 .filter(HelmHooks::isInstalled)
+                .filter(object -> isChart(step) || ArgoHooks.isSynced(object))
                 .map(RenderedSource::identified)
                 .map(object -> step.namespace()
                         .map(other -> KubeObjects.inNamespace(object, other))
                         .orElse(object))
                 .toList();
-        var known = objects.stream()
-                .filter(object -> !HelmHooks.isHook(object) && !isTask(object))
-                .map(KubeObjects::id)
-                .toList();
-        step.waitFor().forEach((key, condition) -> {
-            if (!known.contains(key)) {
-                throw condition.problem(
-                        "'waitFor' names " + key + ", which is not in this source or is a Job or a hook",
-                        Nearest.remedy(key, known));
-            }
-        });
+
         return new RenderedSource(step, programs, step.release().orElse(stack), namespace, objects, true);
     }
 
@@ -92,13 +87,29 @@ public record RenderedSource(
         var placed = others.stream()
                 .map(object -> KubeObjects.inNamespace(object, releaseNamespace()))
                 .toList();
-        return new RenderedSource(step, programs, release, namespace, placed, ordered, patches);
+        return new RenderedSource(step, programs, release, namespace, placed, ordered, patches, changes);
     }
 
     /** The same source with a fix. */
     RenderedSource patched(ManifestPatches fix) {
         return new RenderedSource(
-                step, programs, release, namespace, fix.appliedTo(objects, releaseNamespace()), ordered, fix);
+                step, programs, release, namespace, fix.appliedTo(objects, releaseNamespace()), ordered, fix, changes);
+    }
+
+    /** The same source without the objects that the stack file omits. */
+    RenderedSource changed(TestChanges by) {
+        var kept = objects.stream()
+                .filter(object -> !TestChanges.isAmong(object, by.omitted()))
+                .toList();
+        return new RenderedSource(step, programs, release, namespace, kept, ordered, patches, by);
+    }
+
+    /** GitOps controllers deploy side by side, so a part's pods may need a later part. An operator must still come first. */
+    boolean blocksNext() {
+        return step.part().map(GitOpsPart::awaited).orElse(true)
+                || objects.stream()
+                        .map(KubeObjects::kind)
+                        .anyMatch(kind -> WEBHOOKS.contains(kind) || kind.equals("CustomResourceDefinition"));
     }
 
     boolean isPatched() {
@@ -177,7 +188,7 @@ public record RenderedSource(
         return switch (KubeObjects.kind(object)) {
             case "Job" ->
                 object.textAt("apiVersion").orElse("").startsWith("batch/") && !object.isTrue("spec", "suspend");
-            case "Pod" -> HelmHooks.isHook(object);
+            case "Pod" -> HelmHooks.isHook(object) || ArgoHooks.isHook(object);
             default -> false;
         };
     }
@@ -193,6 +204,10 @@ public record RenderedSource(
     }
 
     boolean isChart() {
+        return isChart(step);
+    }
+
+    private static boolean isChart(ApplyStep step) {
         return step.source()
                 .filter(source -> source.kind() == SourceFormat.HELM)
                 .isPresent();
@@ -250,7 +265,7 @@ public record RenderedSource(
     @Override
     public Optional<String> fingerprint() {
         if (isChart()) {
-            return Optional.of(releaseNamespace() + "/" + release
+            return Optional.of(releaseNamespace() + "/" + release + String.join(",", changes.omitted())
                     + ChartChecksum.of(step.source().orElseThrow(), objects));
         }
         return objects.stream().anyMatch(object -> isTask(object) || HelmHooks.isHook(object))

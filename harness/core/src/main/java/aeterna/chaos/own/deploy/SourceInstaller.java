@@ -2,6 +2,7 @@ package aeterna.chaos.own.deploy;
 
 import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.ObjectId;
+import aeterna.chaos.manifest.ArgoHooks;
 import aeterna.chaos.manifest.HelmHooks;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.model.Problem;
@@ -9,6 +10,7 @@ import aeterna.chaos.stack.Inventory;
 import aeterna.chaos.stack.StepWait;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +38,7 @@ record SourceInstaller(
                 .ifPresent(name -> cluster().apply(ObjectId.ofNamespace(name).manifest()));
         if (source.isChart()) {
             preflight();
-            var postRenderer = PostRenderer.invocation(
-                    stack.manifests().substitutes(), source.patches(), source.releaseNamespace());
+            var postRenderer = PostRenderer.invocation(stack.manifests().substitutes(), source);
             var installer = new ChartInstaller(stack.settings(), source, Optional.of(postRenderer), inventory, waiting);
             stack.releases().put(source.place(), installer.install());
         } else {
@@ -57,18 +58,23 @@ record SourceInstaller(
         var texts = stack.texts();
         hooks(HelmHooks.PRE_INSTALL, texts);
         var jobs = new LinkedHashMap<String, RunningTask>();
-        for (var object : source.resources()) {
-            var name = task + ":" + source.id(object).namespace() + "/" + KubeObjects.id(object);
-            if (!source.awaits(object)) {
-                apply(object, texts.get(source.id(object)));
-            } else if (!inventory.isDone(name)) {
-                jobs.put(name, start(object, texts));
+        var applied = new ArrayList<Yaml>();
+        for (var stage : ArgoHooks.stages(source.resources())) {
+            waiting.until(() -> unfinished(jobs).or(new SourceReadiness(cluster(), source.with(applied))::resources));
+            applied.addAll(stage);
+            for (var object : stage) {
+                var name = task + ":" + source.id(object).namespace() + "/" + KubeObjects.id(object);
+                if (!source.awaits(object)) {
+                    apply(object, texts.get(source.id(object)));
+                } else if (!inventory.isDone(name)) {
+                    jobs.put(name, start(object, texts));
+                }
             }
         }
         // As `helm install` does without --wait: workloads may need what a post-install hook creates.
         hooks(HelmHooks.POST_INSTALL, texts);
         if (source.ordered()) {
-            waiting.until(() -> unfinished(jobs).or(readiness::resources));
+            waiting.until(() -> unfinished(jobs).or(readiness::beforeNext));
         }
     }
 

@@ -2,7 +2,6 @@ package aeterna.chaos.own.deploy;
 
 import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.ObjectId;
-import aeterna.chaos.cluster.state.Rollout;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.OperatorKind;
 import aeterna.chaos.yaml.Yaml;
@@ -27,6 +26,11 @@ record SourceReadiness(Cluster cluster, RenderedSource source) {
         return first(source.resources(), this::pending);
     }
 
+    /** What the next source waits for. */
+    Optional<String> beforeNext() {
+        return source.blocksNext() ? resources() : Optional.empty();
+    }
+
     private static Optional<String> first(List<Yaml> objects, Function<Yaml, Optional<String>> pending) {
         return objects.stream()
                 .map(object -> pending.apply(object).map(why -> KubeObjects.id(object) + ": " + why))
@@ -36,18 +40,25 @@ record SourceReadiness(Cluster cluster, RenderedSource source) {
 
     private Optional<String> pending(Yaml object) {
         var named = source.step().waitFor().get(KubeObjects.id(object));
+        var id = source.id(object);
+        if (named != null && named.is("Running") && id.kind().matches("Deployment|StatefulSet")) {
+            return rollout(id, Optional.of(0));
+        }
         if (named != null) {
             return named.text().equals("none")
                     ? Optional.empty()
                     : live(object, found -> condition(found, named.text(), true));
         }
-        var id = source.id(object);
         if (id.isCustom()) {
             var required = OperatorKind.of(object).has(OperatorKind.KindTrait.REPORTS_READY);
             return live(object, found -> condition(found, READY, required));
         }
         return switch (id.kind()) {
-            case "Deployment", "StatefulSet" -> rollout(id);
+            case "Deployment", "StatefulSet" ->
+                rollout(
+                        id,
+                        Optional.ofNullable(source.changes().leastReady().get(id.name()))
+                                .filter(any -> id.namespace().equals(source.namespace())));
             case "DaemonSet" -> live(object, SourceReadiness::daemonSet);
             case "Pod" ->
                 live(
@@ -62,11 +73,14 @@ record SourceReadiness(Cluster cluster, RenderedSource source) {
         return source.id(object).read(cluster).map(pending).orElse(Optional.of("not found"));
     }
 
-    private Optional<String> rollout(ObjectId id) {
+    private Optional<String> rollout(ObjectId id, Optional<Integer> leastReady) {
         var rollout = cluster.rollouts(id.namespace()).stream()
                 .filter(one -> one.kind().equals(id.kind()) && one.name().equals(id.name()))
                 .findFirst();
-        return rollout.filter(Rollout::complete).isPresent()
+        return rollout.filter(one -> leastReady
+                                .map(least -> one.runsWith(least, cluster.pods(id.namespace(), one.labels())))
+                                .orElse(one.complete()))
+                        .isPresent()
                 ? Optional.empty()
                 : Optional.of(
                         rollout.map(one -> one.toString().substring(id.name().length() + ": ".length()))

@@ -19,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -41,8 +40,7 @@ public final class UnmodifiedChart {
         var file = Files.isDirectory(path) ? path.resolve("Chart.yaml") : path;
         var place = Yaml.parse(file.toString(), "the chart");
         chart = new ManifestSource(SourceFormat.HELM, path, values, List.of(), Optional.empty(), List.of(), place);
-        var step = new ApplyStep(
-                place, Optional.of(chart), Optional.empty(), Optional.empty(), Map.of(), false, Optional.empty());
+        var step = new ApplyStep(place, Optional.of(chart));
         var objects = chart.objects(programs, namespace, namespace, List.of());
         source = new RenderedSource(step, programs, namespace, namespace, objects, false);
         checksum = ChartChecksum.of(chart, objects).substring(0, CHECKSUM_DIGITS);

@@ -115,6 +115,9 @@ record ValueSearch(RenderedSource source, List<Yaml> earlier) {
 
     /** Where the value is set now. If only the chart sets it, the user's last values file is the place to override it. */
     private String place(ValueGuess guess) {
+        if (source.step().part().isPresent()) {
+            return source.place().place() + ", under 'values'";
+        }
         if (chart().set().stream().anyMatch(pair -> sets(pair, guess))) {
             return source.place().place() + ", under 'set'";
         }

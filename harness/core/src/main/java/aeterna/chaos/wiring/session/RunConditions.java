@@ -9,13 +9,15 @@ import aeterna.chaos.plan.StackConditions;
 import aeterna.chaos.stack.adapt.Adaptations;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Collects the conditions that a run's verdicts depend on. */
 public final class RunConditions {
     private RunConditions() {}
 
     /** The conditions on a testbed, with the node timers and adaptations that its cluster records. */
-    public static ExperimentConditions onTestbed(Testbed testbed, StackConditions stack, List<String> productionHas) {
+    public static ExperimentConditions onTestbed(
+            Testbed testbed, StackConditions stack, List<String> productionHas, List<String> ofStack) {
         var substitutes = new ArrayList<String>();
         if (testbed.substituteNodes()) {
             substitutes.add(Substitutes.NODE_IMAGE);
@@ -28,7 +30,8 @@ public final class RunConditions {
                         timers.name(), stock.detection(), stock.eviction(), substitutes, stack.file(), "")
                 .withComponents(stack.deployed(), stack.leftOut())
                 .withAdaptations(
-                        supplied.statements(),
+                        Stream.concat(supplied.statements().stream(), ofStack.stream())
+                                .toList(),
                         supplied.assumptions()
                                 .filter(name -> !productionHas.contains(name))
                                 .toList())

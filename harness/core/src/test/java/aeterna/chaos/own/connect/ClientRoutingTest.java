@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.client.Routes;
+import aeterna.chaos.cluster.state.NodeStatus;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.fakes.FakeCluster;
 import aeterna.chaos.fakes.FakeTestbed;
@@ -144,14 +145,18 @@ class ClientRoutingTest {
             server.start(InetAddress.getLoopbackAddress(), 0);
             server.enqueue(new MockResponse.Builder().build());
             var endpoint = opened("http: web, deadline: 30s", "", server.getPort());
+            Runnable admitted = () -> ClientPolicies.requireAdmitted(
+                    new StackObjects(cluster, "shop", "kubectl"),
+                    file("http: web").clients().get(0),
+                    endpoint);
             cluster.objects.put("NetworkPolicy/wall", wall.formatted("{from: [{podSelector: {}}]}"));
-            endpoint.requireAdmitted();
+            admitted.run();
 
             server.close();
-            assertThatThrownBy(endpoint::requireAdmitted).hasMessageContainingAll("stack.yaml:2", "NetworkPolicy wall");
+            assertThatThrownBy(admitted::run).hasMessageContainingAll("stack.yaml:2", "NetworkPolicy wall");
 
             cluster.objects.put("NetworkPolicy/wall", wall.formatted("{ports: [{port: 8080}]}"));
-            endpoint.requireAdmitted();
+            admitted.run();
         }
     }
 
@@ -189,5 +194,22 @@ class ClientRoutingTest {
         assertThat(nodePortService().textsAt("spec", "selector"))
                 .isEqualTo(Map.of("application", "spilo", "cluster-name", "db", "spilo-role", "master"));
         assertThat(endpoint.traits().caveat()).contains("role label");
+    }
+
+    @Test
+    void aCompanionAdmitsOnlyTheEntryNodeToThePodsThatThePolicyIsolates() {
+        cluster.applied = applied::add;
+        cluster.nodes.put(
+                "node-0", new NodeStatus("node-0", true, "", "172.18.0.2", "", Map.of(), false, "10.42.0.0/24"));
+        cluster.objects.put(
+                "NetworkPolicy/wall",
+                "{metadata: {name: wall, uid: u}, spec: {podSelector: {matchLabels: {app: web}}}}");
+        cluster.objects.put(
+                "NetworkPolicy/out", "{metadata: {name: out}, spec: {podSelector: {}, policyTypes: [Egress]}}");
+        var exceptions = new PolicyExceptions(cluster, "node-0");
+
+        assertThat(exceptions.update("shop", false)).isEmpty();
+        assertThat(exceptions.update("shop", true)).get().asString().startsWith("NetworkPolicy wall (");
+        assertThat(applied).singleElement().asString().contains("app: web", "172.18.0.2/32", "10.42.0.0/31");
     }
 }

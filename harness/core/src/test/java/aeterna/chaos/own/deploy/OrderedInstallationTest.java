@@ -617,4 +617,45 @@ class OrderedInstallationTest {
         assertThatThrownBy(() -> deploy("[chart]"))
                 .hasMessage("stack.yaml:3: helm upgrade failed for the release shop: spec.prots is unknown");
     }
+
+    private static String argoJob(String name, String annotation) {
+        return "{apiVersion: batch/v1, kind: Job, metadata: {name: %s, annotations: {argocd.argoproj.io/%s}}}\n---\n"
+                .formatted(name, annotation);
+    }
+
+    @Test
+    void argoHooksAndWavesDecideTheOrder() throws IOException {
+        write(
+                "app.yaml",
+                argoJob("post", "hook: PostSync")
+                        + argoJob("late", "sync-wave: '2'")
+                        + argoJob("undo", "hook: SyncFail")
+                        + argoJob("early", "sync-wave: '-1'")
+                        + argoJob("pre", "hook: PreSync"));
+        deploy("{manifests: app.yaml}");
+
+        assertThat(changes)
+                .filteredOn(change -> change.contains("Job"))
+                .containsExactly("+Job/pre", "+Job/early", "+Job/late", "+Job/post");
+    }
+
+    @Test
+    void aWaveDoesNotStartWhileTheOneBeforeIsUnhealthy() throws IOException {
+        write("app.yaml", argoJob("late", "sync-wave: '1'") + DATABASE);
+        statuses.put("Cluster/db", "{}");
+
+        assertThatThrownBy(() -> deploy("[app.yaml]")).hasMessageContaining("Cluster/db");
+        assertThat(changes).doesNotContain("+Job/late");
+    }
+
+    @Test
+    void testSecretsComeFirstAndOmittedObjectsNever() {
+        deploy("[db.yaml, job.yaml]\nomit: Job/seed\nsecrets: {login: {password: 123}}");
+
+        assertThat(changes).containsSubsequence("+Secret/login", "+Cluster/db").doesNotContain("+Job/seed");
+        assertThatThrownBy(() -> deploy("[job.yaml]\nomit: Job/sed"))
+                .hasMessageContainingAll("stack.yaml:4", "Job/sed");
+        assertThatThrownBy(() -> deploy("[job.yaml]\nreadyPods: {vault: 1}"))
+                .hasMessageContainingAll("stack.yaml:4", "vault");
+    }
 }

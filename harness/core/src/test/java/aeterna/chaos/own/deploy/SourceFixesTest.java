@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,8 +49,7 @@ class SourceFixesTest {
         var place = Yaml.parse("stack.yaml", "chart");
         var source =
                 new ManifestSource(format, directory, List.of(values), List.of(), Optional.empty(), List.of(), place);
-        var step = new DeployStep.ApplyStep(
-                place, Optional.of(source), Optional.empty(), Optional.empty(), Map.of(), false, Optional.empty());
+        var step = new DeployStep.ApplyStep(place, Optional.of(source));
         var patch = new Explanation.ObjectPatch(
                 "apps/v1",
                 "Deployment",

@@ -46,7 +46,7 @@ class ServiceReportTest {
             "tuned timers: Kubernetes defaults add 40 s to node failure detection and 320 s to pod eviction";
     private static final String CAVEAT = "client db: proves <connections> only";
     private static final String CONDITIONS =
-            "node timers: tuned; substitutes: node image; supplied by the testbed: StorageClass gp3; offline flavour: web";
+            "node timers: tuned; substitutes: node image; adapted for the testbed: StorageClass gp3; offline flavour: web";
 
     @TempDir
     private Path folder;

@@ -68,7 +68,7 @@ public record MongoProtocol() implements ClientProtocol {
                     "retryReads", ValueType.flag(), "Whether the driver resends a read after a failover.")
             .withDefault("true");
 
-    private static final TcpGreeting GREETING = new TcpGreeting("MongoDB", "GET / HTTP/1.0\r\n\r\n");
+    private static final TcpGreeting GREETING = new TcpGreeting("MongoDB", "GET / HTTP/1.0\r\n\r\n", "MongoDB");
     private static final String ROOT = "MONGO(DB)?_(INITDB_)?ROOT_";
     private static final int MAX_MEMBERS = 50;
 

@@ -31,7 +31,7 @@ public record MySqlProtocol() implements ClientProtocol {
                     "createDatabase", ValueType.flag(), "Creates the database if it does not exist.")
             .withDefault("false");
 
-    private static final TcpGreeting GREETING = new TcpGreeting("MySQL", "");
+    private static final TcpGreeting GREETING = new TcpGreeting("MySQL", "", "_password");
     private static final Pattern GALERA = Pattern.compile("(?i)wsrep[-_]on\\W{1,4}(on|1|true)\\b");
     private static final String VARIABLE = "(MYSQL|MARIADB)_";
 

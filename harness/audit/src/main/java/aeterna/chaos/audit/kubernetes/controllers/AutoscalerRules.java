@@ -13,6 +13,7 @@ import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.yaml.Yaml;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The rules for pod autoscalers. */
 public final class AutoscalerRules {
@@ -94,21 +95,30 @@ public final class AutoscalerRules {
         }
         for (var autoscaler : pods.autoscalers()) {
             for (var resource : ScalingMetrics.shares(autoscaler)) {
-                pods.containers().stream()
-                        // The request defaults to the limit.
-                        .filter(container -> ScalingMetrics.measures(autoscaler, resource, container))
-                        .filter(container -> !container.has("resources", "requests", resource)
-                                && !container.has("resources", "limits", resource))
-                        .findFirst()
-                        .ifPresent(container -> findings
-                                // A LimitRange that is not among the manifests could supply the request.
-                                .atMost(Severity.WARNING, !Manifests.isLive(pods.object()))
-                                .at(
-                                        container,
-                                        pods.id(),
-                                        KubeObjects.displayName(autoscaler) + " scales on " + resource
-                                                + " utilization, and container " + Backends.name(container)
-                                                + " requests no " + resource));
+                // The autoscaler measures every pod that the workload's selector matches.
+                for (var measured : Stream.concat(Stream.of(pods), manifests.selected(pods.object()).stream())
+                        .distinct()
+                        .toList()) {
+                    measured.containers().stream()
+                            // The request defaults to the limit.
+                            .filter(container -> ScalingMetrics.measures(autoscaler, resource, container))
+                            .filter(container -> !container.has("resources", "requests", resource)
+                                    && !container.has("resources", "limits", resource))
+                            .findFirst()
+                            .ifPresent(container -> findings
+                                    // A LimitRange that is not among the manifests could supply the request.
+                                    .atMost(Severity.WARNING, !Manifests.isLive(pods.object()))
+                                    .at(
+                                            container,
+                                            pods.id(),
+                                            KubeObjects.displayName(autoscaler) + " scales on " + resource
+                                                    + " utilization, and container " + Backends.name(container)
+                                                    + (measured.equals(pods)
+                                                            ? ""
+                                                            : " of " + measured.id()
+                                                                    + ", which its selector also matches,")
+                                                    + " requests no " + resource));
+                }
             }
         }
     }

@@ -1,4 +1,4 @@
-package aeterna.chaos.own.deploy;
+package aeterna.chaos.manifest;
 
 import aeterna.chaos.yaml.Yaml;
 import java.nio.charset.StandardCharsets;

@@ -1,0 +1,134 @@
+package aeterna.chaos.manifest.gitops;
+
+import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.ManifestFiles;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.yaml.FileText;
+import aeterna.chaos.yaml.ValidationErrors;
+import aeterna.chaos.yaml.Yaml;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/** The working tree of a GitOps repository. It stands for every git source, whatever that source's revision. */
+public final class Checkout {
+    private final Path root;
+    private final Path start;
+    private Map<Path, String> texts;
+
+    /** @param start the file or directory that the user named */
+    public Checkout(Path root, Path start) {
+        this.root = root.toAbsolutePath().normalize();
+        this.start = start.toAbsolutePath().normalize();
+    }
+
+    /** The repository that has this path. Outside git, the working directory if it contains the path, or else the path's own. */
+    public static Checkout around(Path path, Path workingDirectory) {
+        var start = path.toAbsolutePath().normalize();
+        var own = Files.isDirectory(start) ? start : start.getParent();
+        return new Checkout(
+                Stream.iterate(own, Objects::nonNull, Path::getParent)
+                        .filter(above -> Files.exists(above.resolve(".git")))
+                        .findFirst()
+                        .orElse(own.startsWith(workingDirectory.toAbsolutePath().normalize()) ? workingDirectory : own),
+                start);
+    }
+
+    public Path root() {
+        return root;
+    }
+
+    Path start() {
+        return start;
+    }
+
+    /** A path that an object gives relative to the root. */
+    Path resolve(Yaml owner, String path) {
+        var relative = path.replaceFirst("^/+", "");
+        return Stream.of(root.resolve(relative), start.resolveSibling(relative))
+                .map(Path::normalize)
+                .filter(Files::exists)
+                .findFirst()
+                .orElseThrow(() -> place(owner, path)
+                        .problem(
+                                KubeObjects.title(owner) + " names " + path + ", which is not in " + root,
+                                "Set 'root' in the stack file to a checkout of the repository that has it."));
+    }
+
+    boolean mentions(String text) {
+        return texts().values().stream().anyMatch(file -> file.contains(text));
+    }
+
+    /** The objects in the files that contain all those texts, the nearest to the start first. Templates and broken files are skipped. */
+    Stream<Yaml> objects(String... contained) {
+        return texts().entrySet().stream()
+                .filter(file -> Stream.of(contained).allMatch(file.getValue()::contains))
+                .flatMap(file -> {
+                    try {
+                        return KubeObjects.flatten(Yaml.parseAll(file.getKey().toString(), file.getValue())).stream();
+                    } catch (Problem notYaml) {
+                        return Stream.empty();
+                    }
+                });
+    }
+
+    /** The value with this text in the object's own file, because Kustomize's output has no line numbers. */
+    Yaml place(Yaml object, String text) {
+        var originals = object.isGenerated()
+                ? objects(KubeObjects.kind(object), text)
+                        .filter(other -> KubeObjects.id(other).equals(KubeObjects.id(object)))
+                : Stream.of(object);
+        return originals
+                .flatMap(Checkout::scalars)
+                .filter(value -> value.text().contains(text))
+                .min(Comparator.comparing(value -> !value.is(text)))
+                .orElse(object);
+    }
+
+    private static Stream<Yaml> scalars(Yaml value) {
+        return value.isText()
+                ? Stream.of(value)
+                : (value.isList() ? value.list() : value.map().values())
+                        .stream().flatMap(Checkout::scalars);
+    }
+
+    private Map<Path, String> texts() {
+        if (texts == null) {
+            texts = new LinkedHashMap<>();
+            var unreadable = new ValidationErrors();
+            ManifestFiles.search(root, ManifestFiles.SearchOptions.AUDIT, new HashMap<>()).files().stream()
+                    .filter(file -> !file.toString().endsWith(".json"))
+                    .sorted(Comparator.comparing(
+                            file -> start.relativize(file).toString().lastIndexOf("..")))
+                    .forEach(file -> unreadable.attempt(() -> texts.put(file, FileText.of(file))));
+        }
+        return texts;
+    }
+
+    /** A new private directory with these files. Helm reads values again for each deployment, so it lasts as long as the process. */
+    static Path scratch(Map<String, String> files) {
+        try {
+            var directory = Files.createTempDirectory("aeterna-chaos-gitops").toRealPath();
+            directory.toFile().deleteOnExit();
+            for (var file : files.entrySet()) {
+                Files.writeString(directory.resolve(file.getKey()), file.getValue())
+                        .toFile()
+                        .deleteOnExit();
+            }
+            return directory;
+        } catch (IOException failed) {
+            throw new Problem(
+                    "cannot write a temporary file: " + failed.getMessage(), "Make its directory writable.", failed);
+        }
+    }
+
+    static Path valuesFile(String text) {
+        return scratch(Map.of("values.yaml", text)).resolve("values.yaml");
+    }
+}

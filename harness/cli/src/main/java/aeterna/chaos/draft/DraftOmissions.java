@@ -1,0 +1,93 @@
+package aeterna.chaos.draft;
+
+import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.PodTemplates;
+import aeterna.chaos.manifest.ProductionObjects;
+import aeterna.chaos.stackfile.TestChanges;
+import aeterna.chaos.yaml.Yaml;
+import aeterna.chaos.yaml.YamlText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The objects that a draft omits because only production can serve them, and the test Secrets that replace some of them.
+ *
+ * @param secrets by {@code NAME} in the stack's namespace, and otherwise by {@code NAMESPACE/NAME}
+ */
+record DraftOmissions(List<String> omitted, Map<String, Map<String, String>> secrets) {
+    /** @param chartValues the entries from which a HelmRelease reads values, by the Secret's name */
+    static DraftOmissions of(List<Yaml> objects, String namespace, Map<String, Map<String, String>> chartValues) {
+        var defined = objects.stream()
+                .flatMap(object -> object.textAt("spec", "names", "kind").stream())
+                .collect(Collectors.toSet());
+        var used = objects.stream()
+                .flatMap(object -> PodTemplates.workloadSpec(object).stream())
+                .flatMap(PodTemplates::allContainers)
+                .flatMap(container -> container.listAt("env").stream())
+                .flatMap(variable -> variable.at("valueFrom", "secretKeyRef").stream())
+                .collect(Collectors.groupingBy(
+                        reference -> reference.textAt("name").orElse("")));
+        var omitted = new TreeSet<String>();
+        var secrets = new TreeMap<String, Map<String, String>>();
+        for (var object : objects.stream().filter(ProductionObjects::includes).toList()) {
+            var secret = ProductionObjects.secretOf(object);
+            if (secret.isPresent() || !defined.contains(KubeObjects.kind(object))) {
+                omitted.add(object.is("Secret", "kind") ? KubeObjects.id(object) : KubeObjects.kind(object));
+            }
+            secret.ifPresent(name -> {
+                var within = object.textAt("metadata", "namespace").orElse(namespace);
+                var entries = secrets.computeIfAbsent(
+                        within.equals(namespace) ? name : within + "/" + name, any -> new TreeMap<>());
+                used.getOrDefault(name, List.of())
+                        .forEach(reference -> entries.put(reference.get("key").text(), ProductionObjects.TEST_VALUE));
+                entries.putAll(entries(object));
+                entries.putAll(chartValues.getOrDefault(name, Map.of()));
+            });
+        }
+        return new DraftOmissions(List.copyOf(omitted), secrets);
+    }
+
+    /** A template's literal parts stay, such as the host in a database's URL. */
+    private static Map<String, String> entries(Yaml object) {
+        var entries = new TreeMap<>(object.textsAt("spec", "target", "template", "data"));
+        entries.replaceAll((key, text) -> text.replaceAll("(?s)\\{\\{.*?}}", ProductionObjects.TEST_VALUE));
+        if (entries.isEmpty() || object.is("Merge", "spec", "target", "template", "mergePolicy")) {
+            Stream.concat(
+                            object.listAt("spec", "data").stream().flatMap(entry -> entry.textAt("secretKey").stream()),
+                            Stream.of(
+                                            object.textsAt("spec", "encryptedData"),
+                                            object.textsAt("data"),
+                                            object.textsAt("stringData"))
+                                    .flatMap(data -> data.keySet().stream()))
+                    .forEach(key -> entries.putIfAbsent(key, ProductionObjects.TEST_VALUE));
+        }
+        return entries;
+    }
+
+    /** The objects that would be deployed. */
+    List<Yaml> appliedTo(List<Yaml> objects, String namespace) {
+        return Stream.concat(
+                        objects.stream().filter(object -> !TestChanges.isAmong(object, omitted)),
+                        secrets.entrySet().stream()
+                                .map(secret -> Yaml.parse(
+                                        "secrets", TestChanges.secret(secret.getKey(), namespace, secret.getValue()))))
+                .toList();
+    }
+
+    List<String> lines() {
+        var lines = new ArrayList<String>();
+        if (!omitted.isEmpty()) {
+            lines.add("omit: " + StackDraft.list(omitted) + "  # guessed: only production can serve these");
+        }
+        if (!secrets.isEmpty()) {
+            lines.add("secrets:  # guessed: the keys that the manifests show, with test values");
+        }
+        secrets.forEach((name, entries) -> lines.add("  " + YamlText.of(name) + ": " + YamlText.of(entries)));
+        return lines;
+    }
+}

@@ -1,0 +1,78 @@
+package aeterna.chaos.stackfile;
+
+import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.yaml.Yaml;
+import aeterna.chaos.yaml.YamlText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * How a deployment on a testbed differs from production's: the keys {@code omit}, {@code secrets} and {@code readyPods}.
+ *
+ * @param omit each as {@code Kind} or {@code Kind/name}
+ * @param secrets the entries of each test Secret, by {@code NAME} or {@code NAMESPACE/NAME}
+ * @param readyPods how many pods must be Ready, by workload
+ */
+public record TestChanges(List<Yaml> omit, Map<String, Yaml> secrets, Map<String, Yaml> readyPods) {
+    public static final TestChanges NONE = new TestChanges(List.of(), Map.of(), Map.of());
+
+    static TestChanges read(Section file) {
+        Stream.of("omit", "secrets", "readyPods")
+                .filter(key -> file.has(key) && !file.has("deploy"))
+                .forEach(key -> {
+                    throw file.get(key)
+                            .problem("'" + key + "' needs 'deploy'", "Remove it, or let the harness deploy the stack.");
+                });
+        var changes = new TestChanges(
+                file.list("omit"),
+                file.find("secrets").map(Yaml::map).orElse(Map.of()),
+                file.find("readyPods").map(Yaml::map).orElse(Map.of()));
+        changes.secrets.forEach((name, entries) -> {
+            if (!name.matches("([a-z0-9-]+/)?[a-z0-9][a-z0-9.-]*")
+                    || !entries.textMap().keySet().stream().allMatch(key -> key.matches("[\\w.-]+"))) {
+                throw entries.problem(
+                        "the Secret '" + name + "' has an invalid name or key",
+                        "Write it as login: {password: example}.");
+            }
+        });
+        return changes;
+    }
+
+    public List<String> omitted() {
+        return omit.stream().map(Yaml::text).toList();
+    }
+
+    public static boolean isAmong(Yaml object, List<String> omitted) {
+        return omitted.contains(KubeObjects.kind(object)) || omitted.contains(KubeObjects.id(object));
+    }
+
+    public Map<String, Integer> leastReady() {
+        var least = new TreeMap<String, Integer>();
+        readyPods.forEach((workload, count) -> least.put(workload, count.number(1, 1000)));
+        return least;
+    }
+
+    /** One phrase for each change, for the conditions of a result. */
+    public List<String> statements() {
+        var statements = new ArrayList<String>();
+        omitted().forEach(name -> statements.add(name + " (omitted)"));
+        secrets.keySet().forEach(name -> statements.add("Secret " + name + " (test values)"));
+        leastReady()
+                .forEach((name, count) ->
+                        statements.add(name + " (healthy with " + count + " Ready, if its other pods run)"));
+        return statements;
+    }
+
+    /** The manifest of a test Secret. */
+    public static String secret(String name, String namespace, Map<String, String> entries) {
+        var slash = name.indexOf('/');
+        return "{apiVersion: v1, kind: Secret, metadata: {namespace: %s, name: %s}, stringData: %s}"
+                .formatted(
+                        YamlText.of(slash < 0 ? namespace : name.substring(0, slash)),
+                        YamlText.of(name.substring(slash + 1)),
+                        YamlText.of(entries));
+    }
+}
