@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -70,8 +71,10 @@ record DraftGaps(
                         + ". Its leader is unknown, so faults hit a random pod. Add it under leaders.");
             }
         }
+        // The index has completed copies of some objects.
+        var ids = reached.stream().map(DraftGaps::qualified).collect(Collectors.toSet());
         var others = manifests.objects().stream()
-                .filter(object -> runsPods(object) && !reached.contains(object) && !DataOwners.holdsData(object))
+                .filter(object -> runsPods(object) && !ids.contains(qualified(object)) && !DataOwners.holdsData(object))
                 .map(KubeObjects::title)
                 .toList();
         if (!others.isEmpty()) {
@@ -94,6 +97,10 @@ record DraftGaps(
                         + String.join(", ", same.getValue()) + " only " + same.getKey()
                         + ", which may succeed while data cannot be read or written.")
                 .toList();
+    }
+
+    private static String qualified(Yaml object) {
+        return KubeObjects.namespace(object) + "/" + KubeObjects.id(object);
     }
 
     private boolean isWritten(Yaml store) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The objects of one namespace, indexed so that a draft never scans all of them for each Service. */
@@ -40,7 +41,17 @@ final class ManifestIndex {
     private ManifestIndex(String namespace, List<Yaml> objects, List<ClientProtocol> protocols) {
         this.protocols = protocols;
         this.namespace = namespace;
-        objects.forEach(this::add);
+        var deployments = objects.stream()
+                .filter(object -> object.is("Deployment", "kind"))
+                .collect(Collectors.toMap(KubeObjects::name, object -> object, (first, other) -> first));
+        // A Rollout can borrow the pod template of a Deployment.
+        for (var object : objects) {
+            add(object.textAt("spec", "workloadRef", "name")
+                    .map(deployments::get)
+                    .flatMap(deployment -> deployment.at("spec", "template"))
+                    .map(template -> object.patched(template.under("spec", "template")))
+                    .orElse(object));
+        }
         for (var policy : ofKind("NetworkPolicy")) {
             append(policies, rarest(policy.textsAt("spec", "podSelector", "matchLabels")), policy);
         }

@@ -306,8 +306,7 @@ class StackDraftTest {
         assertThat(ClientPolicies.blocking(
                         List.of(Yaml.parse("wall", policy)), Map.of("app", "web"), Set.of("80"), false))
                 .hasSize(blocks ? 1 : 0);
-        assertThat(text(service("web", "app: web", "port: 80"), policy))
-                .doesNotContain("NetworkPolicy wall");
+        assertThat(text(service("web", "app: web", "port: 80"), policy)).doesNotContain("NetworkPolicy wall");
     }
 
     @Test
@@ -467,5 +466,16 @@ class StackDraftTest {
     void aStoreWithoutALoginGetsAnExpectedAnswerAndACommentedDataClient() {
         assertThat(text(service("db", "app: db", "port: 5432"), workload("db", 3, "image: postgres")))
                 .contains("expect: \"R", "# data-db: {postgres: \"db:5432/DATABASE\", secret: data-db}");
+    }
+
+    @Test
+    void aRolloutBorrowsThePodTemplateOfItsDeployment() {
+        assertThat(
+                        text(
+                                service("web", "app: web", "port: 80"),
+                                workload("web", 0, "name: web").replace("StatefulSet", "Deployment"),
+                                "{apiVersion: argoproj.io/v1alpha1, kind: Rollout, metadata: {name: web}, spec: {replicas: 2, workloadRef: {name: web}}}"))
+                .contains("web:80/")
+                .doesNotContain("no client connects");
     }
 }

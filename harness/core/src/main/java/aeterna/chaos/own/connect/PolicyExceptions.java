@@ -33,7 +33,7 @@ record PolicyExceptions(Cluster cluster, String entryNode) {
         walls.forEach(policy -> cluster.apply(companion(namespace, policy)));
         return Optional.of(names)
                 .filter(any -> !any.isEmpty())
-                .map(any -> "NetworkPolicy " + Words.first(3, names) + " (enforced, but the clients' node " + entryNode
+                .map(any -> "NetworkPolicy " + Words.first(3, names) + " (kept, but the clients' node " + entryNode
                         + " is admitted)");
     }
 

@@ -84,7 +84,7 @@ public record ManifestPatches(List<ObjectPatch> patches) {
         return Optional.of(changed);
     }
 
-    private static Yaml created(ObjectPatch patch) {
+    static Yaml created(ObjectPatch patch) {
         var object = Yaml.parse("the fix", apply(patch, JsonMapper.shared().createObjectNode()));
         return KubeObjects.inNamespace(RenderedSource.identified(object), patch.namespace());
     }
@@ -97,7 +97,7 @@ public record ManifestPatches(List<ObjectPatch> patches) {
         return new ObjectId(patch.apiVersion(), patch.kind(), patch.namespace(), patch.name());
     }
 
-    private static boolean creates(ObjectPatch patch) {
+    static boolean creates(ObjectPatch patch) {
         return beginsAtRoot(patch, "add");
     }
 

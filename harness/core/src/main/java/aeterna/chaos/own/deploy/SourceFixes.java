@@ -78,7 +78,16 @@ public final class SourceFixes {
                         .map(found.path()::resolve))
                 .filter(Files::exists)
                 .findFirst()
-                .map(file -> own.map(patch -> kustomized(Yaml.read(file), patch)))
+                .filter(file -> patches.stream().anyMatch(patch -> source.has(ManifestPatches.id(patch))))
+                .map(file -> Stream.concat(
+                        own.map(patch -> kustomized(Yaml.read(file), patch)),
+                        patches.stream()
+                                .filter(ManifestPatches::creates)
+                                .map(patch -> new Explanation.SourceEdit(
+                                        "a new file under 'resources' of " + file,
+                                        ManifestPatches.created(patch)
+                                                .document()
+                                                .strip()))))
                 .orElseGet(Stream::empty);
     }
 

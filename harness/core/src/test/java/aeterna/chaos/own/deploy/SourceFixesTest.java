@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,7 +32,7 @@ class SourceFixesTest {
     @TempDir
     private Path directory;
 
-    private Explanation explain(SourceFormat format, String field) throws IOException {
+    private Explanation explain(SourceFormat format, String field, Explanation.ObjectPatch... more) throws IOException {
         var values = Files.writeString(directory.resolve("own.yaml"), "web:\n  count: 1\n");
         programs.prints("helm show values", "replicas: 1")
                 .prints("kustomize", WORKLOAD.formatted("web", 1, 0))
@@ -61,7 +62,9 @@ class SourceFixesTest {
                         List.of(),
                         Optional.of(new Explanation.Cause(
                                 "rule", "", objects.get(0).at("spec").map(Yaml::place))),
-                        Optional.of(new Explanation.Fix("", List.of(patch))),
+                        Optional.of(new Explanation.Fix(
+                                "",
+                                Stream.concat(Stream.of(patch), Stream.of(more)).toList())),
                         List.of()))
                 .withPlaces(found -> found.replace(directory + "/", ""));
     }
@@ -101,5 +104,22 @@ class SourceFixesTest {
         var entry = Yaml.parse("edit", edit.yaml()).listAt("patches").get(0);
         assertThat(entry.textAt("target", "name")).contains("eb");
         assertThat(entry.get("patch").text()).contains("/spec/minReadySeconds");
+    }
+
+    @Test
+    void aKustomizationAlsoGetsTheObjectThatItsPatchNeeds() throws IOException {
+        Files.writeString(directory.resolve("kustomization.yaml"), "resources: []");
+        var claim = new Explanation.ObjectPatch("v1", "PersistentVolumeClaim", "shop", "data", """
+                [{"op": "add", "path": "", "value": {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": "data"}}}]
+                """);
+
+        assertThat(explain(SourceFormat.KUSTOMIZE, "minReadySeconds", claim)
+                        .fix()
+                        .orElseThrow()
+                        .edits())
+                .last()
+                .extracting(Explanation.SourceEdit::yaml)
+                .asString()
+                .contains("PersistentVolumeClaim");
     }
 }
