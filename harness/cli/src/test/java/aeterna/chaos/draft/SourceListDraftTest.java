@@ -147,10 +147,13 @@ class SourceListDraftTest {
 
     @Test
     void anApplicationGivesItsChartAndNamespace() throws IOException {
+        Files.writeString(directory.resolve("chart/.argocd-source-web.yaml"), "helm: {releaseName: overridden}");
+
         assertThat(draftOf("""
                 {apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: web},
                  spec: {source: {path: chart}, destination: {namespace: prod}}}
                 """)).contains("{gitops: app.yaml}", "namespace: prod", "web:80");
+        assertThat(programs.commands("helm template overridden")).isNotEmpty();
     }
 
     @Test

@@ -12,11 +12,24 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** One source of an Argo CD Application. */
 record ArgoSource(Checkout checkout, Yaml application, Yaml source) {
     Path path() {
         return checkout.resolve(application, source.textAt("path").orElse("."));
+    }
+
+    /** This source with the overrides that tools such as the Image Updater commit to its directory. */
+    ArgoSource withOverrides() {
+        return new ArgoSource(
+                checkout,
+                application,
+                Stream.of("", "-" + KubeObjects.name(application))
+                        .map(suffix -> path().resolve(".argocd-source" + suffix + ".yaml"))
+                        .filter(Files::isRegularFile)
+                        .flatMap(file -> Yaml.readAll(file).stream())
+                        .reduce(source, Yaml::patched));
     }
 
     /** Empty for manifests and kustomizations. */
@@ -51,7 +64,7 @@ record ArgoSource(Checkout checkout, Yaml application, Yaml source) {
         for (var parameter : source.listAt("helm", "parameters")) {
             var name = parameter.get("name").text();
             var value = parameter.textAt("value").orElse("");
-            if (parameter.isTrue("forceString") && name.matches("[\\w.-]+")) {
+            if ((parameter.isTrue("forceString") || parameter.isTrue("forcestring")) && name.matches("[\\w.-]+")) {
                 values.add(Checkout.valuesFile(Yaml.parse(name, YamlText.of(value))
                         .under(name.split("\\.", -1))
                         .document()));

@@ -185,7 +185,7 @@ public final class GitOps {
                 : List.of(owner.get("spec").get("source"))) {
             refuse(owner, source, "plugin");
             if (source.has("path") || source.has("chart")) {
-                var argo = new ArgoSource(checkout, owner, source);
+                var argo = new ArgoSource(checkout, owner, source).withOverrides();
                 var chart = argo.chart();
                 if (chart.isPresent()) {
                     charts.add(chart.get());
@@ -198,7 +198,7 @@ public final class GitOps {
                 } else if (wanted.test(argo.path())) {
                     objects.addAll(
                             SourceFormat.of(argo.path()) == SourceFormat.KUSTOMIZE
-                                    ? customized(argo.path(), source.atOrSelf("kustomize"), place)
+                                    ? customized(argo.path(), argo.source().atOrSelf("kustomize"), place)
                                     : argo.manifests());
                 }
             }
