@@ -470,11 +470,11 @@ class StackDraftTest {
 
     @Test
     void aRolloutBorrowsThePodTemplateOfItsDeployment() {
-        assertThat(
-                        text(
-                                service("web", "app: web", "port: 80"),
-                                workload("web", 0, "name: web").replace("StatefulSet", "Deployment"),
-                                "{apiVersion: argoproj.io/v1alpha1, kind: Rollout, metadata: {name: web}, spec: {replicas: 2, workloadRef: {name: web}}}"))
+        assertThat(text(
+                        service("web", "app: web", "port: 80"),
+                        workload("web", 0, "name: web").replace("StatefulSet", "Deployment"),
+                        "{apiVersion: argoproj.io/v1alpha1, kind: Rollout, metadata: {name: web},"
+                                + " spec: {replicas: 2, workloadRef: {name: web}}}"))
                 .contains("web:80/")
                 .doesNotContain("no client connects");
     }
