@@ -66,7 +66,7 @@ final class StackUnderTest implements AutoCloseable {
             watcher.start();
         }
         stack = dryRun
-                ? setup.plan().deployedOn(testbed, time)
+                ? setup.stack(request.stack().profile())
                 : setup.deploy(steady -> setup.plan().requireKnownIssues(steady, progress, time, line -> {}));
     }
 

@@ -190,6 +190,8 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
 
     /** Finds the existing testbed without changing it. */
     Testbed find() {
+        // Only the built-in stack's components depend on their images.
+        images = wanted.own().isPresent() ? Map.of() : images();
         reservation = provider.reserve(request.name());
         testbed = provider.find(request.name())
                 .orElseThrow(() -> new Problem(
