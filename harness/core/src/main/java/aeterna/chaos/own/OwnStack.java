@@ -7,6 +7,7 @@ import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.fault.change.ChangeSource;
 import aeterna.chaos.fault.spec.FaultSpec;
+import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Problem;
@@ -103,12 +104,28 @@ public final class OwnStack extends ComponentStack {
     /** The manifests and images of a change that an experiment declares. */
     @API(status = INTERNAL)
     public ChangeSource change(String experiment, FaultSpec fault) {
-        return manifests.changes().stream()
+        var found = manifests.changes().stream()
                 .filter(change -> change.experiment().equals(experiment)
                         && change.spec().fault().equals(fault))
                 .findFirst()
-                .orElseThrow()
-                .source(file.namespace(), manifests.substitutes());
+                .orElseThrow();
+        var policies = new CustomManifests(List.copyOf(found.objects().values()));
+        if (!component().clientSide().adaptations().isEmpty()
+                && !policyRules(manifests).containsAll(policyRules(policies))) {
+            throw found.spec()
+                    .place()
+                    .problem(
+                            "this change alters a NetworkPolicy, but the clients bypass the policies and would not notice",
+                            "Use clients that the policies admit, such as one on the ingress controller.");
+        }
+        return found.source(file.namespace(), manifests.substitutes());
+    }
+
+    private static List<String> policyRules(CustomManifests objects) {
+        return objects.ofKind("NetworkPolicy").stream()
+                .map(policy ->
+                        KubeObjects.name(policy) + policy.atOrSelf("spec").document())
+                .toList();
     }
 
     /** A stack without {@code deploy} has no installation, but its clients on a testbed still need their node ports. */
