@@ -33,6 +33,18 @@ class ApiContractIT {
     }
 
     @Test
+    void anArchivedTenantIsStillFoundAndListed(AeternaStack stack) throws Exception {
+        try (var client = stack.api().open(Op.Connection.REUSED)) {
+            assertThat(client.write(key, DEADLINE).outcome()).isEqualTo(Op.Outcome.OK);
+
+            stack.archiveEarlierWrites();
+
+            assertThat(client.readKey(key, DEADLINE).readResult()).isEqualTo(Op.ReadResult.FOUND);
+        }
+        assertThat(stack.api().storedKeys(key)).containsExactly(Map.entry(key, 1));
+    }
+
+    @Test
     void memoriesAreStoredOrDefinitelyUnsupported(AeternaStack stack) throws Exception {
         var memories = new MemoryEndpoint(
                 "memories", "http://" + stack.settings().testbed().address(30080));

@@ -111,6 +111,15 @@ public class AeternaStack extends ComponentStack {
                 StackSources.of(settings()).release());
     }
 
+    /** Aeterna's server reads all active tenants for each request of an administrator, so a whole run's tenants would overload it. */
+    @Override
+    @API(status = INTERNAL)
+    public void archiveEarlierWrites() {
+        if (having(Api.class).stream().anyMatch(Api::isUpstream)) {
+            postgres().deactivateTenants();
+        }
+    }
+
     /** The database. */
     public Postgres postgres() {
         return component(Postgres.class);

@@ -321,6 +321,19 @@ public class Postgres
         }
     }
 
+    /** Does what the API's {@code deactivate} does, in one statement. The API still finds an inactive tenant by its slug. */
+    void deactivateTenants() {
+        try {
+            primary.execute("update tenants set status = 'inactive', deactivated_at = now()"
+                    + " where status = 'active' and slug <> 'default'");
+        } catch (SQLException refused) {
+            throw new Problem(
+                    "cannot deactivate the tenants of earlier experiments: " + refused.getMessage(),
+                    "Check PostgreSQL with `./chaos status`.",
+                    refused);
+        }
+    }
+
     @Override
     @API(status = INTERNAL)
     public Optional<String> repair() {

@@ -285,6 +285,10 @@ public class ComponentStack {
         having(KeepsWrites.class).forEach(KeepsWrites::deleteEarlierWrites);
     }
 
+    /** Keeps the data of earlier experiments readable, but from slowing the next one down. Most stacks need nothing for that. */
+    @API(status = INTERNAL)
+    public void archiveEarlierWrites() {}
+
     private Readiness readiness() {
         return Readiness.take(cluster, definition.namespace(), known).of(components);
     }

@@ -80,7 +80,8 @@ public class HttpEndpoint implements Endpoint {
     public Map<String, Integer> storedKeys(String prefix) throws IOException {
         try (var http = new HttpOnce(Op.Connection.NEW)) {
             var keys = new TreeMap<String, Integer>();
-            var text = http.fetch(request(tenants).get().build(), LISTING);
+            var all = tenants.newBuilder().addQueryParameter("include_inactive", "true");
+            var text = http.fetch(request(all.build()).get().build(), LISTING);
             HttpOnce.JSON.readTree(text).get("tenants").forEach(tenant -> {
                 var slug = tenant.get("slug").asString();
                 if (slug.startsWith(prefix)) {

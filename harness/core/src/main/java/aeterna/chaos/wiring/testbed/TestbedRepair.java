@@ -69,9 +69,11 @@ public final class TestbedRepair {
             unsteady = unsteady(stack);
         }
         if (unsteady.isEmpty()) {
+            // Leftover data only slows the next scenario down, so a failure is tolerated.
             if (ledger.size() == 0) {
-                // Leftover data only slows the next scenario down, so a failure is tolerated.
                 attempt(stack::deleteEarlierWrites, "the data of earlier clients was not deleted");
+            } else {
+                attempt(stack::archiveEarlierWrites, "the data of earlier clients was not archived");
             }
             return even(stack, disturbing);
         }
