@@ -106,8 +106,7 @@ final class Facts {
                 .flatMap(one -> one.pods().stream())
                 .map(PodLife::id)
                 .collect(Collectors.toSet());
-        return injected.hit().nodes().isEmpty()
-                && !observed.containsAll(injected.hit().pods());
+        return !hitNodes() && !observed.containsAll(injected.hit().pods());
     }
 
     /** The workload with this name, with or without its namespace. */
@@ -123,6 +122,10 @@ final class Facts {
 
     boolean onHitNode(PodLife pod) {
         return hitNode(pod.node());
+    }
+
+    boolean hitNodes() {
+        return !injected.hit().nodes().isEmpty();
     }
 
     boolean hitNode(String name) {

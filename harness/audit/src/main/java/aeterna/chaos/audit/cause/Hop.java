@@ -33,6 +33,9 @@ record Hop(String service, List<Entry.RouteSeen> routes, List<PodSet> behind, Op
                 .toList();
         var own = all.stream().filter(hop -> !hop.service.startsWith(ENTRY)).toList();
         var path = new ArrayList<>(entry(facts, client, all, own));
+        if (path.isEmpty()) {
+            path.addAll(ofDisturbedDeployment(facts, own));
+        }
         for (var i = 0; i < path.size(); i++) {
             for (var caller : path.get(i).behind) {
                 for (var next : calledBy(facts, caller, own)) {
@@ -88,6 +91,21 @@ record Hop(String service, List<Entry.RouteSeen> routes, List<PodSet> behind, Op
                     .toList();
         }
         return named.isEmpty() ? behindProxy(facts, own) : named.size() == 1 ? named : List.of();
+    }
+
+    /** For a client whose way is not known. If the fault touched only one Deployment, the requests can only have failed through it. */
+    private static List<Hop> ofDisturbedDeployment(Facts facts, List<Hop> own) {
+        var disturbed = facts.workloads.stream()
+                .filter(workload -> workload.rolledOut() || facts.hit().contains(workload))
+                .toList();
+        if (disturbed.size() != 1
+                || facts.hitNodes()
+                || facts.hitUnobserved()
+                || !disturbed.get(0).kind().equals("Deployment")) {
+            return List.of();
+        }
+        var services = own.stream().filter(hop -> hop.behind.equals(disturbed)).toList();
+        return services.size() == 1 ? services : List.of();
     }
 
     /** The Services that a client reaches through another namespace, such as that of an ingress controller. */

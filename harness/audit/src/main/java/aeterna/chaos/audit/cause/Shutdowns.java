@@ -13,7 +13,8 @@ record Shutdowns(Facts facts, Failure failure, Hop hop, PodSet workload) {
     private static final long LAG = 3 * Spans.SECOND / 2;
 
     Optional<FoundCause> cause() {
-        var stopped = workload.before().stream()
+        // A rollback also stops the pods that the rollout has created.
+        var stopped = workload.counted().stream()
                 .filter(pod -> pod.stopped() < facts.end && wasGraceful(pod))
                 .toList();
         var atStop = Spans.of(stopped.stream().map(pod -> new Span(pod.stopped(), pod.stopped() + LAG)));

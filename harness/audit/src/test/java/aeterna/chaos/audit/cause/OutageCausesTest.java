@@ -166,6 +166,25 @@ class OutageCausesTest {
     }
 
     @Test
+    void aRollbackLosesRequestsOfAClientWhoseServiceIsUnknown() {
+        scene.workload("api", 2).workload("db", 1);
+        scene.successor("api", "b").starts(0.1, 1).stops(20, 20.5, 0);
+        scene.pod("api-1").stops(1.1, 1.6, 0);
+
+        cause(scene.failing(1.1, 1.6, REFUSED).failing(20, 20.5, REFUSED).broken("errorRate"), "no-prestop", "api");
+    }
+
+    @Test
+    void anUnknownWayIsNotGuessedIfTheFaultTouchedSeveralWorkloads() {
+        scene.workload("api", 2).workload("db", 1).hits("db-1");
+
+        noCause(rolls("api", 0.5, 0)
+                .failing(1.1, 1.6, REFUSED)
+                .failing(4.1, 4.5, REFUSED)
+                .broken("errorRate"));
+    }
+
+    @Test
     void aSidecarWithoutAHookProvesNothing() {
         scene.workload(
                 "web",
