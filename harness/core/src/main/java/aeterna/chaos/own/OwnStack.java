@@ -7,7 +7,6 @@ import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.cluster.state.PodStatus;
 import aeterna.chaos.fault.change.ChangeSource;
 import aeterna.chaos.fault.spec.FaultSpec;
-import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Observer;
 import aeterna.chaos.model.Problem;
@@ -109,9 +108,7 @@ public final class OwnStack extends ComponentStack {
                         && change.spec().fault().equals(fault))
                 .findFirst()
                 .orElseThrow();
-        var policies = new CustomManifests(List.copyOf(found.objects().values()));
-        if (!component().clientSide().adaptations().isEmpty()
-                && !policyRules(manifests).containsAll(policyRules(policies))) {
+        if (!component().clientSide().adaptations().isEmpty() && found.altersPolicies(manifests.objects())) {
             throw found.spec()
                     .place()
                     .problem(
@@ -119,13 +116,6 @@ public final class OwnStack extends ComponentStack {
                             "Use clients that the policies admit, such as one on the ingress controller.");
         }
         return found.source(file.namespace(), manifests.substitutes());
-    }
-
-    private static List<String> policyRules(CustomManifests objects) {
-        return objects.ofKind("NetworkPolicy").stream()
-                .map(policy ->
-                        KubeObjects.name(policy) + policy.atOrSelf("spec").document())
-                .toList();
     }
 
     /** A stack without {@code deploy} has no installation, but its clients on a testbed still need their node ports. */

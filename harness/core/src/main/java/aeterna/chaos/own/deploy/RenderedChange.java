@@ -5,8 +5,10 @@ import aeterna.chaos.fault.change.ChangeSource;
 import aeterna.chaos.fault.change.HelmChart;
 import aeterna.chaos.fault.change.HelmRelease;
 import aeterna.chaos.fault.change.HelmUpgrade;
+import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.stackfile.ChangeSpec;
 import aeterna.chaos.yaml.Yaml;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +38,22 @@ public record RenderedChange(
                 .filter(source -> source.step().equals(chart.step()))
                 .findFirst());
         return new RenderedChange(experiment, spec, objects, fixed, patches);
+    }
+
+    /** Whether it adds, changes or removes a NetworkPolicy. Only an upgrade removes objects. */
+    public boolean altersPolicies(List<Yaml> deployed) {
+        var after = policyRules(objects.values());
+        return !policyRules(deployed).containsAll(after)
+                || !after.containsAll(
+                        policyRules(release.map(RenderedSource::objects).orElse(List.of())));
+    }
+
+    private static List<String> policyRules(Collection<Yaml> objects) {
+        return objects.stream()
+                .filter(object -> object.is("NetworkPolicy", "kind"))
+                .map(policy ->
+                        KubeObjects.name(policy) + policy.atOrSelf("spec").document())
+                .toList();
     }
 
     /** Its objects, and a pod for each image that it names directly. */

@@ -22,6 +22,7 @@ import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.testbed.Image;
 import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.own.plan.CustomFaults;
+import aeterna.chaos.process.Output;
 import aeterna.chaos.run.Result;
 import aeterna.chaos.stack.StackSettings;
 import aeterna.chaos.stackfile.StackFile;
@@ -320,5 +321,44 @@ class ChangesTest {
             """)
     void mistakesAreReportedBeforeTheDeployment(String fault, String message) {
         assertThatThrownBy(() -> fault(fault)).hasMessageContainingAll("stack.yaml:", message);
+    }
+
+    private static String policy(String name, String rules) {
+        return "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: %s}, spec: {ingress: [%s]}}\n---\n"
+                .formatted(name, rules);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        allow | {}            | false
+        allow | {ports: [81]} | true
+        deny  | ''            | true
+        """)
+    void anUpgradeThatChangesOrRemovesAPolicyIsRecognised(String name, String rules, boolean alters)
+            throws IOException {
+        Files.createDirectory(directory.resolve("chart"));
+        write("chart/Chart.yaml", "name: web");
+        programs.when(
+                "helm template",
+                helm -> new Output(
+                        0,
+                        policy("deny", "")
+                                + (helm.command().contains("--is-upgrade")
+                                        ? policy(name, rules)
+                                        : policy("allow", "{}"))
+                                + "{apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {a: b}, ports: [{port: 80}]}}",
+                        ""));
+        var file = StackFile.read(write("stack.yaml", """
+            stack: aeterna
+            deploy: [chart]
+            clients: {web: {tcp: "web:80"}}
+            promises: {recoveryTime: 30s, redundancyTime: 3m}
+            experiments: {change: {fault: {upgrade-chart: {helm: chart}}}}
+            """));
+
+        var manifests = CustomManifests.of(file, programs);
+
+        assertThat(manifests.changes().get(0).altersPolicies(manifests.objects()))
+                .isEqualTo(alters);
     }
 }
