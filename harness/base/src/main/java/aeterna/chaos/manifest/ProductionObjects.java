@@ -27,7 +27,7 @@ public final class ProductionObjects {
         return switch (KubeObjects.type(object)) {
             case "ExternalSecret.external-secrets.io" ->
                 object.textAt("spec", "target", "name").or(() -> object.textAt("metadata", "name"));
-            case "SealedSecret.bitnami.com" -> object.textAt("metadata", "name");
+            case "SealedSecret.bitnami.com", "OnePasswordItem.onepassword.com" -> object.textAt("metadata", "name");
             case "Secret." -> object.textAt("metadata", "name").filter(name -> object.has("sops"));
             default -> Optional.empty();
         };

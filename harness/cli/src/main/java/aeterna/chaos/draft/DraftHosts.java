@@ -5,6 +5,7 @@ import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.OperatorKind;
 import aeterna.chaos.manifest.OperatorKind.KindTrait;
 import aeterna.chaos.manifest.PodTemplates;
+import aeterna.chaos.manifest.ProductionObjects;
 import aeterna.chaos.own.deploy.CustomManifests;
 import aeterna.chaos.own.deploy.DataOwners;
 import aeterna.chaos.yaml.Yaml;
@@ -47,8 +48,12 @@ record DraftHosts(CustomManifests manifests, Map<String, ManifestIndex> namespac
                     .forEach(host -> users.putIfAbsent(host, object));
         }
         return users.entrySet().stream()
-                .map(use -> KubeObjects.title(use.getValue()) + " refers to the host " + use.getKey()
-                        + ", which the manifests lack. No fault hits it, and test traffic may reach it.")
+                .map(
+                        use -> KubeObjects.title(use.getValue())
+                                + (use.getKey().equals(ProductionObjects.TEST_VALUE)
+                                        ? " reads a host from a test Secret. Deploy that server, and set its name under 'secrets'."
+                                        : " refers to the host " + use.getKey()
+                                                + ", which the manifests lack. No fault hits it, and test traffic may reach it."))
                 .toList();
     }
 

@@ -1,8 +1,10 @@
 package aeterna.chaos.draft;
 
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.OperatorKind;
 import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.manifest.ProductionObjects;
+import aeterna.chaos.own.deploy.DataOwners;
 import aeterna.chaos.stackfile.TestChanges;
 import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.yaml.YamlText;
@@ -11,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,6 +24,11 @@ import java.util.stream.Stream;
  * @param secrets by {@code NAME} in the stack's namespace, and otherwise by {@code NAMESPACE/NAME}
  */
 record DraftOmissions(List<String> omitted, Map<String, Map<String, String>> secrets) {
+    private static final Pattern SERVING_TYPE =
+            Pattern.compile("(?i)route|gateway|ingress|proxy|service|cluster\\.|instance|server");
+    private static final Pattern SERVING_KEY =
+            Pattern.compile("\\b(image(Name)?|containers|services?|backend(Refs|s)?|targetRef)\"?:");
+
     /** @param chartValues the entries from which a HelmRelease reads values, by the Secret's name */
     static DraftOmissions of(List<Yaml> objects, String namespace, Map<String, Map<String, String>> chartValues) {
         var defined = objects.stream()
@@ -34,10 +43,13 @@ record DraftOmissions(List<String> omitted, Map<String, Map<String, String>> sec
                         reference -> reference.textAt("name").orElse("")));
         var omitted = new TreeSet<String>();
         var secrets = new TreeMap<String, Map<String, String>>();
-        for (var object : objects.stream().filter(ProductionObjects::includes).toList()) {
+        var byOmission = objects.stream().collect(Collectors.partitioningBy(omittable(objects)));
+        var keptKinds = byOmission.get(false).stream().map(KubeObjects::kind).collect(Collectors.toSet());
+        for (var object : byOmission.get(true)) {
             var secret = ProductionObjects.secretOf(object);
             if (secret.isPresent() || !defined.contains(KubeObjects.kind(object))) {
-                omitted.add(object.is("Secret", "kind") ? KubeObjects.id(object) : KubeObjects.kind(object));
+                var shared = object.is("Secret", "kind") || keptKinds.contains(KubeObjects.kind(object));
+                omitted.add(shared ? KubeObjects.id(object) : KubeObjects.kind(object));
             }
             secret.ifPresent(name -> {
                 var within = object.textAt("metadata", "namespace").orElse(namespace);
@@ -50,6 +62,33 @@ record DraftOmissions(List<String> omitted, Map<String, Map<String, String>> sec
             });
         }
         return new DraftOmissions(List.copyOf(omitted), secrets);
+    }
+
+    /** An API group stays as a whole, because a broker needs its topics, and a database its users. */
+    private static Predicate<Yaml> omittable(List<Yaml> objects) {
+        var needed = objects.stream()
+                .filter(DraftOmissions::mayServeRequests)
+                .map(KubeObjects::group)
+                .collect(Collectors.toSet());
+        return object -> ProductionObjects.includes(object)
+                || (KubeObjects.isCustom(object) && !needed.contains(KubeObjects.group(object)));
+    }
+
+    /** Whether a custom resource's operator may run pods or route requests. Otherwise it is, say, a backup schedule or a cloud's setting. */
+    private static boolean mayServeRequests(Yaml object) {
+        if (KubeObjects.group(object).equals("cert-manager.io")) {
+            // Any other issuer proves a domain, or asks production's certificate authority.
+            return object.has("spec", "selfSigned");
+        }
+        var type = KubeObjects.type(object);
+        return KubeObjects.isCustom(object)
+                && (PublishedOperator.defining(type).isPresent()
+                        || OperatorKind.of(object) != OperatorKind.OTHER
+                        || DataOwners.hasOperatorPods(object)
+                        || SERVING_TYPE.matcher(type).find()
+                        || SERVING_KEY
+                                .matcher(object.atOrSelf("spec").document())
+                                .find());
     }
 
     /** A template's literal parts stay, such as the host in a database's URL. */

@@ -39,10 +39,11 @@ record DraftSecrets(CustomManifests manifests, Map<String, ManifestIndex> namesp
                 .filter(secret -> !generated.test(secret) && !provided("Secret", secret, namespace))
                 .ifPresent(secret -> users.putIfAbsent("Secret '" + secret + "'", "the client " + name)));
         var remedy = manifests.haveOperators() || !manifests.ofKind("Job").isEmpty()
-                ? "Add it, unless an operator or a Job creates it."
-                : "Add it.";
+                ? ", unless an operator or a Job creates it."
+                : ".";
         return users.entrySet().stream()
-                .map(use -> use.getValue() + " needs the " + use.getKey() + ", which the manifests lack. " + remedy)
+                .map(use -> use.getValue() + " needs the " + use.getKey() + ", which the manifests lack. Add it"
+                        + (use.getKey().startsWith("Secret") ? " under 'secrets'" : "") + remedy)
                 .toList();
     }
 

@@ -21,10 +21,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Chooses the Services that get a client and the groups that have a leader, and records why each other Service is omitted. */
 final class DraftSelection {
+    private static final Pattern FRONT_END =
+            Pattern.compile("(.*-)?(front(-?end)?|storefront|web(app|site)?|www|ui|gateway|kong)");
+
     private final DraftRoutes routes;
     private final boolean inCluster;
     private final Optional<DraftedClient> entryPoint;
@@ -105,7 +109,7 @@ final class DraftSelection {
                         "it is in another namespace. To test it, add a client with this name as its address"));
     }
 
-    /** The web application that users call: one that is exposed, or that calls others and that no other calls. */
+    /** The web application that users call: one that is exposed, is named as a front end, or calls others while no other calls it. */
     private Optional<DraftedClient> entryPoint(DraftHosts hosts) {
         var calls = new HashMap<String, List<String>>();
         clients.forEach(client -> calls.put(
@@ -120,12 +124,20 @@ final class DraftSelection {
                 .filter(client ->
                         client.has(Feature.HEADERS) && client.draft().obstacle().isEmpty())
                 .filter(client -> client.isExposed()
+                        || isFrontEnd(client.name())
                         || (!called.contains(client.name())
                                 && !calls.get(client.name()).isEmpty()))
                 .min(Comparator.comparing(
                                 (DraftedClient client) -> client.entrance().isEmpty())
                         .thenComparing(client -> !client.isExposed())
+                        .thenComparing(client -> called.contains(client.name()))
+                        .thenComparing(client -> !isFrontEnd(client.name()))
                         .thenComparing(client -> -calls.get(client.name()).size()));
+    }
+
+    /** Its settings often name no backend, because the browser or a file in its image does. */
+    private static boolean isFrontEnd(String service) {
+        return FRONT_END.matcher(service).matches();
     }
 
     /** Without an application, the stack is an ingress controller, an unknown operator's resource, or an exporter. */
@@ -223,13 +235,20 @@ final class DraftSelection {
         return reason;
     }
 
-    /** A port speaks HTTP if a route leads to it, or if it serves metrics. */
+    private static boolean isOnlyPortOfFrontEnd(DraftPort port) {
+        var service = port.service();
+        return isFrontEnd(service.name())
+                && service.ports().size() == 1
+                && service.workloads().stream().noneMatch(workload -> workload.is("StatefulSet", "kind"));
+    }
+
+    /** A port speaks HTTP if a route leads to it, if it is a front end's, or if it serves metrics. */
     private ClientDraft clientOf(DraftPort port, boolean metrics) {
         var draft = port.client();
         var unknown = draft.match() == PortMatch.UNKNOWN;
         return (metrics
                         ? unknown || (draft.match() == PortMatch.WEB_NAME && !port.tls())
-                        : unknown && routes.leadTo(port))
+                        : unknown && (routes.leadTo(port) || isOnlyPortOfFrontEnd(port)))
                 ? ClientDraft.of(BuiltInProtocols.named("http"), port.address() + (metrics ? "/metrics" : "/"))
                         .guessed("a path that returns 2xx")
                         .matchedBy(PortMatch.WEB_NAME)

@@ -8,6 +8,7 @@ import aeterna.chaos.manifest.RenderCommand;
 import aeterna.chaos.manifest.SourceFormat;
 import aeterna.chaos.manifest.gitops.Checkout;
 import aeterna.chaos.manifest.gitops.GitOps;
+import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.testbed.NodeTimers;
 import aeterna.chaos.own.deploy.CustomManifests;
 import aeterna.chaos.own.deploy.RenderedSource;
@@ -125,13 +126,7 @@ public record SourceListDraft(
             return Optional.empty();
         }
         var path = Path.of(source);
-        Stream.of("", "skaffold.yaml", "helmfile.yaml", "helmfile.yaml.gotmpl")
-                .map(path::resolve)
-                .filter(file -> Files.isRegularFile(file) && SourceFormat.of(path) == SourceFormat.MANIFESTS)
-                .flatMap(file -> RenderCommand.ofOtherTool(file.toString()).stream())
-                .forEach(unrendered -> {
-                    throw unrendered;
-                });
+        refuseOtherTools(path);
         var checkout = Checkout.around(path, directory);
         var place = Yaml.parse(source, YamlText.of(source));
         var gitOps = new GitOps(checkout, programs, inputs, any -> true);
@@ -143,6 +138,27 @@ public record SourceListDraft(
         return Optional.of("gitops: " + YamlText.of(StackDraft.relative(path, directory))
                 + (root.equals(".") ? "" : ", root: " + YamlText.of(root))
                 + (inputs.variables().isEmpty() ? "" : ", variables: " + YamlText.of(inputs.variables())));
+    }
+
+    /** A directory that also has Services of its own needs no rendering. */
+    private static void refuseOtherTools(Path path) {
+        Stream.of("", "skaffold.yaml", "helmfile.yaml", "helmfile.yaml.gotmpl")
+                .map(path::resolve)
+                .filter(file -> Files.isRegularFile(file) && SourceFormat.of(path) == SourceFormat.MANIFESTS)
+                .flatMap(file -> RenderCommand.ofOtherTool(file.toString()).stream())
+                .forEach(unrendered -> {
+                    if (!Files.isDirectory(path) || !hasOwnService(path)) {
+                        throw unrendered;
+                    }
+                });
+    }
+
+    private static boolean hasOwnService(Path directory) {
+        try {
+            return ManifestFiles.in(directory).objects().stream().anyMatch(object -> object.is("Service", "kind"));
+        } catch (Problem templated) {
+            return false;
+        }
     }
 
     private String location(String source) {

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,7 +34,7 @@ import org.apache.commons.lang3.StringUtils;
  * A stack file generated from manifests. Comments mark every guess and every omitted Service.
  *
  * @param name the stack's name
- * @param deploy the lines of {@code deploy} after its colon, and of the keys that belong to it; empty for a stack that is already deployed
+ * @param deploy the entries of {@code deploy}, each on a new line, and the keys that belong to it; empty for a stack that is already deployed
  * @param manifests the objects of the application
  * @param platform the objects of operators and controllers that are deployed before it. Their Services get no clients of their own
  * @param timers those of a testbed whose stack file names none
@@ -95,6 +96,10 @@ public record StackDraft(
      * @throws Problem if no Service is suitable for a client
      */
     public String text() {
+        return text(true);
+    }
+
+    private String text(boolean withOperators) {
         var namespace = namespaceOf(manifests).orElse(name);
         var everything =
                 Stream.concat(platform.stream(), manifests.objects().stream()).toList();
@@ -140,10 +145,7 @@ public record StackDraft(
         }
         deploy.ifPresentOrElse(
                 source -> {
-                    lines.addAll(("deploy:" + (source.startsWith("\n") ? "" : " ") + source)
-                            .lines()
-                            .toList());
-                    lines.addAll(missingOperators(everything));
+                    lines.addAll(deployLines(source, withOperators));
                     lines.addAll(experiments.timers());
                 },
                 () -> lines.add("# There is no 'deploy' key: the stack must already be running."));
@@ -271,22 +273,37 @@ public record StackDraft(
         return name;
     }
 
-    private List<String> missingOperators(List<Yaml> everything) {
-        var defined = new CustomManifests(everything)
-                .ofKind("CustomResourceDefinition").stream()
-                        .map(definition ->
-                                definition.textAt("spec", "names", "kind").orElse("") + "."
-                                        + definition.textAt("spec", "group").orElse(""))
-                        .collect(Collectors.toSet());
+    /** The types of the application's objects that no source defines. */
+    private List<String> undefinedTypes() {
+        var defined = Stream.concat(platform.stream(), manifests.objects().stream())
+                .filter(object -> object.is("CustomResourceDefinition", "kind"))
+                .map(definition -> definition.textAt("spec", "names", "kind").orElse("") + "."
+                        + definition.textAt("spec", "group").orElse(""))
+                .collect(Collectors.toSet());
         return manifests.objects().stream()
                 .filter(object -> KubeObjects.isCustom(object)
                         || KubeObjects.group(object).equals("gateway.networking.k8s.io"))
                 .map(KubeObjects::type)
                 .distinct()
                 .filter(type -> !defined.contains(type))
-                .map(type -> CHECK + "add the operator and the CRD of " + type
-                        + " to the manifests, or list it under 'omit'.")
                 .toList();
+    }
+
+    /** @param source the lines of the user's sources */
+    private List<String> deployLines(String source, boolean withOperators) {
+        var lines = new ArrayList<>(("deploy:" + source).lines().toList());
+        var published = EnumSet.noneOf(PublishedOperator.class);
+        for (var type : undefinedTypes()) {
+            PublishedOperator.defining(type)
+                    .ifPresentOrElse(
+                            published::add,
+                            () -> lines.add(CHECK + "add the operator and the CRD of " + type
+                                    + " to the manifests, or list it under 'omit'."));
+        }
+        if (withOperators) {
+            lines.addAll(1, published.stream().map(one -> "  - " + one.entry()).toList());
+        }
+        return lines;
     }
 
     /**
@@ -296,14 +313,14 @@ public record StackDraft(
      * @param schema the path or URL of the JSON Schema, for editors
      */
     public String verifiedText(Path directory, String schema, Programs programs) {
-        var text = "# yaml-language-server: $schema=" + schema + "\n" + text();
+        var header = "# yaml-language-server: $schema=" + schema + "\n";
+        // Without the published operators, because init downloads only what the user named.
+        var checked = header + text(false);
         try {
-            var file = StackFile.read(Yaml.parse("the generated file", text), directory);
-            CustomManifests.of(file, programs);
-
+            CustomManifests.of(StackFile.read(Yaml.parse("the generated file", checked), directory), programs);
         } catch (Problem invalid) {
             throw new Problem("cannot generate a valid stack file: " + invalid.getMessage(), invalid.remedy(), invalid);
         }
-        return text;
+        return header + text();
     }
 }

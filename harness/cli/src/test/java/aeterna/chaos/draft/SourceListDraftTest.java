@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import aeterna.chaos.fakes.FakePrograms;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.RemoteChart;
+import aeterna.chaos.model.Problem;
 import aeterna.chaos.own.deploy.CustomManifests;
 import aeterna.chaos.own.deploy.RenderedSource;
+import aeterna.chaos.process.Output;
 import aeterna.chaos.stackfile.ClientSpec;
 import aeterna.chaos.stackfile.StackFile;
 import aeterna.chaos.yaml.Yaml;
@@ -20,6 +22,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SourceListDraftTest {
     private static final String CRD = """
@@ -151,7 +155,7 @@ class SourceListDraftTest {
 
         assertThat(draftOf("""
                 {apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: web},
-                 spec: {source: {path: chart}, destination: {namespace: prod}}}
+                 spec: {source: {path: chart}, sources: [], destination: {namespace: prod}}}
                 """)).contains("{gitops: app.yaml}", "namespace: prod", "web:80");
         assertThat(programs.commands("helm template overridden")).isNotEmpty();
     }
@@ -164,12 +168,105 @@ class SourceListDraftTest {
                 ---
                 {apiVersion: monitoring.coreos.com/v1, kind: ServiceMonitor, metadata: {name: web}}
                 ---
-                {apiVersion: traefik.io/v1alpha1, kind: IngressRoute, metadata: {name: web}}
+                {apiVersion: projectcontour.io/v1, kind: HTTPProxy, metadata: {name: web}}
+                ---
+                {apiVersion: cert-manager.io/v1, kind: Certificate, metadata: {name: web}, spec: {issuerRef: {name: acme}}}
                 """);
 
         assertThat(text).contains("login: {token: ");
         assertThat(deployed(text).objects())
                 .extracting(KubeObjects::id)
-                .containsExactly("Secret/login", "Service/web", "Deployment/web", "IngressRoute/web");
+                .containsExactly("Secret/login", "Service/web", "Deployment/web", "HTTPProxy/web");
+    }
+
+    @Test
+    void publishedOperatorsComeFirstAndInitDownloadsNone() throws IOException {
+        var text = draftOf(WEB + """
+                ---
+                {apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: {name: db}}
+                ---
+                {apiVersion: gateway.networking.k8s.io/v1, kind: HTTPRoute, metadata: {name: web}}
+                ---
+                {apiVersion: cert-manager.io/v1, kind: Issuer, metadata: {name: local}, spec: {selfSigned: {}}}
+                ---
+                {apiVersion: a.io/v1, kind: Queue, metadata: {name: jobs}, spec: {replicas: 3}}
+                """);
+
+        assertThat(Yaml.parse("stack.yaml", text).listAt("deploy"))
+                .extracting(entry -> entry.get("manifests").text().replaceFirst(".*/", ""))
+                .containsExactly("experimental-install.yaml", "cert-manager.yaml", "cnpg-1.30.2.yaml", "app.yaml");
+        assertThat(text)
+                .containsOnlyOnce("add the operator")
+                .contains("Queue.a.io")
+                .doesNotContain("omit:");
+    }
+
+    @Test
+    void helmfileGetsItsRenderCommandUnlessTheDirectoryHasManifests() throws IOException {
+        var app = Files.createDirectory(directory.resolve("app"));
+        Files.writeString(app.resolve("helmfile.yaml"), "releases: []");
+        var draft = new SourceListDraft("shop", List.of(app.toString()), Map.of(), List.of(), List.of(), directory);
+
+        assertThatThrownBy(() -> draft.verifiedText("schema", programs, StackDraftTest.TUNED))
+                .isInstanceOfSatisfying(
+                        Problem.class, problem -> assertThat(problem.remedy()).contains("helmfile template"));
+
+        Files.writeString(app.resolve("web.yaml"), WEB);
+        assertThat(draft.verifiedText("schema", programs, StackDraftTest.TUNED)).contains("web:80");
+    }
+
+    @Test
+    void aKustomizationIsBuiltOnceWithItsNamespaceFromADirectoryBelowTheRoot() throws IOException {
+        var app = Files.createDirectories(directory.resolve("cluster/apps/web"));
+        Files.writeString(app.resolve("kustomization.yaml"), "configMapGenerator: [{name: settings}]");
+        var flux = Files.writeString(
+                Files.createDirectories(directory.resolve("cluster/flux/prod")).resolve("web.yaml"), """
+                {apiVersion: kustomize.toolkit.fluxcd.io/v1, kind: Kustomization, metadata: {name: web},
+                 spec: {path: ./apps/web, targetNamespace: prod}}
+                """);
+        programs.installed("kustomize").when("kustomize build", build -> {
+            var built = Path.of(build.command().get(2));
+            var wrapper = Yaml.read(built.resolve("kustomization.yaml"));
+            assertThat(wrapper.textAt("namespace")).contains("prod");
+            assertThat(built.resolve(wrapper.textListAt("resources").get(0)).normalize())
+                    .isEqualTo(app);
+            return new Output(0, WEB, "");
+        });
+
+        assertThat(new SourceListDraft("shop", List.of(flux.toString()), Map.of(), List.of(), List.of(), directory)
+                        .verifiedText("schema", programs, StackDraftTest.TUNED))
+                .contains("namespace: prod", "web:80");
+    }
+
+    @Test
+    void aServiceThatIsNamedAsAFrontEndComesFirst() throws IOException {
+        var caller = WEB.replace("web", "mailer").replace("image:", "env: [{name: QUEUE_HOST, value: queue}], image:");
+
+        var text = draftOf(String.join("---\n", caller, WEB.replace("web", "queue"), WEB.replace("web", "frontend")));
+
+        assertThat(Yaml.parse("stack.yaml", text).get("clients").map().keySet())
+                .first()
+                .isEqualTo("frontend");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        Snapshot | {schedule: daily}            | true
+        Snapshot | {image: 'copier:1'}          | false
+        Queue    | {size: 3}                    | false
+        Mapping  | {prefix: /, service: web}    | false
+        TcpRoute | {}                           | false
+        """)
+    void anUnknownResourceIsOmittedOnlyIfItsApiNeitherRunsNorRoutes(String kind, String spec, boolean omitted)
+            throws IOException {
+        var text = draftOf(WEB + """
+                ---
+                {apiVersion: a.io/v1, kind: %s, metadata: {name: one}, spec: %s}
+                ---
+                {apiVersion: a.io/v1, kind: Topic, metadata: {name: two}}
+                """.formatted(kind, spec));
+
+        assertThat(Yaml.parse("stack.yaml", text).textListAt("omit"))
+                .isEqualTo(omitted ? List.of(kind, "Topic") : List.of());
     }
 }

@@ -61,7 +61,7 @@ class StackDraftTest {
 
     static String text(String... objects) {
         var manifests = CustomManifests.parse("shop", String.join("\n---\n", objects));
-        return new StackDraft("shop", Optional.of("{manifests: .}"), manifests, List.of(), TUNED).text();
+        return new StackDraft("shop", Optional.of("\n  - {manifests: .}"), manifests, List.of(), TUNED).text();
     }
 
     /** Every draft must satisfy the parser and the schema. */
@@ -283,7 +283,7 @@ class StackDraftTest {
         assertThat(clients(file)).containsExactly("postgres books-rw:5432/app");
         assertThat(file.clients().get(0).secret()).contains("books-app");
         assertThat(file.leaders()).extracting(LeaderSpec::value).containsExactly("cnpg.io/instanceRole=primary");
-        assertThat(text(books)).contains("add the operator and the CRD of Cluster.postgresql.cnpg.io");
+        assertThat(text(books)).contains("/cnpg-1.30.2.yaml");
         assertThat(draft(books, books.replace("books", "maps")).leaders())
                 .extracting(LeaderSpec::value)
                 .containsExactly(

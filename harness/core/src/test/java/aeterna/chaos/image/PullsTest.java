@@ -66,4 +66,20 @@ class PullsTest {
                 .contains("docker login", "TESTCONTAINERS_HUB_IMAGE_NAME_PREFIX", "--images offline");
         assertThat(programs.commands("docker pull")).hasSize(3);
     }
+
+    @Test
+    void withoutPullsEveryMissingImageIsNamed() {
+        programs.prints("docker image ls", "");
+        var resolver = new ImageResolver(
+                programs,
+                new HubMirror(""),
+                new Retries(new FakeTime()),
+                new ConfigDigests(programs, new BuildCache(folder)),
+                false);
+
+        var problem = catchThrowableOfType(Problem.class, () -> resolver.requireObtainable(List.of("web:1", "db:2")));
+
+        assertThat(problem).hasMessageContainingAll("web:1", "db:2");
+        assertThat(programs.commands("docker pull")).isEmpty();
+    }
 }

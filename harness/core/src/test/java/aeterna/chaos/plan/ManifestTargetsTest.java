@@ -110,4 +110,13 @@ class ManifestTargetsTest {
         assertThatThrownBy(() -> planned("{schedule: {steps: [" + step.repeat(32) + "]}}", ""))
                 .hasMessageContaining("a schedule has at most 31 steps");
     }
+
+    @Test
+    void aRollOutOfAnArgoRolloutIsRefused() {
+        var rollout =
+                "---\n{apiVersion: argoproj.io/v1alpha1, kind: Rollout, metadata: {name: shop}, spec: {replicas: 2}}";
+
+        assertThatThrownBy(() -> planned("{roll-out: {workload: shop}}", rollout))
+                .hasMessageContainingAll("stack.yaml:8:", "Argo Rollout");
+    }
 }

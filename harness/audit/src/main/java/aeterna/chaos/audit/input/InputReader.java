@@ -105,8 +105,7 @@ public final class InputReader {
                 }));
         renderer.ifPresent(helm -> reader.addGitOps(files, helm));
         // Charts come last, so that they see the CRDs of the other input.
-        files.charts().stream()
-                .filter(chart -> chart.path().filter(reader.released::contains).isEmpty())
+        files.charts()
                 .forEach(chart -> reader.attempt(() -> reader.addChart(files, chart, require(renderer, chart.name()))));
         return reader.input();
     }
@@ -176,6 +175,15 @@ public final class InputReader {
     }
 
     private void addChart(InputFiles files, InputChart chart, AuditRenderer renderer) {
+        if (chart.path().filter(released::contains).isPresent()) {
+            if (renderer.values().isEmpty() && renderer.set().isEmpty()) {
+                return;
+            }
+            throw new Problem(
+                    "--values and --set cannot apply to " + chart.name()
+                            + ", because a HelmRelease or an Application gives its values",
+                    "Audit the chart alone, or put the values into that object.");
+        }
         var directory = chart.path().filter(Files::isDirectory);
         var whole = directory
                 .map(path -> files.name(path.resolve(SourceFormat.CHART)))

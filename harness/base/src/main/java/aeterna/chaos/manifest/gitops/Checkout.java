@@ -48,17 +48,20 @@ public final class Checkout {
         return start;
     }
 
-    /** A path that an object gives relative to the root. */
+    /** A path that an object gives relative to its source, which is the root or a directory between the root and the start. */
     Path resolve(Yaml owner, String path) {
         var relative = path.replaceFirst("^/+", "");
-        return Stream.of(root.resolve(relative), start.resolveSibling(relative))
-                .map(Path::normalize)
+        var between =
+                Stream.iterate(start.getParent(), above -> above != null && above.startsWith(root), Path::getParent);
+        return Stream.concat(Stream.of(root, start.resolveSibling(".")), between)
+                .map(source -> source.resolve(relative).normalize())
                 .filter(Files::exists)
                 .findFirst()
-                .orElseThrow(() -> place(owner, path)
-                        .problem(
-                                KubeObjects.title(owner) + " names " + path + ", which is not in " + root,
-                                "Set 'root' in the stack file to a checkout of the repository that has it."));
+                .orElseThrow(
+                        () -> place(owner, path)
+                                .problem(
+                                        KubeObjects.title(owner) + " names " + path + ", which is not in " + root,
+                                        "Specify the directory in a checkout of the repository that has it, or set 'root' in the stack file."));
     }
 
     boolean mentions(String text) {

@@ -91,6 +91,9 @@ public final class GitOps {
                 Optional.empty(),
                 objects.stream().anyMatch(GitOps::isFlux) ? substituted(objects, Map.of()) : objects,
                 false);
+        if (!parts.isEmpty()) {
+            parts.add(parts.remove(parts.size() - 1).asLast());
+        }
         return parts;
     }
 
@@ -180,9 +183,9 @@ public final class GitOps {
     /** Argo CD applies a rendered chart like any other manifests. */
     private List<Yaml> application(Yaml owner, String namespace, Yaml place) {
         var objects = new ArrayList<Yaml>();
-        for (var source : owner.has("spec", "sources")
-                ? owner.listAt("spec", "sources")
-                : List.of(owner.get("spec").get("source"))) {
+        for (var source : owner.listAt("spec", "sources").isEmpty()
+                ? List.of(owner.get("spec").get("source"))
+                : owner.listAt("spec", "sources")) {
             refuse(owner, source, "plugin");
             if (source.has("path") || source.has("chart")) {
                 var argo = new ArgoSource(checkout, owner, source).withOverrides();
@@ -234,7 +237,6 @@ public final class GitOps {
 
     /** Lets Kustomize apply the settings that both controllers add to a directory's kustomization. */
     private List<Yaml> customized(Path path, Yaml settings, Yaml place) {
-        var objects = read(path, place);
         var fields = new StringBuilder();
         Stream.of("namePrefix", "nameSuffix", "patches", "replicas", "commonLabels", "commonAnnotations", "namespace")
                 .forEach(key -> settings.at(key)
@@ -244,24 +246,31 @@ public final class GitOps {
         settings.at("images")
                 .ifPresent(images -> fields.append(
                         "images: " + images.list().stream().map(GitOps::image).toList() + "\n"));
-        // Kustomize accepts only relative paths, and every scratch directory has the same depth.
         settings.at("components")
                 .ifPresent(components -> fields.append("components: "
                         + components.textListAt().stream()
-                                .map(one -> YamlText.of(Checkout.scratch(Map.of())
-                                        .relativize(path.resolve(one).normalize())
-                                        .toString()))
+                                .map(one -> fromScratch(path.resolve(one)))
                                 .toList()
                         + "\n"));
-        return fields.isEmpty()
-                ? objects
-                : read(
-                        Checkout.scratch(Map.of(
-                                "kustomization.yaml",
-                                fields + "resources: [all.yaml]\n",
-                                "all.yaml",
-                                objects.stream().map(Yaml::document).collect(Collectors.joining("---\n")))),
-                        place);
+        if (fields.isEmpty()) {
+            return read(path, place);
+        }
+        // One build, because Kustomize matches a generated ConfigMap to its users only once they have the same
+        // namespace.
+        var files = SourceFormat.of(path) == SourceFormat.KUSTOMIZE
+                ? Map.of("kustomization.yaml", fields + "resources: [" + fromScratch(path) + "]\n")
+                : Map.of(
+                        "kustomization.yaml",
+                        fields + "resources: [all.yaml]\n",
+                        "all.yaml",
+                        read(path, place).stream().map(Yaml::document).collect(Collectors.joining("---\n")));
+        return read(Checkout.scratch(files), place);
+    }
+
+    /** Kustomize accepts only relative paths, and every scratch directory has the same depth. */
+    private static String fromScratch(Path path) {
+        return YamlText.of(
+                Checkout.scratch(Map.of()).relativize(path.normalize()).toString());
     }
 
     /** Argo CD writes an image as {@code [OLD=]NAME[:TAG][@DIGEST]}. */

@@ -18,9 +18,24 @@ import java.util.Optional;
  * @param place the name of the object that asks for it
  * @param namespace that of the objects that name none
  * @param awaited whether it must be ready before the next part starts
+ * @param last whether it ends its source, all of which must then be ready
  */
 public record GitOpsPart(
-        Yaml place, Optional<String> namespace, List<Yaml> objects, Optional<NamedChart> chart, boolean awaited) {
+        Yaml place,
+        Optional<String> namespace,
+        List<Yaml> objects,
+        Optional<NamedChart> chart,
+        boolean awaited,
+        boolean last) {
+    GitOpsPart(
+            Yaml place, Optional<String> namespace, List<Yaml> objects, Optional<NamedChart> chart, boolean awaited) {
+        this(place, namespace, objects, chart, awaited, false);
+    }
+
+    GitOpsPart asLast() {
+        return new GitOpsPart(place, namespace, objects, chart, true, true);
+    }
+
     /**
      * A chart with its values.
      *

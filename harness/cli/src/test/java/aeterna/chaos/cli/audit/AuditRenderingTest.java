@@ -225,4 +225,41 @@ class AuditRenderingTest {
                 .extracting(error -> error.path("file").asString() + ":" + error.path("line"))
                 .containsExactlyInAnyOrder("ha.yaml:2", "--set:1");
     }
+
+    @Test
+    void aHelmReleaseIsAuditedAsItsChartAndAcceptsNoOtherValues() {
+        chart(BLOCKED);
+        user.write("a.yaml", "a: 1").write("release.yaml", """
+            {apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, metadata: {name: web},
+             spec: {chart: {spec: {chart: ./chart, sourceRef: {kind: GitRepository, name: shop}}}}}
+            """);
+
+        assertThat(user.audit("release.yaml chart --format json")).isEqualTo(1);
+        assertThat(user.errors()).hasSize(1);
+        assertThat(user.programs.commands()).singleElement().asString().startsWith("helm template web ");
+
+        assertThat(user.audit("release.yaml chart --values a.yaml")).isEqualTo(2);
+        assertThat(user.out() + user.err()).contains("--values and --set cannot apply to chart");
+    }
+
+    @Test
+    void anAutoscalerIsJudgedByEveryPodThatItsSelectorMatches() {
+        var deployment = """
+            {apiVersion: apps/v1, kind: Deployment, metadata: {name: %s}, spec: {selector: {matchLabels: %s},
+              template: {metadata: {labels: %<s}, spec: {containers: [{name: app, image: 'b:1', resources: %s}]}}}}
+            ---
+            """;
+        user.write(
+                "b.yaml",
+                deployment.formatted("b", "{app: b}", "{requests: {cpu: 100m}}")
+                        + deployment.formatted("worker", "{app: b, role: worker}", "{}") + """
+            {apiVersion: autoscaling/v1, kind: HorizontalPodAutoscaler, metadata: {name: b},
+             spec: {scaleTargetRef: {kind: Deployment, name: b}, maxReplicas: 9, targetCPUUtilizationPercentage: 70}}
+            """);
+
+        user.audit("b.yaml --format json");
+
+        assertThat(user.json().path("findings").toString())
+                .contains("Deployment/worker, which its selector also matches, requests no cpu");
+    }
 }

@@ -7,6 +7,7 @@ import aeterna.chaos.fault.change.ExpiringJobs;
 import aeterna.chaos.manifest.HelmHooks;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.PodTemplates;
+import aeterna.chaos.manifest.gitops.GitOpsPart;
 import aeterna.chaos.model.Progress;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.SteadyCheck.Look;
@@ -85,13 +86,17 @@ public record OrderedInstallation(
     public Optional<SteadyCheck> ready() {
         var ready = SteadyCheck.named(
                 "the deployed objects are ready",
-                () -> sources()
-                        .map(source -> releases.getOrDefault(source.place(), source))
-                        .flatMap(source -> new SourceReadiness(cluster(), source).resources().stream())
-                        .findFirst()
+                () -> pending(manifests.steps())
                         .map(pending -> new Look(false, pending))
                         .orElseGet(() -> new Look(true, "all sources ready")));
         return manifests.ordered() ? Optional.of(ready) : Optional.empty();
+    }
+
+    private Optional<String> pending(List<RenderedStep> steps) {
+        return RenderedSource.among(steps).stream()
+                .map(source -> releases.getOrDefault(source.place(), source))
+                .flatMap(source -> new SourceReadiness(cluster(), source).resources().stream())
+                .findFirst();
     }
 
     @Override
@@ -122,6 +127,10 @@ public record OrderedInstallation(
                     if (step instanceof RenderedSource source) {
                         var wait = new StepWait(settings, scope(source), step.place(), limit, shown);
                         new SourceInstaller(this, source, inventory, name, wait).install();
+                        if (source.step().part().filter(GitOpsPart::last).isPresent()) {
+                            var installed = steps.subList(0, i + 1);
+                            new StepWait(settings, scope(), step.place(), limit, shown).until(() -> pending(installed));
+                        }
                     } else if (step instanceof SetupCommand command && !inventory.isDone(name)) {
                         command.run(settings.testbed(), file.namespace(), limit, line -> shown.at(0, 1, line));
                         inventory.done(name);

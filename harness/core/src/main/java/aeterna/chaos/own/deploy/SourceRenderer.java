@@ -8,7 +8,6 @@ import aeterna.chaos.manifest.RemoteManifests;
 import aeterna.chaos.manifest.SourceFormat;
 import aeterna.chaos.manifest.gitops.Checkout;
 import aeterna.chaos.manifest.gitops.GitOps;
-import aeterna.chaos.manifest.gitops.GitOpsPart;
 import aeterna.chaos.model.Nearest;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.stackfile.DeploySpec;
@@ -122,14 +121,7 @@ record SourceRenderer(String stack, String namespace, Programs programs, RemoteM
                             "Specify a HelmRelease, a Kustomization or an Application.");
         }
         var steps = new ArrayList<ApplyStep>();
-        for (var found : parts) {
-            // The next entry of the list starts after this one.
-            var part = new GitOpsPart(
-                    found.place(),
-                    found.namespace(),
-                    found.objects(),
-                    found.chart(),
-                    found.awaited() || steps.size() == parts.size() - 1);
+        for (var part : parts) {
             var source = part.chart()
                     .map(chart -> new ManifestSource(
                             SourceFormat.HELM,

@@ -658,4 +658,19 @@ class OrderedInstallationTest {
         assertThatThrownBy(() -> deploy("[job.yaml]\nreadyPods: {vault: 1}"))
                 .hasMessageContainingAll("stack.yaml:4", "vault");
     }
+
+    @Test
+    void theEntryAfterAGitOpsSourceWaitsForAllOfItsParts() throws IOException {
+        Files.createDirectory(directory.resolve("last"));
+        write("last/map.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: last}}");
+        write("apps.yaml", DATABASE + """
+
+                ---
+                {apiVersion: argoproj.io/v1alpha1, kind: Application, metadata: {name: last}, spec: {source: {path: last}}}
+                """);
+        statuses.put("Cluster/db", "{}");
+
+        assertThatThrownBy(() -> deploy("[{gitops: apps.yaml}, job.yaml]")).hasMessageContaining("Cluster/db");
+        assertThat(changes).contains("+ConfigMap/last").doesNotContain("+Job/seed");
+    }
 }
