@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -21,6 +22,16 @@ import java.util.stream.LongStream;
  * When one client was served: the definition that the runner and all checkers share. A client is served except during its disruptions.
  * A disruption is a {@linkplain ErrorBursts burst of bad requests} that puts a window over the error budget, or a time in which
  * reads missed stored data.
+ *
+ * <p>Take a client that sends ten requests a second. Its window is 10 s, and one request in each window may be bad.
+ *
+ * <pre>
+ *  0 s        the fault
+ *  0 to 12 s  every request fails    a burst over budget: the first disruption
+ * 12 to 30 s  served
+ * 30 to 32 s  every request fails    a second disruption, so the recovery time is 32 s
+ * 60 s        one request fails      a stray error, which the budget has covered at 70 s
+ * </pre>
  */
 public final class ServedTime {
     /** Sparse errors have ended only after this many of their average intervals without one. */
@@ -49,7 +60,7 @@ public final class ServedTime {
     private final List<Op> strays;
 
     /** When the budget has made up for all bad requests outside the disruptions. */
-    private long repaid;
+    private final long budgetRestoredAt;
 
     /** When a window was last over budget after the disruptions. That may be chance, or the next failure of a flapping service. */
     private final long lastOverBudget;
@@ -67,26 +78,39 @@ public final class ServedTime {
         settings = began.judging();
         window = settings.window(client()).toNanos();
         allowed = settings.allowed(client());
-        repaid = began.at();
         var fault = events.isEmpty() ? began.at() : events.get(0).at();
         background = background(fault);
         var numbers = requests.badBetween(fault, Long.MAX_VALUE);
         var bad = Arrays.stream(numbers).mapToObj(requests::get).toList();
+
+        var afterBursts = addBursts(numbers, bad, events);
+        var afterGaps = addGaps(numbers, bad, events);
+        var later = bad.subList(Math.max(afterBursts, afterGaps), bad.size());
+        strays = outsideDisruptions(bad);
+        budgetRestoredAt = whenBudgetCovers(later, began.at());
+        lastOverBudget = lastOverBudget(later, fault);
+    }
+
+    /**
+     * Adds a disruption for each burst that puts a window over budget.
+     *
+     * @param numbers the number of each bad request among all requests
+     * @return the index in {@code bad} after the last of these disruptions
+     */
+    private int addBursts(int[] numbers, List<Op> bad, List<FaultEvent> events) {
         var settled = client().settled().toNanos();
+        IntPredicate followsEvent = number ->
+                events.stream().anyMatch(event -> event.precedes(requests.evident(requests.get(number)), settled));
         var first = 0;
         var next = 0;
-        for (var burst : ErrorBursts.in(
-                numbers,
-                background,
-                settings.errorBudget(),
-                number -> events.stream()
-                        .anyMatch(event -> event.precedes(requests.evident(requests.get(number)), settled)))) {
+        for (var burst : ErrorBursts.in(numbers, background, settings.errorBudget(), followsEvent)) {
             if (anyOverBudget(bad, burst.first(), burst.last() + 1)) {
                 // A few good responses in between do not end a disruption.
-                if (next > 0
+                var continuesLast = next > 0
                         && bad.get(burst.first()).scheduled()
                                         - bad.get(next - 1).scheduled()
-                                < settled) {
+                                < settled;
+                if (continuesLast) {
                     disruptions.remove(disruptions.size() - 1);
                 } else {
                     first = burst.first();
@@ -95,7 +119,12 @@ public final class ServedTime {
                 add(requests.spanning(numbers[first], numbers[burst.last()]), bad.subList(first, next));
             }
         }
-        var gaps = IntStream.range(0, bad.size())
+        return next;
+    }
+
+    /** Adds a disruption for the reads that missed data after each event, and returns the index after the last one. */
+    private int addGaps(int[] numbers, List<Op> bad, List<FaultEvent> events) {
+        var byEvent = IntStream.range(0, bad.size())
                 .filter(index -> requests.showsGap(bad.get(index)))
                 .boxed()
                 .collect(Collectors.groupingBy(
@@ -104,14 +133,30 @@ public final class ServedTime {
                                 .count(),
                         TreeMap::new,
                         Collectors.toList()));
-        for (var reads : gaps.values()) {
+        var next = 0;
+        for (var reads : byEvent.values()) {
             next = Math.max(next, addGap(numbers, bad, reads));
         }
+        return next;
+    }
+
+    private List<Op> outsideDisruptions(List<Op> bad) {
         var disrupted =
                 disruptions.stream().flatMap(each -> each.bad().stream()).collect(Collectors.toSet());
-        strays = bad.stream().filter(op -> !disrupted.contains(op)).toList();
-        bad.subList(next, bad.size()).forEach(stray -> repaid = Math.max(repaid, stray.scheduled()) + window / allowed);
-        lastOverBudget = IntStream.range(next, bad.size())
+        return bad.stream().filter(op -> !disrupted.contains(op)).toList();
+    }
+
+    /** Each bad request uses the budget of a share of one window, after those before it have used theirs. */
+    private long whenBudgetCovers(List<Op> bad, long start) {
+        var covered = start;
+        for (var stray : bad) {
+            covered = Math.max(covered, stray.scheduled()) + window / allowed;
+        }
+        return covered;
+    }
+
+    private long lastOverBudget(List<Op> bad, long fault) {
+        return IntStream.range(0, bad.size())
                 .filter(from -> overBudget(bad, from))
                 .mapToLong(from -> bad.get(from + allowed).scheduled())
                 .reduce(fault, Math::max);
@@ -228,7 +273,7 @@ public final class ServedTime {
         var quiet = LongStream.of(
                         since(event) + settings.quiet(client()).toNanos(),
                         lastOverBudget + settings.quiet().toNanos(),
-                        repaid - window,
+                        budgetRestoredAt - window,
                         // Keys that seem to be lost may come back. Their absence was then an outage, whose end must be
                         // seen.
                         requests.firstLoss().isPresent()
@@ -263,7 +308,7 @@ public final class ServedTime {
      * some errors remained.
      */
     boolean doubtful() {
-        return repaid - DOUBTFUL_WINDOWS * window > requests.judgedUntil()
+        return budgetRestoredAt - DOUBTFUL_WINDOWS * window > requests.judgedUntil()
                 || disruptions.stream().flatMap(each -> each.bad().stream()).anyMatch(requests::causeRemained);
     }
 }
