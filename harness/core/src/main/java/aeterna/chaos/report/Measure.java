@@ -62,12 +62,12 @@ public record Measure(String text, boolean missed, double share) {
         return Duration.ofMillis(100 * Math.round(time.toMillis() / 100.0));
     }
 
-    /** Such as {@code leader election (qdrant)} for {@code leaderElection.qdrant}. */
+    /** Such as {@code leader election (qdrant)} for {@code leaderElection.qdrant}. A list of workloads would not fit on the line. */
     private static String name(String id) {
         var parts = id.split("\\.", 2);
         return parts[0].replaceFirst("Time$", "")
                         .replaceAll("(?<=[a-z])(?=[A-Z])", " ")
                         .toLowerCase(Locale.ROOT)
-                + (parts.length == 1 ? "" : " (" + parts[1] + ")");
+                + (parts.length == 1 || parts[1].contains("+") ? "" : " (" + parts[1] + ")");
     }
 }

@@ -27,8 +27,8 @@ public record RunGate(GatePolicy policy, Console console) {
     /** Before any fault: refuses a requested baseline that does not match, or says that times will not be compared. */
     void announce(Setting setting) {
         policy.promisesOnly(setting)
-                .ifPresent(why -> console.layout()
-                        .paragraph("The gate checks only the promises: " + why + ".")
+                .ifPresent(any -> console.layout()
+                        .paragraph("The gate checks only the promises, and compares no times. Its result says why.")
                         .forEach(console.out()::println));
     }
 
