@@ -94,6 +94,8 @@ class FaultListingTest {
         var stack = directory.resolve("stack.yaml");
         assertThat(new CommandLine(new InitCommand(context())).execute(manifests.toString(), "--output=" + stack))
                 .isZero();
+        // The listing would download the operator.
+        Files.writeString(stack, Files.readString(stack).replaceFirst(".*/cnpg-.*\n", ""));
 
         assertThat(list(StackFile.read(stack)))
                 .startsWith("pod-kill-books", "node-failure-books")
