@@ -55,7 +55,7 @@ class DegradedNetworkScenario {
         return Experiment.that(hypothesis)
                 .steadyWhen(stack.everythingReady(), postgres.standbysStreaming(2), stack.steady(stack.qdrant()))
                 .under(
-                        AckedWrites.through(stack.api(), ofMillis(200)),
+                        stack.withTimelines(AckedWrites.through(stack.api(), ofMillis(200))),
                         AckedWrites.through(stack.memoriesOrPoints(), ofMillis(200)))
                 .inject(fault.holdFor(ofSeconds(45)))
                 .bound(EVERYBODY)

@@ -31,7 +31,8 @@ class DnsLossScenario {
         assertHeld(runner.run(Experiment.that("the API keeps serving while its DNS lookups fail")
                 .steadyWhen(stack.everythingReady(), stack.postgres().standbysStreaming(2))
                 .under(
-                        AckedWrites.to(stack.api()).every(ofMillis(200)).withReads(),
+                        stack.withTimelines(
+                                AckedWrites.to(stack.api()).every(ofMillis(200)).withReads()),
                         AckedWrites.through(stack.memoriesOrPoints(), ofMillis(200)))
                 .inject(DnsLoss.of(stack.api().everyPod()).holdFor(ofSeconds(45)))
                 .promise(

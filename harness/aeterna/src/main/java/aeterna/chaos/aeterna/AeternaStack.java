@@ -21,6 +21,9 @@ import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.stack.StackDefinition;
 import aeterna.chaos.stack.StackSettings;
 import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.workload.AckedWrites;
+import aeterna.chaos.workload.Workload;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -101,6 +104,13 @@ public class AeternaStack extends ComponentStack {
     /** The API's memories, or points that go to Qdrant directly if the server stores no memories. */
     public Endpoint memoriesOrPoints() {
         return api().storesMemories() ? api().memories() : qdrant().anyPeerNamed("qdrant points");
+    }
+
+    /** Those API clients, for a promise about promotions. Aeterna's own server reports no timeline, so a pooler's client is added. */
+    public Workload withTimelines(Workload apiClients) {
+        return api().isUpstream()
+                ? Workload.together(apiClients, AckedWrites.through(pooler(), Duration.ofMillis(200)))
+                : apiClients;
     }
 
     @Override
