@@ -22,6 +22,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Backs the objects up, makes a change, and verifies it by reading them again. Its messages name objects, and never their content. */
 public final class PreparedChange implements PreparedFault {
+    /** The label of a NetworkPolicy that lets a testbed's clients bypass the stack's own. */
+    public static final String CLIENT_POLICY = "aeterna.chaos/admits-clients";
+
     private final Cluster cluster;
     private final ChangeAction action;
     private final ObjectBackup backup;
@@ -50,6 +53,8 @@ public final class PreparedChange implements PreparedFault {
         action.prepare();
         var scope = action.scope();
         var original = scope.read(cluster.objects());
+        var bypassed = original.values().stream()
+                .anyMatch(object -> object.at("/metadata/labels").has(CLIENT_POLICY));
         save(scope, original);
         action.perform(time);
         var now = scope.read(cluster.objects());
@@ -68,6 +73,11 @@ public final class PreparedChange implements PreparedFault {
         });
         before = original;
         changed = touched.stream().filter(action::isEvidence).toList();
+        if (bypassed && touched.stream().anyMatch(id -> id.kind().equals("NetworkPolicy"))) {
+            throw new Problem(
+                    "the command changed a NetworkPolicy, but the clients bypass the policies and would not notice",
+                    "Use clients that the policies admit, such as one on the ingress controller.");
+        }
         if (!action.tookEffect(touched)) {
             throw new Problem(
                     "the change did not take effect: it changed no object",

@@ -2,6 +2,7 @@ package aeterna.chaos.own.connect;
 
 import aeterna.chaos.cluster.Cluster;
 import aeterna.chaos.cluster.ObjectId;
+import aeterna.chaos.fault.change.PreparedChange;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.yaml.Yaml;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
  * node at which clients enter. Traffic between pods stays restricted.
  */
 record PolicyExceptions(Cluster cluster, String entryNode) {
-    private static final String LABEL = "aeterna.chaos/admits-clients";
+    private static final String LABEL = PreparedChange.CLIENT_POLICY;
 
     static boolean isCompanion(Yaml policy) {
         return policy.has("metadata", "labels", LABEL);

@@ -361,4 +361,18 @@ class ChangesTest {
         assertThat(manifests.changes().get(0).altersPolicies(manifests.objects()))
                 .isEqualTo(alters);
     }
+
+    @ParameterizedTest
+    @CsvSource({"aeterna.chaos/admits-clients, VOID", "team, HELD"})
+    void aCommandThatChangesABypassedPolicyIsNotJudged(String label, Verdict verdict) throws IOException {
+        var policy = "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {namespace: aeterna, %s}}";
+        world.apply(policy.formatted("name: first, labels: {" + label + ": x}"));
+        onList = () -> {
+            if (directory.resolve("mark").toFile().delete()) {
+                world.apply(policy.formatted("name: deny, managedFields: [{manager: kubectl-create}]"));
+            }
+        };
+
+        assertThat(run("{run: touch mark}").verdict()).isEqualTo(verdict);
+    }
 }
