@@ -74,7 +74,7 @@ record DraftOmissions(List<String> omitted, Map<String, Map<String, String>> sec
                 || (KubeObjects.isCustom(object) && !needed.contains(KubeObjects.group(object)));
     }
 
-    /** Whether a custom resource's operator may run pods or route requests. Otherwise it is, say, a backup schedule or a cloud's setting. */
+    /** Whether a custom resource's operator may run pods or route requests. A backup schedule, for example, does neither. */
     private static boolean mayServeRequests(Yaml object) {
         if (KubeObjects.group(object).equals("cert-manager.io")) {
             // Any other issuer proves a domain, or asks production's certificate authority.

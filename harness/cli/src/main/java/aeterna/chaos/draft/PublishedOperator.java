@@ -20,7 +20,8 @@ enum PublishedOperator {
             "Envoy Gateway's CRDs, without its controller"),
     TRAEFIK(
             "\\w+\\.traefik\\.io",
-            "https://raw.githubusercontent.com/traefik/traefik/v3.5/docs/content/reference/dynamic-configuration/kubernetes-crd-definition-v1.yml",
+            "https://raw.githubusercontent.com/traefik/traefik/v3.5/docs/content/reference/"
+                    + "dynamic-configuration/kubernetes-crd-definition-v1.yml",
             "Traefik's CRDs, without its controller"),
     ISTIO(
             "[\\w.]+\\.istio\\.io",

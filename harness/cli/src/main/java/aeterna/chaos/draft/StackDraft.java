@@ -34,7 +34,7 @@ import org.apache.commons.lang3.StringUtils;
  * A stack file generated from manifests. Comments mark every guess and every omitted Service.
  *
  * @param name the stack's name
- * @param deploy the entries of {@code deploy}, each on a new line, and the keys that belong to it; empty for a stack that is already deployed
+ * @param deploy the entries of {@code deploy}, each on a new line, and the keys that belong to it; empty for a running stack
  * @param manifests the objects of the application
  * @param platform the objects of operators and controllers that are deployed before it. Their Services get no clients of their own
  * @param timers those of a testbed whose stack file names none

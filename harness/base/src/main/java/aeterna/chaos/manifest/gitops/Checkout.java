@@ -57,11 +57,10 @@ public final class Checkout {
                 .map(source -> source.resolve(relative).normalize())
                 .filter(Files::exists)
                 .findFirst()
-                .orElseThrow(
-                        () -> place(owner, path)
-                                .problem(
-                                        KubeObjects.title(owner) + " names " + path + ", which is not in " + root,
-                                        "Specify the directory in a checkout of the repository that has it, or set 'root' in the stack file."));
+                .orElseThrow(() -> place(owner, path)
+                        .problem(
+                                KubeObjects.title(owner) + " names " + path + ", which is not in " + root,
+                                "Specify it in a checkout of its own repository, or set 'root' in the stack file."));
     }
 
     boolean mentions(String text) {
