@@ -55,8 +55,8 @@ class DegradedNetworkScenario {
         return Experiment.that(hypothesis)
                 .steadyWhen(stack.everythingReady(), postgres.standbysStreaming(2), stack.steady(stack.qdrant()))
                 .under(
-                        stack.withTimelines(AckedWrites.through(stack.api(), ofMillis(200))),
-                        AckedWrites.through(stack.memoriesOrPoints(), ofMillis(200)))
+                        AckedWrites.through(stack.api(), ofMillis(200)),
+                        AckedWrites.through(stack.memoriesOrPooler(), ofMillis(200)))
                 .inject(fault.holdFor(ofSeconds(45)))
                 .bound(EVERYBODY)
                 .promise(

@@ -31,9 +31,8 @@ class DnsLossScenario {
         assertHeld(runner.run(Experiment.that("the API keeps serving while its DNS lookups fail")
                 .steadyWhen(stack.everythingReady(), stack.postgres().standbysStreaming(2))
                 .under(
-                        stack.withTimelines(
-                                AckedWrites.to(stack.api()).every(ofMillis(200)).withReads()),
-                        AckedWrites.through(stack.memoriesOrPoints(), ofMillis(200)))
+                        AckedWrites.to(stack.api()).every(ofMillis(200)).withReads(),
+                        AckedWrites.through(stack.memoriesOrPooler(), ofMillis(200)))
                 .inject(DnsLoss.of(stack.api().everyPod()).holdFor(ofSeconds(45)))
                 .promise(
                         servedAgainWithin(ofSeconds(30)),

@@ -21,9 +21,6 @@ import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.stack.StackDefinition;
 import aeterna.chaos.stack.StackSettings;
 import aeterna.chaos.time.Timekeeper;
-import aeterna.chaos.workload.AckedWrites;
-import aeterna.chaos.workload.Workload;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -106,11 +103,9 @@ public class AeternaStack extends ComponentStack {
         return api().storesMemories() ? api().memories() : qdrant().anyPeerNamed("qdrant points");
     }
 
-    /** Those API clients, for a promise about promotions. Aeterna's own server reports no timeline, so a pooler's client is added. */
-    public Workload withTimelines(Workload apiClients) {
-        return api().isUpstream()
-                ? Workload.together(apiClients, AckedWrites.through(pooler(), Duration.ofMillis(200)))
-                : apiClients;
+    /** The substitute's memories, or the pooler. A promise about promotions needs timelines, which Aeterna's own server omits. */
+    public Endpoint memoriesOrPooler() {
+        return api().isUpstream() ? pooler() : api().memories();
     }
 
     @Override
