@@ -39,6 +39,9 @@ ZoneDrainScenario.everyPodReschedules:
   any:
     any: "BROKEN (rescheduled or never): a pod whose volume is on a drained node cannot be rescheduled; the other instances of its store keep serving"
 
+RollingUpdateScenario.isServedThroughout:
+  as-documented:
+    any: "HELD or BROKEN (recoveryTime under 60s, errorRate): without a preStop hook, a pod closes its port while the Service still routes to it (docs/aeterna/findings.md)"
 RollingUpdateScenario.aNodeIsLostInTheMiddle:
   as-documented:
     any: "HELD or BROKEN (recoveryTime or never, redundancyTime or never): the API replica's node may also run a PostgreSQL instance, and commits wait for both standbys (3.2)"

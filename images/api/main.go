@@ -3,9 +3,8 @@
 // Environment of the server, named as the real one names it: PG_HOST, PG_PORT (5432), PG_DATABASE, PG_USERNAME, PG_PASSWORD.
 // RD_HOST, RD_PORT (6379), RD_DB (0): the cache; QD_HOST, QD_PORT (6333), QD_COLLECTION (aeterna_memories): the vector store. With
 // both hosts set it keeps memories, which the real server, at the release it follows, does not get to do.
-// Its own: POD_NAME (else the host name) signs the answers; DRAIN_DELAY (5s) is how long it serves on after SIGTERM while
-// endpoints forget it; START_DELAY (0s) is a test hook: how long it does nothing at all before it listens, so that a run can
-// plant a replica that starts too slowly and see it judged.
+// Only the substitute reads these: POD_NAME (else the host name) signs the responses. START_DELAY (0s) delays listening, so that
+// a run can plant a replica that starts too slowly.
 package main
 
 import (
@@ -40,8 +39,10 @@ func main() {
 		err = serve(ctx, log)
 	case os.Args[1] == "relay":
 		err = passOn(ctx, log, os.Args[2:])
+	case os.Args[1] == "sleep" && len(os.Args) == 3:
+		err = sleep(os.Args[2])
 	default:
-		err = fmt.Errorf("unknown command %q: run it without arguments to serve the API, or as \"relay --to host:port\"", os.Args[1])
+		err = fmt.Errorf("unknown command %q: give no arguments to serve the API, \"relay --to host:port\", or \"sleep DURATION\"", os.Args[1])
 	}
 	if err != nil {
 		log.Error("stopped", "error", err)
@@ -93,14 +94,18 @@ func serve(ctx context.Context, log *slog.Logger) error {
 		return err
 	case <-ctx.Done():
 	}
-	// Whoever routes to this replica learns of its end a second or two later and sends requests until then.
-	api.Drain()
-	log.Info("draining", "delay", settings.drainDelay)
-	time.Sleep(settings.drainDelay)
+	// Like Aeterna's server, this closes the port at once, although the Service may still route to it.
 	last, cancel := context.WithTimeout(context.Background(), server.DefaultLimits.Request+time.Second)
 	defer cancel()
 	err = errors.Join(public.Shutdown(last), internal.Shutdown(last))
 	database.Close()
+	return err
+}
+
+// sleep is for the preStop hook, because the image has no other program.
+func sleep(text string) error {
+	delay, err := time.ParseDuration(text)
+	time.Sleep(delay)
 	return err
 }
 
@@ -111,7 +116,6 @@ type settings struct {
 	redis      endpoint
 	database   int
 	replica    string
-	drainDelay time.Duration
 	startDelay time.Duration
 }
 
@@ -166,7 +170,6 @@ func settingsFrom(env func(string) string) (settings, error) {
 		}
 		s.database = int(database)
 	}
-	s.drainDelay = duration("DRAIN_DELAY", 5*time.Second)
 	s.startDelay = duration("START_DELAY", 0)
 	if s.replica = env("POD_NAME"); s.replica == "" {
 		s.replica, _ = os.Hostname()

@@ -133,8 +133,6 @@ spec:
               value: aeterna_memories
             - name: RD_HOST
               value: aeterna-dragonfly
-            - name: DRAIN_DELAY
-              value: "${api.drainDelay}"
             - name: START_DELAY
               valueFrom:
                 configMapKeyRef:
@@ -147,6 +145,11 @@ spec:
               memory: ${api.memory}
             limits:
               memory: 256Mi
+          # The server closes its port at SIGTERM, while the Service still routes to it. Aeterna's chart lacks this hook.
+          lifecycle:
+            preStop:
+              exec:
+                command: [/api, sleep, "${api.drainDelay}"]
           startupProbe:
             httpGet:
               path: /health

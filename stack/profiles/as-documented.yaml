@@ -59,6 +59,7 @@ api:
   targetCpu: 70
   targetMemory: 80
   minAvailable: 2             # "Aeterna Deployment" (2.3)
+  drainDelay: 0s              # neither the document nor the chart has a preStop hook
 
 cache:
   instances: 2                # "Dragonfly Cache" (6.1)

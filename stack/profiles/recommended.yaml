@@ -66,7 +66,7 @@ api:
   cpu: 50m                    # an idle substitute replica uses a fifth of this; the 500m in the HA requirements would not fit on a laptop
   memory: 64Mi                # an idle substitute replica uses a third of this
   minAvailable: 2             # the PodDisruptionBudget in the HA requirements: one replica may be down
-  drainDelay: 5s              # keeps serving until the pod is removed from the endpoints
+  drainDelay: 5s              # a preStop hook keeps the server running until the pod is removed from the endpoints
   startDelay: 0s              # test hook for a planted defect: a replica that starts too slowly
 
 cache:

@@ -36,7 +36,6 @@ type Server struct {
 	replica  string
 	limits   Limits
 	places   chan struct{}
-	draining atomic.Bool
 	migrated atomic.Bool
 	metrics  *metrics
 	now      func() time.Time
@@ -58,9 +57,6 @@ func (s *Server) Remembering(in Memories) *Server {
 
 // Migrated says that the schema is in place; until then the server is not ready.
 func (s *Server) Migrated() { s.migrated.Store(true) }
-
-// Drain makes readiness fail and asks clients to leave with their next answer, while requests are still served.
-func (s *Server) Drain() { s.draining.Store(true) }
 
 // Handler serves port 8080.
 func (s *Server) Handler() http.Handler {
@@ -90,14 +86,10 @@ func (s *Server) Metrics() http.Handler {
 	return mux
 }
 
-// signed names the replica in every answer and, when the server is leaving, ends the connection with it: a client that reuses
-// connections then moves on between two requests instead of losing one.
+// signed names the replica in every response.
 func (s *Server) signed(next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("X-Served-By", s.replica)
-		if s.draining.Load() {
-			w.Header().Set("Connection", "close")
-		}
 		next.ServeHTTP(w, r)
 	})
 }
@@ -166,9 +158,7 @@ func (s *Server) ready(w http.ResponseWriter, r *http.Request) {
 	ctx, cancel := context.WithTimeout(r.Context(), s.limits.Ready)
 	defer cancel()
 	checks := map[string]check{}
-	if s.draining.Load() {
-		checks["postgres"] = check{"error", "shutting down"}
-	} else if !s.migrated.Load() {
+	if !s.migrated.Load() {
 		checks["postgres"] = check{"error", "the schema is not in place yet"}
 	}
 	// The real server has no vector store behind it, and says that it is well.

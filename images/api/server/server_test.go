@@ -189,11 +189,6 @@ func TestReadinessSaysWhatIsWrongAndNeverHangs(t *testing.T) {
 		"down":         {func() *server.Server { return serving(&tenants{fail: errors.New("connection refused")}) }, "connection refused"},
 		"hung":         {func() *server.Server { return serving(&tenants{hang: true}) }, "no answer within 30ms"},
 		"not migrated": {func() *server.Server { return server.New(&tenants{}, "aeterna-0", tight) }, "the schema is not in place yet"},
-		"leaving": {func() *server.Server {
-			s := serving(&tenants{})
-			s.Drain()
-			return s
-		}, "shutting down"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			response := ask(c.prepare(), "GET", "/ready", "")
@@ -226,15 +221,6 @@ func TestAFullServerTurnsRequestsAwayAtOnce(t *testing.T) {
 	}
 	if after := ask(s, "GET", "/api/v1/admin/tenants/a", ""); after.Code == 503 {
 		t.Error("the places were not given back")
-	}
-}
-
-func TestALeavingServerServesOnAndEndsConnections(t *testing.T) {
-	s := serving(&tenants{})
-	s.Drain()
-	response := ask(s, "POST", "/api/v1/admin/tenants", `{"slug":"late","name":"Late"}`)
-	if response.Code != 201 || response.Header().Get("Connection") != "close" {
-		t.Errorf("got %d, Connection: %q", response.Code, response.Header().Get("Connection"))
 	}
 }
 

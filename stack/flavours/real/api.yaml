@@ -93,6 +93,7 @@ changes:
                   - {name: AETERNA_K8S_NAMESPACE, value: aeterna}
                   # The server creates this repository at startup. The default is its read-only working directory, where it would fail.
                   - {name: AETERNA_KNOWLEDGE_REPO_PATH, value: /home/aeterna/.cache/knowledge-repo}
+                lifecycle: {preStop: {exec: {command: [sleep, "${api.drainDelay}"]}}}
                 # The chart's requests. With the substitute's smaller requests, the autoscaler would immediately scale to ten replicas.
                 resources: {requests: {memory: 256Mi}, limits: {memory: 1Gi}}
                 volumeMounts:

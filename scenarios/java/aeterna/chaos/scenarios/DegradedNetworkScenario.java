@@ -56,7 +56,9 @@ class DegradedNetworkScenario {
                 .steadyWhen(stack.everythingReady(), postgres.standbysStreaming(2), stack.steady(stack.qdrant()))
                 .under(
                         AckedWrites.through(stack.api(), ofMillis(200)),
-                        AckedWrites.through(stack.memoriesOrPooler(), ofMillis(200)))
+                        AckedWrites.through(stack.memoriesOrPoints(), ofMillis(200)),
+                        // Only this client sees timelines on a release, and the promise about promotions needs them.
+                        AckedWrites.through(stack.pooler(), ofMillis(200)))
                 .inject(fault.holdFor(ofSeconds(45)))
                 .bound(EVERYBODY)
                 .promise(

@@ -32,7 +32,9 @@ class DnsLossScenario {
                 .steadyWhen(stack.everythingReady(), stack.postgres().standbysStreaming(2))
                 .under(
                         AckedWrites.to(stack.api()).every(ofMillis(200)).withReads(),
-                        AckedWrites.through(stack.memoriesOrPooler(), ofMillis(200)))
+                        AckedWrites.through(stack.memoriesOrPoints(), ofMillis(200)),
+                        // Only this client sees timelines on a release, and the promise about promotions needs them.
+                        AckedWrites.through(stack.pooler(), ofMillis(200)))
                 .inject(DnsLoss.of(stack.api().everyPod()).holdFor(ofSeconds(45)))
                 .promise(
                         servedAgainWithin(ofSeconds(30)),

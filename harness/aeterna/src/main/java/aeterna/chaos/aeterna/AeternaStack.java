@@ -103,11 +103,6 @@ public class AeternaStack extends ComponentStack {
         return api().storesMemories() ? api().memories() : qdrant().anyPeerNamed("qdrant points");
     }
 
-    /** The substitute's memories, or the pooler. A promise about promotions needs timelines, which Aeterna's own server omits. */
-    public Endpoint memoriesOrPooler() {
-        return api().isUpstream() ? pooler() : api().memories();
-    }
-
     @Override
     @API(status = INTERNAL)
     public TestedRelease release() {

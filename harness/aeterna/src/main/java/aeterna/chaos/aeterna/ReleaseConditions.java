@@ -28,7 +28,7 @@ final class ReleaseConditions {
             caveats.add(
                     "the database was prepared for the migrations with a superuser and the table organizational_units");
             caveats.add(
-                    "the tenants of earlier experiments were deactivated, because each request reads all active ones");
+                    "the harness deactivates the tenants of earlier experiments, because each request reads all active ones");
             caveats.add("the server ran without authentication and OPAL");
         }
         return new TestedRelease(
