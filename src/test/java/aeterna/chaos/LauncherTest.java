@@ -3,7 +3,7 @@ package aeterna.chaos;
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import aeterna.chaos.model.Shell;
+import aeterna.chaos.format.Shell;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -16,6 +16,8 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,17 +53,17 @@ class LayersTest {
     /** Each package and the other packages of the project that it may know; only the front doors know whom they like. */
     private static final Map<String, Set<String>> MAY_KNOW = new TreeMap<>(Map.ofEntries(
             Map.entry("model", Set.of()),
-            Map.entry("world.truth", Set.of()),
+            Map.entry("simulation.truth", Set.of()),
             Map.entry("archive", Set.of()),
             Map.entry("time", Set.of("model")),
             Map.entry("yaml", Set.of("model")),
             Map.entry("process", Set.of("model", "time")),
-            Map.entry("topology", Set.of("model", "yaml", "time")),
+            Map.entry("topology", Set.of("model", "format", "yaml", "time")),
             Map.entry("manifest", Set.of("model", "yaml", "process", "format")),
             Map.entry("format", Set.of("model")),
             Map.entry("history", Set.of("model", "format")),
             Map.entry("journal", Set.of("model", "time", "format", "cluster", "fault.catalog", "stack")),
-            Map.entry("expect", Set.of("model", "yaml", "time")),
+            Map.entry("expect", Set.of("model", "format", "yaml", "time")),
             Map.entry("floor", Set.of("model", "yaml", "manifest")),
             Map.entry("attribution", Set.of("model")),
             Map.entry("gate", Set.of("model", "attribution")),
@@ -81,13 +83,22 @@ class LayersTest {
                             "attribution",
                             "check")),
             Map.entry("console", Set.of("model", "time", "format")),
-            Map.entry("image", Set.of("model", "time", "yaml", "process", "archive")),
+            Map.entry("image", Set.of("model", "format", "time", "yaml", "process", "archive")),
             Map.entry("doctor", Set.of("model", "time", "yaml", "process", "image"))));
 
     /** What the design keeps apart: these packages do not know each other. */
     private static final Set<String> PEERS = Set.of("fault", "workload", "stack", "check", "audit", "report");
 
-    private static final Set<String> FRONT_DOORS = Set.of("cli", "junit", "wiring", "scenarios");
+    private static final Set<String> FRONT_DOORS = Set.of("cli", "junit", "session", "wiring", "scenarios");
+
+    /** A released type cannot move to the package of its parts, so it counts as a member of that package. */
+    private static final Map<String, String> BELONGS_TO = Map.of(
+            "wiring.Session", "session",
+            "wiring.RunRequest", "session",
+            "client.TemplateEndpoint", "client.http",
+            "client.ExpectedAnswer", "client.http",
+            "client.CacheEndpoint", "client.redis",
+            "client.SqlEndpoint", "client.postgres");
 
     private static JavaClasses harness;
 
@@ -152,6 +163,7 @@ class LayersTest {
                                 named("cluster"),
                                 named("cluster.state"),
                                 named("model.."),
+                                named("format"),
                                 named("time"),
                                 named("yaml")))));
     }
@@ -268,7 +280,7 @@ class LayersTest {
         }
         // A subpackage that is not drawn counts as its parent.
         Function<JavaClass, String> drawn = type -> lines.descendingKeySet().stream()
-                .filter(name -> type.getName().startsWith(name + "."))
+                .filter(name -> (packageOf(type) + ".").startsWith(name + "."))
                 .findFirst()
                 .orElse(type.getPackageName());
         assertThat(harness.stream().map(drawn).collect(Collectors.toSet())).isEqualTo(lines.keySet());
@@ -285,12 +297,29 @@ class LayersTest {
 
     @Test
     void theJudgeCannotSeeTheGroundTruth() {
-        only("the ground truth", Set.of("world", "cli"), named("world.truth"));
+        only("the ground truth", Set.of("simulation", "cli"), named("simulation.truth"));
     }
 
     @Test
     void packagesFormNoCycles() {
-        check(slices().matching(ROOT + ".(**)").should().beFreeOfCycles());
+        var packages = new SliceAssignment() {
+            @Override
+            public SliceIdentifier getIdentifierOf(JavaClass type) {
+                return type.getName().startsWith(ROOT) ? SliceIdentifier.of(packageOf(type)) : SliceIdentifier.ignore();
+            }
+
+            @Override
+            public String getDescription() {
+                return "packages";
+            }
+        };
+        check(slices().assignedFrom(packages).should().beFreeOfCycles());
+    }
+
+    private static String packageOf(JavaClass type) {
+        var topLevel =
+                type.getBaseComponentType().getName().replaceFirst("\\$.*", "").replace(ROOT + ".", "");
+        return BELONGS_TO.containsKey(topLevel) ? named(BELONGS_TO.get(topLevel)) : type.getPackageName();
     }
 
     /** What a run is asked for is handed over as a {@link aeterna.chaos.wiring.RunRequest}. */

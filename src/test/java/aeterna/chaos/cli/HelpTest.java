@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.cli.help.HelpLayout;
 import aeterna.chaos.cli.options.CliContext;
-import aeterna.chaos.model.SuggestedCommands;
+import aeterna.chaos.format.SuggestedCommands;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

@@ -2,8 +2,8 @@ package aeterna.chaos.docs;
 
 import aeterna.chaos.client.ClientProtocol;
 import aeterna.chaos.client.ClientProtocol.Feature;
+import aeterna.chaos.client.http.ClientHeader;
 import aeterna.chaos.client.protocol.BuiltInProtocols;
-import aeterna.chaos.client.protocol.ClientHeader;
 import aeterna.chaos.extension.Key;
 import aeterna.chaos.stackfile.ClientSection;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package aeterna.chaos.bench.crash;
 
 import aeterna.chaos.cli.bench.CrashSubject;
 import aeterna.chaos.process.SystemPrograms;
-import aeterna.chaos.wiring.TestbedDefaults;
+import aeterna.chaos.session.TestbedDefaults;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 

@@ -3,6 +3,7 @@ package aeterna.chaos.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.aeterna.client.HttpEndpoint;
+import aeterna.chaos.client.http.FakeShop;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Op.Outcome;
 import java.time.Duration;

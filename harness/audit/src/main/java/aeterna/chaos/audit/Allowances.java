@@ -1,6 +1,6 @@
 package aeterna.chaos.audit;
 
-import aeterna.chaos.model.Nearest;
+import aeterna.chaos.format.Nearest;
 import aeterna.chaos.yaml.Yaml;
 import java.util.HashSet;
 import java.util.List;

@@ -1,8 +1,8 @@
 package aeterna.chaos.audit;
 
+import aeterna.chaos.format.Nearest;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.model.Issue;
-import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Topology;
 import java.util.ArrayList;

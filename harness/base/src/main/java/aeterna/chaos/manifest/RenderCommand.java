@@ -1,7 +1,7 @@
 package aeterna.chaos.manifest;
 
+import aeterna.chaos.format.Shell;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.model.Shell;
 import aeterna.chaos.process.Invocation;
 import aeterna.chaos.process.Programs;
 import java.nio.file.Path;

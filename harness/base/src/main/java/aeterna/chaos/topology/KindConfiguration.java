@@ -1,6 +1,6 @@
 package aeterna.chaos.topology;
 
-import aeterna.chaos.model.Nearest;
+import aeterna.chaos.format.Nearest;
 import aeterna.chaos.model.Node;
 import aeterna.chaos.model.Zone;
 import aeterna.chaos.topology.NodeLabels.Label;
@@ -114,7 +114,7 @@ final class KindConfiguration {
             });
         }
 
-        errors.raise(root.file(), "is not a valid testbed topology", EXAMPLE);
+        errors.throwIfAny(root.file(), "is not a valid testbed topology", EXAMPLE);
         if (!ignoredKeys.isEmpty()) {
             remarks.add(String.join(", ", ignoredKeys) + ": ignored (no effect on a testbed)");
         }

@@ -1,6 +1,6 @@
 package aeterna.chaos.topology;
 
-import aeterna.chaos.model.Nearest;
+import aeterna.chaos.format.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.testbed.NodeTimers;
 import aeterna.chaos.yaml.Yaml;

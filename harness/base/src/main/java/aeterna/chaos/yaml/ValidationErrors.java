@@ -69,7 +69,7 @@ public final class ValidationErrors {
      * @param what the consequence, such as {@code cannot be a testbed}
      * @param example a sentence that points to an example
      */
-    public void raise(String file, String what, String example) {
+    public void throwIfAny(String file, String what, String example) {
         var all = List.copyOf(found.values());
         if (all.size() == 1) {
             throw new Problem(

@@ -46,15 +46,15 @@ class YamlTest {
     void reportsAllErrorsTogether() {
         var root = Yaml.parse("f.yaml", "a: x\nb: y\nc: z\n");
         var errors = new ValidationErrors();
-        errors.raise("f.yaml", "is nothing", "See g.yaml.");
+        errors.throwIfAny("f.yaml", "is nothing", "See g.yaml.");
         errors.add(root.get("b"), "it is old", "Write w.");
         errors.add(root.get("c"), "it is old", "Write w.");
-        assertThatThrownBy(() -> errors.raise("f.yaml", "is nothing", "See g.yaml."))
+        assertThatThrownBy(() -> errors.throwIfAny("f.yaml", "is nothing", "See g.yaml."))
                 .isInstanceOfSatisfying(
                         Problem.class, problem -> assertThat(problem.remedy()).isEqualTo("Write w."))
                 .hasMessage("f.yaml:2: it is old (line 3 too)");
         assertThat(errors.reading(() -> root.get("a").number(1, 2))).isEmpty();
-        assertThatThrownBy(() -> errors.raise("f.yaml", "is nothing", "See g.yaml."))
+        assertThatThrownBy(() -> errors.throwIfAny("f.yaml", "is nothing", "See g.yaml."))
                 .isInstanceOfSatisfying(
                         Problem.class, problem -> assertThat(problem.remedy()).isEqualTo("See g.yaml."))
                 .hasMessage("f.yaml is nothing, for 2 reasons:\n  line 2: it is old (line 3 too). Write w."

@@ -6,7 +6,7 @@ import static aeterna.chaos.check.Promises.servedAgainWithin;
 import static java.time.Duration.ofSeconds;
 
 import aeterna.chaos.check.Promises;
-import aeterna.chaos.client.PromqlApi;
+import aeterna.chaos.client.prometheus.PromqlApi;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.UserProgram;
 import aeterna.chaos.fault.HeldFault;

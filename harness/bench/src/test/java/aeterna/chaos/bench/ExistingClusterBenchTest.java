@@ -2,10 +2,10 @@ package aeterna.chaos.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import aeterna.chaos.session.CustomRequest;
+import aeterna.chaos.session.ExistingCluster;
 import aeterna.chaos.stackfile.StackFile;
 import aeterna.chaos.time.Timekeeper;
-import aeterna.chaos.wiring.CustomRequest;
-import aeterna.chaos.wiring.ExistingCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

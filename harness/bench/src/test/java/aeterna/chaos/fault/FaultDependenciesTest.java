@@ -26,7 +26,7 @@ class FaultDependenciesTest {
                 .dependOnClassesThat(assignableTo(Fault.class)
                         .and(not(INTERFACES))
                         .and(not(assignableTo(SimulatedFault.class)))
-                        .and(not(resideInAPackage("aeterna.chaos.world"))))
+                        .and(not(resideInAPackage("aeterna.chaos.simulation"))))
                 .check(harness);
     }
 }

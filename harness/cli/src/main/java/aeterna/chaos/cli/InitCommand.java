@@ -3,17 +3,17 @@ package aeterna.chaos.cli;
 import aeterna.chaos.cli.help.Example;
 import aeterna.chaos.cli.options.CliContext;
 import aeterna.chaos.cli.options.RemoteChartOptions;
+import aeterna.chaos.custom.deploy.CustomManifests;
 import aeterna.chaos.draft.SourceListDraft;
 import aeterna.chaos.draft.StackDraft;
+import aeterna.chaos.format.Shell;
 import aeterna.chaos.manifest.HelmTemplate;
 import aeterna.chaos.manifest.RemoteChart;
 import aeterna.chaos.manifest.RemoteManifests;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.model.Shell;
 import aeterna.chaos.model.testbed.NodeTimers;
-import aeterna.chaos.own.deploy.CustomManifests;
+import aeterna.chaos.session.TestbedDefaults;
 import aeterna.chaos.topology.NodeTimersFile;
-import aeterna.chaos.wiring.TestbedDefaults;
 import aeterna.chaos.yaml.FileText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -112,7 +112,7 @@ final class InitCommand implements Runnable {
             if (!secrets.of(argument).equals(argument)) {
                 var warning = "the stack file contains the value of --set " + secrets.of(argument) + " in plain text."
                         + " If it is a credential, move it to a values file that you do not commit.";
-                cliContext.console().err().println("chaos: warning: " + warning);
+                cliContext.console().warn(warning);
             }
         }
         if (output.equals(STANDARD_STREAM)) {

@@ -7,7 +7,7 @@ import aeterna.chaos.cli.help.HelpLayout;
 import aeterna.chaos.cli.options.CliContext;
 import aeterna.chaos.cli.options.ExitCode;
 import aeterna.chaos.console.Console;
-import aeterna.chaos.model.Nearest;
+import aeterna.chaos.format.Nearest;
 import aeterna.chaos.model.Problem;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;

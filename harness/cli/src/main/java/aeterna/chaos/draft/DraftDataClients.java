@@ -1,9 +1,9 @@
 package aeterna.chaos.draft;
 
+import aeterna.chaos.custom.deploy.CustomManifests;
+import aeterna.chaos.custom.deploy.DataOwners;
 import aeterna.chaos.manifest.DataStore;
 import aeterna.chaos.manifest.KubeObjects;
-import aeterna.chaos.own.deploy.CustomManifests;
-import aeterna.chaos.own.deploy.DataOwners;
 import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.yaml.YamlText;
 import java.util.ArrayList;

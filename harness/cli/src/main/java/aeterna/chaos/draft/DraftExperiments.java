@@ -1,11 +1,11 @@
 package aeterna.chaos.draft;
 
+import aeterna.chaos.custom.plan.ExperimentTime;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.JudgeSettings;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.model.testbed.NodeTimers;
-import aeterna.chaos.own.plan.ExperimentTime;
 import aeterna.chaos.plan.DeclaredExperiments;
 import aeterna.chaos.stackfile.StackFileParser;
 import aeterna.chaos.time.DurationText;

@@ -1,12 +1,12 @@
 package aeterna.chaos.draft;
 
+import aeterna.chaos.custom.deploy.CustomManifests;
+import aeterna.chaos.custom.deploy.DataOwners;
 import aeterna.chaos.manifest.Containers;
 import aeterna.chaos.manifest.DataStore;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.model.Words;
-import aeterna.chaos.own.deploy.CustomManifests;
-import aeterna.chaos.own.deploy.DataOwners;
 import aeterna.chaos.yaml.Yaml;
 import java.util.ArrayList;
 import java.util.EnumSet;

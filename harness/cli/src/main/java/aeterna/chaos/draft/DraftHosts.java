@@ -1,13 +1,13 @@
 package aeterna.chaos.draft;
 
+import aeterna.chaos.custom.deploy.CustomManifests;
+import aeterna.chaos.custom.deploy.DataOwners;
 import aeterna.chaos.manifest.ConfigReference;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.OperatorKind;
 import aeterna.chaos.manifest.OperatorKind.KindTrait;
 import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.manifest.ProductionObjects;
-import aeterna.chaos.own.deploy.CustomManifests;
-import aeterna.chaos.own.deploy.DataOwners;
 import aeterna.chaos.yaml.Yaml;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package aeterna.chaos.draft;
 
+import aeterna.chaos.custom.deploy.DataOwners;
 import aeterna.chaos.floor.Configuration;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.model.FailureMode;
 import aeterna.chaos.model.testbed.NodeTimers;
-import aeterna.chaos.own.deploy.DataOwners;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,10 @@
 package aeterna.chaos.draft;
 
+import aeterna.chaos.custom.deploy.DataOwners;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.OperatorKind;
 import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.manifest.ProductionObjects;
-import aeterna.chaos.own.deploy.DataOwners;
 import aeterna.chaos.stackfile.TestChanges;
 import aeterna.chaos.yaml.Yaml;
 import aeterna.chaos.yaml.YamlText;

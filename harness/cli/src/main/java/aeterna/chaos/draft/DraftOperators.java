@@ -1,6 +1,6 @@
 package aeterna.chaos.draft;
 
-import aeterna.chaos.client.protocol.TcpGreeting;
+import aeterna.chaos.client.tcp.TcpGreeting;
 import aeterna.chaos.manifest.DataStore;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.OperatorKind;

@@ -1,8 +1,8 @@
 package aeterna.chaos.draft;
 
 import aeterna.chaos.client.ClientDraft;
+import aeterna.chaos.client.ClientKeys;
 import aeterna.chaos.client.protocol.BuiltInProtocols;
-import aeterna.chaos.client.protocol.ClientKeys;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.yaml.Yaml;

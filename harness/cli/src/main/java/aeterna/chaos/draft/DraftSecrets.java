@@ -1,12 +1,12 @@
 package aeterna.chaos.draft;
 
+import aeterna.chaos.custom.deploy.CustomManifests;
 import aeterna.chaos.manifest.ConfigReference;
 import aeterna.chaos.manifest.Containers;
 import aeterna.chaos.manifest.HelmHooks;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.OperatorKind;
 import aeterna.chaos.manifest.PodTemplates;
-import aeterna.chaos.own.deploy.CustomManifests;
 import aeterna.chaos.yaml.Yaml;
 import java.util.LinkedHashMap;
 import java.util.List;

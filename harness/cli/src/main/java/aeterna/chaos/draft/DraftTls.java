@@ -1,7 +1,7 @@
 package aeterna.chaos.draft;
 
 import aeterna.chaos.client.ClientDraft;
-import aeterna.chaos.client.protocol.ClientKeys;
+import aeterna.chaos.client.ClientKeys;
 import aeterna.chaos.yaml.YamlText;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;

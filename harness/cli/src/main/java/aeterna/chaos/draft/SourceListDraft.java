@@ -1,5 +1,7 @@
 package aeterna.chaos.draft;
 
+import aeterna.chaos.custom.deploy.CustomManifests;
+import aeterna.chaos.custom.deploy.RenderedSource;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.ManifestFiles;
 import aeterna.chaos.manifest.RemoteChart;
@@ -10,8 +12,6 @@ import aeterna.chaos.manifest.gitops.Checkout;
 import aeterna.chaos.manifest.gitops.GitOps;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.testbed.NodeTimers;
-import aeterna.chaos.own.deploy.CustomManifests;
-import aeterna.chaos.own.deploy.RenderedSource;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.stackfile.StackFile;
 import aeterna.chaos.stackfile.TestChanges;

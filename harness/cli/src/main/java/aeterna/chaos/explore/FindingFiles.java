@@ -1,7 +1,7 @@
 package aeterna.chaos.explore;
 
+import aeterna.chaos.format.Shell;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.model.Shell;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

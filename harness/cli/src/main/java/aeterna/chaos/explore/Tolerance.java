@@ -1,6 +1,6 @@
 package aeterna.chaos.explore;
 
-import aeterna.chaos.model.Nearest;
+import aeterna.chaos.format.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.plan.PodGroup;
 import java.util.ArrayList;

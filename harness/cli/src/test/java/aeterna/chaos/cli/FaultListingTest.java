@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.cli.options.CliContext;
-import aeterna.chaos.client.protocol.ClientKeys;
+import aeterna.chaos.client.ClientKeys;
 import aeterna.chaos.console.Console;
 import aeterna.chaos.fakes.FakePrograms;
 import aeterna.chaos.fakes.FakeTime;

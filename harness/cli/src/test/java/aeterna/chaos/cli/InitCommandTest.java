@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.cli.options.CliContext;
+import aeterna.chaos.custom.deploy.CustomManifests;
 import aeterna.chaos.fakes.FakePrograms;
-import aeterna.chaos.own.deploy.CustomManifests;
 import aeterna.chaos.stackfile.DeployStep.ApplyStep;
 import aeterna.chaos.stackfile.StackFile;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package aeterna.chaos.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.cli.options.CliContext;
-import aeterna.chaos.model.SuggestedCommands;
+import aeterna.chaos.format.SuggestedCommands;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 

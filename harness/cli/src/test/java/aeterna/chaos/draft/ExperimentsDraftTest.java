@@ -6,8 +6,8 @@ import static aeterna.chaos.draft.StackDraftTest.text;
 import static aeterna.chaos.draft.StackDraftTest.top;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import aeterna.chaos.own.deploy.CustomManifests;
-import aeterna.chaos.own.plan.CustomFaults;
+import aeterna.chaos.custom.deploy.CustomManifests;
+import aeterna.chaos.custom.plan.CustomFaults;
 import aeterna.chaos.stackfile.StackFile;
 import aeterna.chaos.yaml.Yaml;
 import java.io.IOException;

@@ -3,12 +3,12 @@ package aeterna.chaos.draft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import aeterna.chaos.custom.deploy.CustomManifests;
+import aeterna.chaos.custom.deploy.RenderedSource;
 import aeterna.chaos.fakes.FakePrograms;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.RemoteChart;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.own.deploy.CustomManifests;
-import aeterna.chaos.own.deploy.RenderedSource;
 import aeterna.chaos.process.Output;
 import aeterna.chaos.stackfile.ClientSpec;
 import aeterna.chaos.stackfile.StackFile;

@@ -3,13 +3,13 @@ package aeterna.chaos.draft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import aeterna.chaos.client.ClientKeys;
 import aeterna.chaos.client.ClientProtocol;
 import aeterna.chaos.client.TestCertificates;
-import aeterna.chaos.client.protocol.ClientKeys;
+import aeterna.chaos.custom.connect.ClientPolicies;
+import aeterna.chaos.custom.deploy.CustomManifests;
 import aeterna.chaos.fakes.ExtensionPath;
 import aeterna.chaos.model.testbed.NodeTimers;
-import aeterna.chaos.own.connect.ClientPolicies;
-import aeterna.chaos.own.deploy.CustomManifests;
 import aeterna.chaos.stackfile.ClientSection;
 import aeterna.chaos.stackfile.ClientSpec;
 import aeterna.chaos.stackfile.LeaderSpec;

@@ -184,8 +184,8 @@ public final class Outages {
 
     /** The requests that were due in an interval. */
     public List<Op> due(long from, long until) {
-        var first = by(from - 1, due);
-        return ops.subList(first, Math.max(first, by(until - 1, due)));
+        var first = countUntil(from - 1, due);
+        return ops.subList(first, Math.max(first, countUntil(until - 1, due)));
     }
 
     /** The requests that ended after the fault and were due before the observation ended. */
@@ -206,7 +206,7 @@ public final class Outages {
 
     /** The numbers of the observed requests that were evidently bad in an interval: they failed, or they blocked. */
     int[] badBetween(long from, long until) {
-        return IntStream.range(0, by(judgedUntil - 1, due))
+        return IntStream.range(0, countUntil(judgedUntil - 1, due))
                 .filter(i -> bad[i] && evident(ops.get(i)) >= from && evident(ops.get(i)) < until)
                 .toArray();
     }
@@ -219,9 +219,11 @@ public final class Outages {
 
     /** Whether every request that was due before a moment has ended, and a later one was served. */
     public boolean decided(long moment) {
-        var served = nextServed(by(moment, due));
+        var served = nextServed(countUntil(moment, due));
         var first = Math.max(
-                1, by(judgedUntil - client.deadline().plus(client.settled()).toNanos(), due));
+                1,
+                countUntil(
+                        judgedUntil - client.deadline().plus(client.settled()).toNanos(), due));
         return served < ops.size() && IntStream.rangeClosed(first, served).noneMatch(i -> skips(due[i - 1], due[i]));
     }
 
@@ -340,7 +342,7 @@ public final class Outages {
     }
 
     private RequestEvidence evidence(Op op) {
-        return evidence[by(op.scheduled(), due) - 1];
+        return evidence[countUntil(op.scheduled(), due) - 1];
     }
 
     /** @param hung whether an earlier request still hangs that no stall explains: then the stack causes any shedding */
@@ -364,14 +366,15 @@ public final class Outages {
     private boolean heldBack(Op op) {
         return waitedBeyond(op, BLOCKED)
                 && waitedInSilence(op, slowAnswers)
-                && by(op.ended() + usual, slowAnswers) - by(op.ended() - usual, slowAnswers) >= RELEASED_TOGETHER;
+                && countUntil(op.ended() + usual, slowAnswers) - countUntil(op.ended() - usual, slowAnswers)
+                        >= RELEASED_TOGETHER;
     }
 
     /** Whether none of these answers arrived for more than half of the time that this request waited. */
     private boolean waitedInSilence(Op op, long[] answers) {
         // Such a silence contains the middle of the wait.
         var half = (op.ended() - op.sent()) / 2;
-        var next = by(op.sent() + half, answers);
+        var next = countUntil(op.sent() + half, answers);
         var from = next == 0 ? op.sent() : Math.max(op.sent(), answers[next - 1]);
         // The gap between two consecutive responses is no silence, however slow both are.
         return next < answers.length
@@ -386,7 +389,7 @@ public final class Outages {
     }
 
     /** The number of sorted timestamps at or before a time. */
-    private static int by(long moment, long[] moments) {
+    private static int countUntil(long moment, long[] moments) {
         return SortedLongs.countBelow(moments, moments.length, moment + 1);
     }
 

@@ -1,6 +1,7 @@
 package aeterna.chaos.client;
 
 import aeterna.chaos.client.EndpointSpec.Credentials;
+import aeterna.chaos.client.redis.RedisRegisters;
 import aeterna.chaos.model.Op;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -73,7 +74,7 @@ public class CacheEndpoint implements CustomEndpoint {
         timeout = Timeouts.question(deadline);
     }
 
-    CacheEndpoint(CacheEndpoint other, HostAndPort address, Optional<Credentials> login) {
+    public CacheEndpoint(CacheEndpoint other, HostAndPort address, Optional<Credentials> login) {
         name = other.name;
         this.address = address;
         this.login = login;
@@ -82,11 +83,11 @@ public class CacheEndpoint implements CustomEndpoint {
     }
 
     /** An endpoint with the same settings at another host and port. */
-    CacheEndpoint at(String other) {
+    public CacheEndpoint at(String other) {
         return new CacheEndpoint(this, HostAndPort.from(other), login);
     }
 
-    Optional<Credentials> login() {
+    public Optional<Credentials> login() {
         return login;
     }
 
@@ -96,12 +97,12 @@ public class CacheEndpoint implements CustomEndpoint {
     }
 
     /** Where a new connection goes. */
-    HostAndPort server() {
+    public HostAndPort server() {
         return address;
     }
 
     /** Waits until the connection's writes are as durable as the client requires. If they are not, returns their result. */
-    Optional<Reply> unconfirmed(Connection cache) {
+    public Optional<Reply> unconfirmed(Connection cache) {
         return Optional.empty();
     }
 
@@ -148,7 +149,7 @@ public class CacheEndpoint implements CustomEndpoint {
         delete("");
     }
 
-    void delete(String prefix) throws IOException {
+    public void delete(String prefix) throws IOException {
         try (var cache = connect(LISTING)) {
             each(cache, prefix, batch -> {
                 var removal = new Pipeline(cache);
@@ -255,7 +256,7 @@ public class CacheEndpoint implements CustomEndpoint {
         return connect(socketTimeout, Timeouts.CONNECT);
     }
 
-    Connection connect(Duration socketTimeout, Duration connect) {
+    public Connection connect(Duration socketTimeout, Duration connect) {
         var settings = DefaultJedisClientConfig.builder()
                 // Without HELLO and CLIENT SETINFO, connecting sends only AUTH.
                 .serverDefaultProtocol()
@@ -292,12 +293,12 @@ public class CacheEndpoint implements CustomEndpoint {
     }
 
     /** What an error reply means for the command. */
-    static Reply refused(JedisDataException refused) {
+    public static Reply refused(JedisDataException refused) {
         var error = said(refused);
         return NOT_RUN.matcher(error).lookingAt() ? Reply.fail(error) : Reply.unknown(error);
     }
 
-    static String said(Exception failed) {
+    public static String said(Exception failed) {
         var cause = failed.getCause() == null ? "" : " (" + failed.getCause().getMessage() + ")";
         return failed.getMessage() + cause;
     }

@@ -1,7 +1,9 @@
 package aeterna.chaos.client;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
+import aeterna.chaos.client.http.HttpOnce;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
@@ -34,7 +36,8 @@ public record ExpectedAnswer(int status, String body) {
     }
 
     /** What is wrong with an answer; empty when it is as expected. */
-    Optional<String> mismatch(int code, String text, String key) {
+    @API(status = INTERNAL)
+    public Optional<String> mismatch(int code, String text, String key) {
         if (status == 0 ? code / 100 != 2 : code != status) {
             return Optional.of((status == 0 ? "" : "expected status " + status + ", got ") + HttpOnce.said(code, text));
         }

@@ -12,4 +12,9 @@ public interface KeyLookup {
      * @throws Exception if the store cannot be read
      */
     Map<String, Boolean> find(List<String> keys) throws Exception;
+
+    /** A key that looks like that one, but that no client writes. */
+    static String neverWritten(String key) {
+        return key.replaceFirst(".{1,8}$", "99999999");
+    }
 }

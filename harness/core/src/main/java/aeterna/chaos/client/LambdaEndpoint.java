@@ -45,7 +45,7 @@ final class LambdaEndpoint implements Endpoint, ClientSession {
                 throw new IOException("its read does not return text that contains the written key");
             }
             var id = ids.of(testKey).orElseThrow();
-            var unwritten = HttpRecords.neverWritten(testKey);
+            var unwritten = KeyLookup.neverWritten(testKey);
             if (id.contains(testKey)
                     && call(() -> reader.read(id.replace(testKey, unwritten)))
                             .orElse("")

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Reads keys back with one request for each. */
-final class ParallelReads {
+public final class ParallelReads {
     static final int DEFAULT_CONCURRENCY = 32;
 
     /**
@@ -35,7 +35,7 @@ final class ParallelReads {
     }
 
     /** Adds the keys that get a definite answer, and throws only if there is no answer at all. */
-    static Map<String, Boolean> find(Collection<String> keys, Map<String, Boolean> known, KeyTest test)
+    public static Map<String, Boolean> find(Collection<String> keys, Map<String, Boolean> known, KeyTest test)
             throws IOException {
         var stored = new ConcurrentHashMap<>(known);
         try {
@@ -52,7 +52,7 @@ final class ParallelReads {
     }
 
     /** Asks for every key even if some fail, so that each pass makes progress, and then throws the first failure. */
-    static void each(Collection<String> keys, int concurrency, SingleRead read) throws IOException {
+    public static void each(Collection<String> keys, int concurrency, SingleRead read) throws IOException {
         var threads = Executors.newCachedThreadPool(work -> {
             var thread = new Thread(work, "read-back");
             thread.setDaemon(true);

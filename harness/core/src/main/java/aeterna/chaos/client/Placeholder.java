@@ -27,7 +27,7 @@ public enum Placeholder {
     LETTERS;
 
     /** The {@link #VALUE} of any key. */
-    static final Pattern ANY_VALUE = Pattern.compile("value-[0-9a-f]{26}");
+    public static final Pattern ANY_VALUE = Pattern.compile("value-[0-9a-f]{26}");
 
     /** The {@link #ID} of any key. */
     static final Pattern ANY_ID = Pattern.compile("chaos-[0-9a-f]{8}-[0-9a-z]{8}-[0-9]{8}");
@@ -44,7 +44,7 @@ public enum Placeholder {
     private final String written = "${" + name().toLowerCase(Locale.ROOT) + "}";
 
     /** Its text for a key; empty for a request that has no key. */
-    String of(String key) {
+    public String of(String key) {
         if (key.isEmpty()) {
             return "";
         }
@@ -60,7 +60,7 @@ public enum Placeholder {
     }
 
     /** What its text looks like for any key. */
-    Pattern shape() {
+    public Pattern shape() {
         return switch (this) {
             case ID -> ANY_ID;
             case VALUE -> ANY_VALUE;
@@ -92,7 +92,7 @@ public enum Placeholder {
      *
      * @param escape takes the template up to a named value, and that value
      */
-    static String fill(String template, String key, Map<String, String> values, BinaryOperator<String> escape) {
+    public static String fill(String template, String key, Map<String, String> values, BinaryOperator<String> escape) {
         return FORM.matcher(template)
                 .replaceAll(found -> Matcher.quoteReplacement(named(found.group())
                         .map(one -> one.of(key))

@@ -3,6 +3,7 @@ package aeterna.chaos.client;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
+import aeterna.chaos.client.prometheus.MonitoringApi;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.process.ProxyVariables;
 import java.time.Duration;

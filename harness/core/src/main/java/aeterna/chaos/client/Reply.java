@@ -73,7 +73,8 @@ public record Reply(
     }
 
     /** The same result with another error text. */
-    Reply withError(String other) {
+    @API(status = INTERNAL)
+    public Reply withError(String other) {
         return new Reply(outcome, other, instance, timeline, readResult, disconnect);
     }
 
@@ -103,7 +104,8 @@ public record Reply(
         return outcome == Outcome.UNKNOWN ? fail(error) : this;
     }
 
-    static String oneLine(String text) {
+    @API(status = INTERNAL)
+    public static String oneLine(String text) {
         return text.strip().replaceAll("\\s+", " ");
     }
 }

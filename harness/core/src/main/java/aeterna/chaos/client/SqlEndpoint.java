@@ -3,6 +3,10 @@ package aeterna.chaos.client;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
+import aeterna.chaos.client.postgres.PostgresPublications;
+import aeterna.chaos.client.postgres.PostgresTransactions;
+import aeterna.chaos.client.postgres.SqlLookup;
+import aeterna.chaos.client.postgres.SqlRegisters;
 import aeterna.chaos.model.Op;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -17,6 +21,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.apiguardian.api.API;
 import org.postgresql.Driver;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A PostgreSQL endpoint. A write inserts a row, and is acknowledged when its transaction commits.
@@ -60,7 +65,7 @@ public class SqlEndpoint implements CustomEndpoint {
     /** As {@link #SqlEndpoint(String, String, Login)}, with a request deadline and TLS settings. A read-only endpoint creates no table. */
     public SqlEndpoint(
             String name, String address, Login login, boolean writable, Duration deadline, Optional<TlsSettings> tls) {
-        this.tls = tls.map(HttpOnce.JSON::writeValueAsString);
+        this.tls = tls.map(JsonMapper.shared()::writeValueAsString);
         this.name = name;
         url = "jdbc:postgresql://" + address + "/" + login.database();
         this.login = login;
@@ -78,7 +83,8 @@ public class SqlEndpoint implements CustomEndpoint {
     }
 
     /** A read-only endpoint with the same settings at another host and port. */
-    SqlEndpoint at(String address) {
+    @API(status = INTERNAL)
+    public SqlEndpoint at(String address) {
         return new SqlEndpoint(this, address);
     }
 
@@ -128,7 +134,8 @@ public class SqlEndpoint implements CustomEndpoint {
     }
 
     /** Clients start together, and "if not exists" alone races on the catalog. One message is one transaction. */
-    void createTable(String table, String sql) throws SQLException {
+    @API(status = INTERNAL)
+    public void createTable(String table, String sql) throws SQLException {
         execute("begin; select pg_advisory_xact_lock(hashtext('" + table + "')); " + sql + "; commit");
     }
 
@@ -206,7 +213,8 @@ public class SqlEndpoint implements CustomEndpoint {
         return String.valueOf(Math.max(1, time.plusMillis(999).toSeconds()));
     }
 
-    Connection connect(Duration socketTimeout, Duration connect) throws SQLException {
+    @API(status = INTERNAL)
+    public Connection connect(Duration socketTimeout, Duration connect) throws SQLException {
         var settings = new Properties();
         settings.setProperty("user", login.user());
         settings.setProperty("password", login.password());
@@ -236,7 +244,8 @@ public class SqlEndpoint implements CustomEndpoint {
     }
 
     /** Classifies the failure of a statement that may have been sent. */
-    static Reply failed(SQLException failure) {
+    @API(status = INTERNAL)
+    public static Reply failed(SQLException failure) {
         return Rejection.certain(failure) ? Reply.fail(said(failure)) : Reply.unknown(said(failure));
     }
 
@@ -246,7 +255,8 @@ public class SqlEndpoint implements CustomEndpoint {
     }
 
     /** Success, unless PostgreSQL warns that the commit was not replicated. */
-    static Reply acknowledged(Statement statement, String instance, int timeline) throws SQLException {
+    @API(status = INTERNAL)
+    public static Reply acknowledged(Statement statement, String instance, int timeline) throws SQLException {
         for (SQLWarning warning = statement.getWarnings(); warning != null; warning = warning.getNextWarning()) {
             if (Objects.requireNonNullElse(warning.getMessage(), "").contains("synchronous replication")) {
                 return Reply.unknown("committed, but confirmed by no standby: " + warning.getMessage());

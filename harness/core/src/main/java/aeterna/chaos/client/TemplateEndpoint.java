@@ -3,6 +3,16 @@ package aeterna.chaos.client;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
+import aeterna.chaos.client.http.AnswerTraits;
+import aeterna.chaos.client.http.HttpConversation;
+import aeterna.chaos.client.http.HttpOnce;
+import aeterna.chaos.client.http.HttpPlan;
+import aeterna.chaos.client.http.HttpReadBack;
+import aeterna.chaos.client.http.HttpRecords;
+import aeterna.chaos.client.http.HttpStep;
+import aeterna.chaos.client.http.HttpTransport;
+import aeterna.chaos.client.http.HttpUser;
+import aeterna.chaos.client.http.UsualAnswers;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.time.Clock;
 import aeterna.chaos.time.Timekeeper;

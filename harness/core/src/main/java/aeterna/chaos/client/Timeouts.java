@@ -8,7 +8,7 @@ public final class Timeouts {
     public static final Duration QUESTION = Duration.ofSeconds(3);
 
     /** Connecting takes less than a millisecond; this leaves room for one lost packet. */
-    static final Duration CONNECT = Duration.ofMillis(1500);
+    public static final Duration CONNECT = Duration.ofMillis(1500);
 
     private Timeouts() {}
 
@@ -18,11 +18,11 @@ public final class Timeouts {
     }
 
     /** Ends before the deadline, so that a request that was never sent is known to have had no effect. */
-    static Duration connect(Duration deadline) {
+    public static Duration connect(Duration deadline) {
         return longer(CONNECT, deadline.minus(CONNECT));
     }
 
-    static Duration longer(Duration one, Duration other) {
+    public static Duration longer(Duration one, Duration other) {
         return one.compareTo(other) > 0 ? one : other;
     }
 }

@@ -17,6 +17,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Adds TLS to connected sockets, for every protocol. The handshake verifies the configured server name and not the address, which on a
@@ -30,7 +31,7 @@ public final class TlsSockets extends SSLSocketFactory {
 
     /** @param settings {@link TlsSettings} as JSON, because the PostgreSQL driver passes only text */
     public TlsSockets(String settings) {
-        this(HttpOnce.JSON.readValue(settings, TlsSettings.class));
+        this(JsonMapper.shared().readValue(settings, TlsSettings.class));
     }
 
     public TlsSockets(TlsSettings settings) {
@@ -57,7 +58,7 @@ public final class TlsSockets extends SSLSocketFactory {
         return new TlsSockets(this, host.replaceFirst("\\.$", ""));
     }
 
-    static boolean isAddress(String host) {
+    public static boolean isAddress(String host) {
         return host.matches("[\\d.]+|.*:.*");
     }
 
@@ -85,7 +86,7 @@ public final class TlsSockets extends SSLSocketFactory {
         return store;
     }
 
-    X509TrustManager trust() {
+    public X509TrustManager trust() {
         return trust;
     }
 

@@ -1,5 +1,5 @@
 /**
- * Clients for HTTP, PostgreSQL, Redis, TCP and the Prometheus APIs. Workloads and steady checks use the same endpoints. Only types
- * annotated with {@code @API} are public API.
+ * What all clients share: endpoints, replies, TLS and the interface of a protocol. Each protocol has a subpackage, but its released types
+ * stay here. Only types annotated with {@code @API} are public API.
  */
 package aeterna.chaos.client;

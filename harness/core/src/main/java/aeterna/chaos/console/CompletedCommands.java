@@ -1,6 +1,6 @@
 package aeterna.chaos.console;
 
-import aeterna.chaos.model.SuggestedCommands;
+import aeterna.chaos.format.SuggestedCommands;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,8 +1,8 @@
 package aeterna.chaos.console;
 
+import aeterna.chaos.format.SuggestedCommands;
 import aeterna.chaos.format.TextLayout;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.model.SuggestedCommands;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
@@ -31,10 +31,10 @@ public record Console(PrintStream out, PrintStream err, boolean terminal, int co
     }
 
     /** This process's own streams; the launcher says whether they are a terminal and how wide it is. */
-    public static Console ofProcess(List<String> typed) {
+    public static Console ofProcess(List<String> commandOptions) {
         // Always UTF-8, as the commands' own texts and the programs' output that they show are.
         return of(
-                typed,
+                commandOptions,
                 new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8),
                 new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8));
     }
@@ -45,8 +45,8 @@ public record Console(PrintStream out, PrintStream err, boolean terminal, int co
     }
 
     /** The same, with the user's options for the commands that it suggests. */
-    public static Console ofSystem(List<String> typed) {
-        return of(typed, System.out, System.err);
+    public static Console ofSystem(List<String> commandOptions) {
+        return of(commandOptions, System.out, System.err);
     }
 
     /** Prints the error and its fix. */
@@ -56,8 +56,13 @@ public record Console(PrintStream out, PrintStream err, boolean terminal, int co
         err.println("  " + problem.remedy());
     }
 
-    private static Console of(List<String> typed, PrintStream out, PrintStream err) {
-        var commands = SuggestedCommands.ofProcess(typed);
+    /** Prints a warning on {@code err}. */
+    public void warn(String warning) {
+        err.println("chaos: warning: " + warning);
+    }
+
+    private static Console of(List<String> commandOptions, PrintStream out, PrintStream err) {
+        var commands = SuggestedCommands.ofProcess(commandOptions);
         int columns = Integer.getInteger("chaos.columns", USUAL_COLUMNS);
         int rows = Integer.getInteger("chaos.rows", USUAL_ROWS);
         boolean terminal = Boolean.getBoolean("chaos.terminal");

@@ -21,7 +21,7 @@ final class RemainingTime {
             return "";
         }
         Duration left = expected.minus(elapsed);
-        return left.isNegative() ? "longer than usual (" + DurationText.roughly(expected) + ")" : left(left);
+        return left.isNegative() ? "but usually takes " + DurationText.roughly(expected) : left(left);
     }
 
     private static String left(Duration left) {

@@ -1,8 +1,8 @@
 package aeterna.chaos.expect;
 
+import aeterna.chaos.format.Nearest;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Expectation.Word;
-import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.PromiseIds;

@@ -3,7 +3,7 @@ package aeterna.chaos.extension;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
-import aeterna.chaos.model.Nearest;
+import aeterna.chaos.format.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.yaml.ValidationErrors;
 import aeterna.chaos.yaml.Yaml;
@@ -43,7 +43,7 @@ public final class Arguments {
     /** Reads a mapping that has only these keys. */
     @API(status = INTERNAL)
     public static Arguments read(Yaml mapping, Collection<? extends Key<?>> keys) {
-        rejectUnknown(mapping.keys(), keys.stream().map(Key::name).toList());
+        rejectUnknown(mapping.keys(), keys.stream().map(Key::name).toList(), "");
         return among(mapping, keys);
     }
 
@@ -65,23 +65,20 @@ public final class Arguments {
 
     /** Reports all unknown keys at once, each with the closest valid one. */
     @API(status = INTERNAL)
-    public static void rejectUnknown(Collection<Yaml> written, Collection<String> valid) {
-        var objections = new ValidationErrors();
+    public static void rejectUnknown(Collection<Yaml> written, Collection<String> valid, String advice) {
+        var errors = new ValidationErrors();
         var file = "";
         for (var key : written) {
             var name = key.text();
             if (!valid.contains(name)) {
                 file = key.file();
-                objections.add(
-                        key,
-                        "unknown key '" + name + "'",
-                        Nearest.to(name, valid).isEmpty()
-                                ? "Valid keys: " + (valid.isEmpty() ? "none" : String.join(", ", new TreeSet<>(valid)))
-                                        + "."
-                                : Nearest.remedy(name, valid));
+                var remedy = Nearest.to(name, valid).isEmpty()
+                        ? "Valid keys: " + (valid.isEmpty() ? "none" : String.join(", ", new TreeSet<>(valid))) + "."
+                        : Nearest.remedy(name, valid);
+                errors.add(key, "unknown key '" + name + "'", remedy + advice);
             }
         }
-        objections.raise(file, "has unknown keys", "See docs/reference/stack-yaml.md.");
+        errors.throwIfAny(file, "has unknown keys", "See docs/reference/stack-yaml.md.");
     }
 
     private static Problem missing(Yaml mapping, Key<?> key) {

@@ -1,6 +1,6 @@
 package aeterna.chaos.image;
 
-import aeterna.chaos.model.Nearest;
+import aeterna.chaos.format.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.yaml.Yaml;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package aeterna.chaos.junit;
 
-import aeterna.chaos.model.Shell;
+import aeterna.chaos.format.Shell;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;

@@ -3,9 +3,9 @@ package aeterna.chaos.junit;
 import aeterna.chaos.console.Console;
 import aeterna.chaos.console.NoWorkflowCommands;
 import aeterna.chaos.model.results.GateResult;
-import aeterna.chaos.wiring.RunGate;
-import aeterna.chaos.wiring.RunResult;
-import aeterna.chaos.wiring.TrialRequest;
+import aeterna.chaos.session.RunGate;
+import aeterna.chaos.session.RunResult;
+import aeterna.chaos.session.TrialRequest;
 import java.util.Collection;
 
 /** The gate of a run that Maven or an IDE started. Such a run has no exit code, so the gate fails the build by throwing. */

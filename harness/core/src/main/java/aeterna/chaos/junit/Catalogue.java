@@ -1,10 +1,10 @@
 package aeterna.chaos.junit;
 
-import aeterna.chaos.model.Nearest;
+import aeterna.chaos.format.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.report.CatalogueNames;
+import aeterna.chaos.session.Stacks;
 import aeterna.chaos.time.DurationText;
-import aeterna.chaos.wiring.Stacks;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Arrays;

@@ -49,8 +49,7 @@ final class RoundOutcomes {
         } else {
             failure.filter(thrown -> !ScenarioRun.Obstacles.isVerdict(thrown))
                     .ifPresent(thrown -> Console.ofSystem()
-                            .err()
-                            .println("chaos: warning: " + name + " could not run on the reference: "
+                            .warn(name + " could not run on the reference: "
                                     + ScenarioRun.Obstacles.reason(thrown).getMessage()));
         }
     }

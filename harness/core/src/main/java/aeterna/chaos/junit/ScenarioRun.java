@@ -1,8 +1,8 @@
 package aeterna.chaos.junit;
 
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.session.RunResult;
 import aeterna.chaos.wiring.RunRequest;
-import aeterna.chaos.wiring.RunResult;
 import aeterna.chaos.wiring.Session;
 import java.time.Duration;
 import java.util.ArrayList;

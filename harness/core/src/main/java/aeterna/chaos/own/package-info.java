@@ -1,2 +1,2 @@
-/** The custom stack of a stack file, as scenarios see it. Its subpackages deploy it, connect its clients and plan its faults. */
+/** Keeps the released name of {@code OwnStack}, which belongs to {@code custom}. */
 package aeterna.chaos.own;

@@ -1,6 +1,7 @@
 package aeterna.chaos.plan;
 
 import aeterna.chaos.cluster.ObjectId;
+import aeterna.chaos.custom.deploy.CustomManifests;
 import aeterna.chaos.fault.Fault;
 import aeterna.chaos.fault.HeldFault;
 import aeterna.chaos.fault.OneShotFault;
@@ -14,7 +15,6 @@ import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.own.OwnStack;
-import aeterna.chaos.own.deploy.CustomManifests;
 import aeterna.chaos.run.Experiment;
 import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.stackfile.ExperimentSpec;
@@ -120,18 +120,18 @@ public record DeclaredExperiments(
                 .filter(object -> ObjectId.WORKLOAD_KINDS.contains(KubeObjects.kind(object)))
                 .map(KubeObjects::name)
                 .toList();
-        var objections = new ValidationErrors();
-        var targets = new ManifestTargets(manifests, namespace, objections);
+        var errors = new ValidationErrors();
+        var targets = new ManifestTargets(manifests, namespace, errors);
         for (var spec : specs) {
             if (!manifests.mayCreateOthers()) {
-                spec.checkWorkloads(known, objections);
+                spec.checkWorkloads(known, errors);
             }
             if (existingNamespace.isEmpty()) {
-                spec.checkNodes(topology, objections);
+                spec.checkNodes(topology, errors);
             }
             targets.check(spec);
         }
-        objections.raise(location, "does not match its manifests", "Fix the stack file or the manifests.");
+        errors.throwIfAny(location, "does not match its manifests", "Fix the stack file or the manifests.");
     }
 
     /**
@@ -141,15 +141,15 @@ public record DeclaredExperiments(
      */
     public List<AimedFault> resolve(List<AimedFault> selected, ComponentStack stack) {
         var targets = roles.apply(stack);
-        var objections = new ValidationErrors();
+        var errors = new ValidationErrors();
         selected.stream()
                 .flatMap(fault -> entry(fault).stream())
                 .distinct()
                 .forEach(spec -> spec.fault()
                         .allTargets()
                         .distinct()
-                        .forEach(target -> objections.attempt(() -> requirePresent(spec, target, targets))));
-        objections.raise(location, "has targets that the stack lacks", "No fault was injected.");
+                        .forEach(target -> errors.attempt(() -> requirePresent(spec, target, targets))));
+        errors.throwIfAny(location, "has targets that the stack lacks", "No fault was injected.");
         var resolved = new ArrayList<AimedFault>();
         for (var fault : selected) {
             entry(fault).map(spec -> turns(spec, fault.name(), targets)).orElse(List.of(fault)).stream()

@@ -1,18 +1,18 @@
 package aeterna.chaos.plan;
 
 import aeterna.chaos.cluster.ObjectId;
+import aeterna.chaos.custom.deploy.CustomManifests;
+import aeterna.chaos.custom.deploy.SetupCommand;
 import aeterna.chaos.fault.catalog.FaultCatalog;
 import aeterna.chaos.fault.spec.FaultForm;
 import aeterna.chaos.fault.spec.FaultSpec;
 import aeterna.chaos.fault.spec.TargetPick;
 import aeterna.chaos.fault.spec.TargetSpec;
 import aeterna.chaos.fault.spec.TargetSpec.TargetRole;
+import aeterna.chaos.format.Nearest;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.PodTemplates;
 import aeterna.chaos.manifest.Selector;
-import aeterna.chaos.model.Nearest;
-import aeterna.chaos.own.deploy.CustomManifests;
-import aeterna.chaos.own.deploy.SetupCommand;
 import aeterna.chaos.stackfile.ExperimentSpec;
 import aeterna.chaos.stackfile.LeaderSpec;
 import aeterna.chaos.yaml.ValidationErrors;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * Checks the containers, mount paths and pod counts of an experiment against the manifests. What only the deployed stack can tell is
  * left to the run.
  */
-record ManifestTargets(CustomManifests manifests, String namespace, ValidationErrors objections) {
+record ManifestTargets(CustomManifests manifests, String namespace, ValidationErrors errors) {
     void check(ExperimentSpec experiment) {
         // A change, a command or a webhook can give a workload other pods than its manifest describes.
         if (experiment.changes().isEmpty()
@@ -42,7 +42,7 @@ record ManifestTargets(CustomManifests manifests, String namespace, ValidationEr
             checkPick(fault.targets().get(i), place.atOrSelf("pick"));
         }
         if (fault.is("roll-out") && fault.targets().stream().anyMatch(this::isArgoRollout)) {
-            objections.add(
+            errors.add(
                     settings,
                     "roll-out cannot restart an Argo Rollout",
                     "Use the fault apply with a changed pod template.");
@@ -81,7 +81,7 @@ record ManifestTargets(CustomManifests manifests, String namespace, ValidationEr
                 .distinct()
                 .toList();
         if (!containers.isEmpty() && !known.contains(bare(value.text()))) {
-            objections.add(
+            errors.add(
                     value,
                     "no " + what + " '" + value.text() + "' is in " + target.candidates(),
                     Nearest.remedy(value.text(), known));
@@ -104,7 +104,7 @@ record ManifestTargets(CustomManifests manifests, String namespace, ValidationEr
                 .mapToInt(workload -> workload.numberAt("spec", "replicas").orElse(1))
                 .sum();
         if (target.pick().count() > pods) {
-            objections.add(
+            errors.add(
                     place,
                     "cannot pick " + target.inWords() + ": the manifests have " + pods,
                     "Add replicas, or change 'pick'.");
@@ -122,7 +122,7 @@ record ManifestTargets(CustomManifests manifests, String namespace, ValidationEr
         workloads(fault.targets().get(1)).stream()
                 .filter(callers::contains)
                 .findFirst()
-                .ifPresent(shared -> objections.add(
+                .ifPresent(shared -> errors.add(
                         place,
                         "the pods of " + KubeObjects.name(shared) + " would be on both sides",
                         "Choose two sides that have no pod in common."));

@@ -1,7 +1,7 @@
 package aeterna.chaos.probe;
 
+import aeterna.chaos.client.ClientKeys;
 import aeterna.chaos.client.Reply;
-import aeterna.chaos.client.protocol.ClientKeys;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Problem;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package aeterna.chaos.report;
 
+import aeterna.chaos.format.SuggestedCommands;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.Explanation;
@@ -8,7 +9,6 @@ import aeterna.chaos.model.History;
 import aeterna.chaos.model.Remark;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.StepEvent;
-import aeterna.chaos.model.SuggestedCommands;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.model.results.Series;

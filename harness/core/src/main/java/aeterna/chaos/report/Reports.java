@@ -1,6 +1,6 @@
 package aeterna.chaos.report;
 
-import aeterna.chaos.model.Nearest;
+import aeterna.chaos.format.Nearest;
 import aeterna.chaos.model.Problem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package aeterna.chaos.report;
 
+import aeterna.chaos.format.Shell;
+import aeterna.chaos.format.SuggestedCommands;
 import aeterna.chaos.model.Setting;
-import aeterna.chaos.model.Shell;
-import aeterna.chaos.model.SuggestedCommands;
 
 /** The command that runs an experiment again. */
 public final class Reproduction {

@@ -1,12 +1,12 @@
 package aeterna.chaos.report;
 
+import aeterna.chaos.format.SuggestedCommands;
 import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.Explanation;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.LedgerEvent;
-import aeterna.chaos.model.SuggestedCommands;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.model.results.Series;

@@ -50,10 +50,10 @@ record Judgement(Verdict verdict, Reason reason, String because, List<Finding> f
                     var finding = judge(promise, history);
                     var unproven = promise.safety() ? voided : voided.or(() -> stuck);
                     if (unproven.isPresent()) {
-                        return onlyFacts(promise, finding, unproven.get(), history);
+                        return keepOnlyViolations(promise, finding, unproven.get(), history);
                     }
                     if (missed.isPresent() && finding.verdict() == Verdict.HELD) {
-                        return onlyFacts(promise, finding, missed.get(), history);
+                        return keepOnlyViolations(promise, finding, missed.get(), history);
                     }
                     return weigh(promise, finding, starvation);
                 })
@@ -91,7 +91,7 @@ record Judgement(Verdict verdict, Reason reason, String because, List<Finding> f
     }
 
     /** In an experiment that proves nothing, a safety violation still stands, and any other miss stays on record. */
-    private static Finding onlyFacts(Promise promise, Finding finding, Entry.Voided why, History history) {
+    private static Finding keepOnlyViolations(Promise promise, Finding finding, Entry.Voided why, History history) {
         if (promise.safety() && finding.verdict() == Verdict.BROKEN) {
             return finding;
         }

@@ -27,6 +27,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.ServiceConfigurationError;
 
 /** One experiment in progress, with one method for each phase of {@link Runner#run}, in order. */
@@ -51,6 +52,8 @@ final class Run {
     private final AbortConditions aborting;
     private final CheckWatch steadiness;
     private final RunningFault fault;
+
+    private final Optional<RunningSchedule> schedule;
 
     /** That fault, or the steps of its schedule. */
     private final FaultInProgress injection;
@@ -106,9 +109,10 @@ final class Run {
         steadiness = new CheckWatch(experiment.steadyWhen(), time, WATCH, notes::record);
         clients = new RunningClients(experiment, runContext.ledger(), time, notes, guard);
         fault = new RunningFault(experiment, testbed, time, journal, notes, guard);
-        injection = experiment.fault() instanceof SteppedFault schedule
-                ? new RunningSchedule(schedule, experiment, testbed, time, journal, notes, guard, clients)
-                : fault;
+        schedule = experiment.fault() instanceof SteppedFault stepped
+                ? Optional.of(new RunningSchedule(stepped, experiment, testbed, time, journal, notes, guard, clients))
+                : Optional.empty();
+        injection = schedule.isPresent() ? schedule.get() : fault;
         early = new EarlyVerdict(experiment, runContext.setting().expected(), time, notes, progress);
         inquiry = new WaitDiagnosis(runContext.unserved(), time, notes);
     }
@@ -216,10 +220,10 @@ final class Run {
         if (!experiment.hasExplicitBudget()) {
             steps.extendBudget(experiment.fault().injectionTime(testbed));
             steps.extendBudget(clients.observation().plus(clients.quiet()).multipliedBy(2));
-            if (experiment.fault() instanceof SteppedFault schedule) {
+            if (experiment.fault() instanceof SteppedFault stepped) {
                 steps.extendBudget(
-                        RunningSchedule.TIMEOUT.multipliedBy(schedule.steps().size()));
-                schedule.steps()
+                        RunningSchedule.TIMEOUT.multipliedBy(stepped.steps().size()));
+                stepped.steps()
                         .forEach(step -> steps.extendBudget(
                                 step.after().longest().plus(step.until().longest())));
             }
@@ -256,8 +260,8 @@ final class Run {
 
     /** Takes the place of the observation in such a run. */
     void awaitReturn() throws Exception {
-        if (awaitsStack() && injection instanceof RunningSchedule schedule) {
-            new StackReturn(experiment, time, notes, steadiness, schedule).await();
+        if (awaitsStack()) {
+            new StackReturn(experiment, time, notes, steadiness, schedule.orElseThrow()).await();
         }
     }
 
@@ -277,8 +281,8 @@ final class Run {
     }
 
     void hold() throws Exception {
-        if (injection instanceof RunningSchedule schedule) {
-            schedule.play(hit -> watches.forEach(watch -> watch.beforeFault(hit)));
+        if (schedule.isPresent()) {
+            schedule.get().play(hit -> watches.forEach(watch -> watch.beforeFault(hit)));
             return;
         }
         holdFault();
@@ -386,16 +390,16 @@ final class Run {
         steadiness.end();
         clients.stop();
         // If the clients get no responses, the read-back needs a repair first.
-        var patient = (steps.whyVoid().isEmpty() || awaitsStack()) && (answered || returned() || helped());
+        var patient = (steps.whyVoid().isEmpty() || awaitsStack()) && (answered || cameBack() || repairForReadBack());
         clients.readBack(patient ? experiment.timeout() : RunRecorder.CLEANUP_TIMEOUT, answered);
     }
 
-    private boolean returned() {
+    private boolean cameBack() {
         return safetyOnly() && notes.history().first(Entry.Redundant.class).isPresent();
     }
 
     /** Repairs the stack only after the clients and health checks have stopped, so that no measurement benefits. */
-    private boolean helped() throws InterruptedException {
+    private boolean repairForReadBack() throws InterruptedException {
         var done = notes.attempt("repair", RunRecorder.CLEANUP_TIMEOUT, runContext.repair())
                 .orElse(List.of());
         done.forEach(what -> notes.trouble("repair before the read-back", what));

@@ -23,7 +23,6 @@ import aeterna.chaos.time.Timekeeper;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,15 +36,10 @@ import java.util.function.Supplier;
 /**
  * The schedule of one run. Injections and removals happen one at a time, in their planned order, and at least their planned time apart.
  * A slow step therefore delays the rest, and never changes which steps overlap.
- *
- * <p>A step that cannot be carried out ends the schedule. With {@code safetyOnly}, it is rolled back and skipped instead.
  */
 final class RunningSchedule implements FaultInProgress {
     /** The time that a step gets to find its target, and a step with a duration to take effect. */
     static final Duration TIMEOUT = Duration.ofSeconds(60);
-
-    /** The same where the step can be skipped. */
-    private static final Duration SKIP_AFTER = Duration.ofSeconds(10);
 
     private static final Duration RETRY = Duration.ofSeconds(1);
 
@@ -59,8 +53,11 @@ final class RunningSchedule implements FaultInProgress {
     private final RunningClients clients;
     private final StepTargets targets;
     private final ScheduleWaits waits;
-    private final Duration patience;
-    private final Set<Integer> skipped = new HashSet<>();
+    private final MissedSteps missed;
+
+    /** Whether times are judged. If not, no verdict depends on how long a step stays, and each poll would only delay the next fault. */
+    private final boolean timed;
+
     private final List<StepInProgress> started = new ArrayList<>();
     private final Map<StepInProgress, Journal.JournalLine.Announced> announced = new HashMap<>();
 
@@ -69,7 +66,6 @@ final class RunningSchedule implements FaultInProgress {
 
     private StepInProgress first;
     private long previousEvent;
-    private boolean stopped;
 
     RunningSchedule(
             SteppedFault schedule,
@@ -90,7 +86,8 @@ final class RunningSchedule implements FaultInProgress {
         this.guard = guard;
         targets = schedule.targets(testbed, notes.history().began().setting().seed());
         waits = new ScheduleWaits(testbed, targets, time, notes);
-        patience = schedule.safetyOnly() ? SKIP_AFTER : TIMEOUT;
+        missed = new MissedSteps(schedule, time, notes);
+        timed = !schedule.safetyOnly();
     }
 
     ScheduleWaits waits() {
@@ -174,65 +171,39 @@ final class RunningSchedule implements FaultInProgress {
         } catch (StuckFault refused) {
             stuck(step, alone, refused.getMessage());
         } catch (RuntimeException failed) {
-            var why = "could not be injected: " + tolerated(failed);
+            var why = "could not be injected: " + missed.tolerated(failed);
             // Nodes that fail too far apart for a measurement still test the data.
-            if (!schedule.safetyOnly()
+            if (timed
                     || step.sight()
                             .filter(seen -> seen.ofTargets() == Extent.LANDED)
                             .isEmpty()) {
-                miss(step.number(), Reason.FAULT_MISSED, why);
+                missed.add(step.number(), Reason.FAULT_MISSED, why);
             }
         } catch (TimeoutException hung) {
             hanging.add(step);
-            miss(step.number(), Reason.FAULT_MISSED, "was still not injected after " + Words.of(experiment.timeout()));
-            stopped = true;
+            missed.add(
+                    step.number(),
+                    Reason.FAULT_MISSED,
+                    "was still not injected after " + Words.of(experiment.timeout()));
+            missed.stop();
         } catch (InterruptedException leftBehind) {
             hanging.add(step);
             throw leftBehind;
         }
         previousEvent = time.nanos();
         step.enter(StepState.LANDING);
-        if (goesOn(step.number())) {
+        if (missed.allows(step.number())) {
             waits.injected(schedule.steps().get(step.number() - 1), step);
             step.look();
         }
     }
 
-    /** The message of a failure that concerns only one step. Any other is thrown again. */
-    private String tolerated(RuntimeException failed) {
-        if (failed instanceof Problem) {
-            return failed.getMessage();
-        }
-        if (!schedule.safetyOnly()) {
-            throw failed;
-        }
-        return RunRecorder.said(failed);
-    }
-
-    private boolean goesOn(int step) {
-        return !stopped && !skipped.contains(step);
-    }
-
     /** A PodDisruptionBudget is right to block a drain while another step keeps a pod down. */
     private void stuck(StepInProgress step, boolean alone, String what) {
-        if (alone && !schedule.safetyOnly()) {
+        if (alone && timed) {
             notes.record(new RunEvent.FaultStuck(time.nanos(), "step " + step.number() + ": " + what));
         }
-        miss(step.number(), Reason.NO_EVIDENCE, "did not complete: " + what);
-    }
-
-    /** Skips the step, or ends the schedule. The run goes on, so that the stack recovers and its writes are read back. */
-    private void miss(int step, Reason reason, String what) {
-        if (schedule.safetyOnly()) {
-            if (skipped.add(step)) {
-                notes.record(new StepEvent.StepSkipped(time.nanos(), step, "step " + step + " " + what));
-            }
-            return;
-        }
-        if (!stopped) {
-            notes.record(new StepEvent.StepMissed(time.nanos(), step, "step " + step + " " + what, reason));
-        }
-        stopped = true;
+        missed.add(step.number(), Reason.NO_EVIDENCE, "did not complete: " + what);
     }
 
     /** No other step has started, so any effect outside the targets comes from the first step. */
@@ -257,7 +228,7 @@ final class RunningSchedule implements FaultInProgress {
             waits.begin(schedule.steps());
             previousEvent = time.nanos();
         }
-        for (var i = started.size(); i < events.size() && !stopped; i++) {
+        for (var i = started.size(); i < events.size() && !missed.stopped(); i++) {
             var event = events.get(i);
             var due = previousEvent
                     + event.at()
@@ -266,16 +237,16 @@ final class RunningSchedule implements FaultInProgress {
             watchUntil(Duration.ofNanos(due - time.nanos()), () -> time.nanos() >= due);
             awaitHeldSteps();
             for (var step : started) {
-                if (!stopped && step.held() && step.active() && skipped.contains(step.number())) {
+                if (!missed.stopped() && step.held() && step.active() && missed.skipped(step.number())) {
                     remove(step);
                 }
             }
-            if (!stopped) {
+            if (!missed.stopped()) {
                 carryOut(event, beforeStep);
             }
             previousEvent = Math.max(previousEvent, due);
         }
-        if (schedule.safetyOnly() ? !started.isEmpty() : !stopped) {
+        if (timed ? !missed.stopped() : !started.isEmpty()) {
             notes.record(new Entry.InjectionDone(time.nanos()));
         }
         if (started.isEmpty()) {
@@ -290,16 +261,18 @@ final class RunningSchedule implements FaultInProgress {
             started.stream()
                     .filter(this::overdue)
                     .findFirst()
-                    .ifPresent(step -> miss(
+                    .ifPresent(step -> missed.add(
                             number,
                             Reason.NO_EVIDENCE,
                             "would keep step " + step.number() + " beyond its maxDuration"));
-            if (!goesOn(number)) {
+            if (!missed.allows(number)) {
                 return;
             }
             await(number, spec.after(), Duration.ZERO).ifPresent(missing -> {
-                miss(number, Reason.NO_EVIDENCE, "did not see " + missing.inWords() + " in time");
-                stopped |= missing.recovery();
+                missed.add(number, Reason.NO_EVIDENCE, "did not see " + missing.inWords() + " in time");
+                if (missing.recovery()) {
+                    missed.stop();
+                }
             });
             start(event.index(), beforeStep);
             return;
@@ -307,8 +280,8 @@ final class RunningSchedule implements FaultInProgress {
         for (var step : started) {
             if (step.number() == number && step.active()) {
                 await(number, spec.until(), step.age())
-                        .filter(missing -> !schedule.safetyOnly())
-                        .ifPresent(missing -> miss(number, Reason.NO_EVIDENCE, "ended without " + missing.inWords()));
+                        .ifPresent(missing ->
+                                missed.addMistimed(number, Reason.NO_EVIDENCE, "ended without " + missing.inWords()));
                 remove(step);
             }
         }
@@ -325,7 +298,7 @@ final class RunningSchedule implements FaultInProgress {
         for (var event : wait.events()) {
             var began = time.nanos();
             var happened = waits.happened(event);
-            while (!happened && !stopped && time.nanos() < deadline && !over(event)) {
+            while (!happened && !missed.stopped() && time.nanos() < deadline && !over(event)) {
                 watchUntil(event.equals(EventSpec.SERVED) ? RunGuard.INTERVAL : RETRY, () -> false);
                 happened = waits.happened(event);
             }
@@ -339,7 +312,7 @@ final class RunningSchedule implements FaultInProgress {
 
     /** A pod may become Ready between two polls. */
     private boolean over(EventSpec event) throws InterruptedException {
-        return schedule.safetyOnly()
+        return !timed
                 && event.type() == EventSpec.EventType.SYNCING
                 && started.stream().noneMatch(StepInProgress::active)
                 && waits.happened(EventSpec.EventType.REJOINED.of(event.group().orElseThrow()));
@@ -348,23 +321,24 @@ final class RunningSchedule implements FaultInProgress {
     /** A later step could end a fault before its witness has seen it. */
     private void awaitHeldSteps() throws Exception {
         Supplier<Optional<StepInProgress>> unverified = () -> started.stream()
-                .filter(step -> step.held() && step.is(StepState.LANDING) && !skipped.contains(step.number()))
+                .filter(step -> step.held() && step.is(StepState.LANDING) && !missed.skipped(step.number()))
                 .findFirst();
-        watchUntil(patience, () -> unverified.get().isEmpty());
+        watchUntil(missed.patience(), () -> unverified.get().isEmpty());
         unverified
                 .get()
-                .ifPresent(step -> miss(step.number(), Reason.FAULT_MISSED, "did not take effect: " + step.last()));
+                .ifPresent(
+                        step -> missed.add(step.number(), Reason.FAULT_MISSED, "did not take effect: " + step.last()));
     }
 
     /** Keeps the steps in place and asks their witnesses, until the condition holds, the time is over, or a step is missed. */
     private void watchUntil(Duration limit, BooleanSupplier enough) throws Exception {
         guard.until(limit, () -> {
             for (var step : started) {
-                if (!stopped && !enough.getAsBoolean() && step.due() && (step.active() || !schedule.safetyOnly())) {
+                if (!missed.stopped() && !enough.getAsBoolean() && step.due() && (step.active() || timed)) {
                     look(step);
                 }
             }
-            return stopped || enough.getAsBoolean();
+            return missed.stopped() || enough.getAsBoolean();
         });
     }
 
@@ -380,15 +354,14 @@ final class RunningSchedule implements FaultInProgress {
                 return true;
             });
         }
-        if (schedule.safetyOnly() && step.is(StepState.IN_PLACE)) {
-            // No verdict depends on how long it stays, and each poll delays the next fault.
+        if (!timed && step.is(StepState.IN_PLACE)) {
             step.omitPoll();
             return;
         }
         // Twice, because a busy host may answer late.
         var inPlace = step.look();
         if (!inPlace && !step.look()) {
-            miss(
+            missed.add(
                     step.number(),
                     Reason.FAULT_MISSED,
                     (step.last().seen() == Extent.DISPROVED
@@ -399,15 +372,15 @@ final class RunningSchedule implements FaultInProgress {
     }
 
     private void start(int index, Consumer<BlastRadius> beforeStep) throws Exception {
-        var deadline = time.nanos() + patience.toNanos();
-        while (goesOn(index + 1)) {
+        var deadline = time.nanos() + missed.patience().toNanos();
+        while (missed.allows(index + 1)) {
             String obstacle;
             StepInProgress step = null;
             try {
                 step = prepare(index);
                 obstacle = obstacle(step);
             } catch (RuntimeException missing) {
-                obstacle = tolerated(missing);
+                obstacle = missed.tolerated(missing);
             }
             if (obstacle.isEmpty()) {
                 var hit = step.hit();
@@ -417,7 +390,10 @@ final class RunningSchedule implements FaultInProgress {
             }
             if (time.nanos() >= deadline) {
                 // Not fault-missed: the cause depends on how the stack responded, so the attempt must not be repeated.
-                miss(index + 1, Reason.NO_EVIDENCE, "had no target for " + Words.of(patience) + ": " + obstacle);
+                missed.add(
+                        index + 1,
+                        Reason.NO_EVIDENCE,
+                        "had no target for " + Words.of(missed.patience()) + ": " + obstacle);
             }
             watchUntil(RETRY, () -> false);
         }
@@ -440,17 +416,17 @@ final class RunningSchedule implements FaultInProgress {
                     .map(StepInProgress::hit)
                     .reduce(step.hit(), BlastRadius::and));
         } catch (InconclusiveException refused) {
-            miss(step.number(), refused.reason(), "was " + refused.getMessage());
+            missed.add(step.number(), refused.reason(), "was " + refused.getMessage());
             return;
         }
         inject(step);
     }
 
     private void remove(StepInProgress step) throws Exception {
-        if (!schedule.safetyOnly()) {
+        if (timed) {
             look(step);
         }
-        if (stopped) {
+        if (missed.stopped()) {
             return;
         }
         // Another step that is in place may rightly keep the data out of reach.
@@ -467,8 +443,8 @@ final class RunningSchedule implements FaultInProgress {
             });
         } catch (Problem failed) {
             // Another step may be blocking it. It stays in the journal and is rolled back with them.
-            miss(step.number(), Reason.FAULT_MISSED, "could not be removed: " + failed.getMessage());
-            stopped = true;
+            missed.add(step.number(), Reason.FAULT_MISSED, "could not be removed: " + failed.getMessage());
+            missed.stop();
             return;
         }
         removed(step);
@@ -503,7 +479,7 @@ final class RunningSchedule implements FaultInProgress {
     void verifySteps() throws InconclusiveException, InterruptedException {
         for (var step : started) {
             if (!step.is(StepState.DONE) && (!step.look() || step.is(StepState.LANDING))) {
-                miss(step.number(), Reason.FAULT_MISSED, "did not take effect: " + step.last());
+                missed.add(step.number(), Reason.FAULT_MISSED, "did not take effect: " + step.last());
             }
             if (step.is(StepState.ENDING) && step.last().ofTargets() == Extent.LANDED) {
                 throw stillInEffect(step);
@@ -531,7 +507,7 @@ final class RunningSchedule implements FaultInProgress {
     /** Also waits for steps without a duration that take their time, such as a roll-out. */
     @Override
     public void requireGone() throws Exception {
-        var missed = stopped;
+        var endedEarly = missed.stopped();
         guard.until(experiment.timeout(), () -> {
             for (var step : started) {
                 if (step.due()) {
@@ -541,16 +517,16 @@ final class RunningSchedule implements FaultInProgress {
             return started.stream()
                     .allMatch(step -> step.is(StepState.DONE)
                             || step.last().seen() == Extent.DISPROVED
-                            || (missed && step.is(StepState.LANDING)));
+                            || (endedEarly && step.is(StepState.LANDING)));
         });
         for (var step : started) {
             if (step.is(StepState.ENDING) && step.last().seen() != Extent.DISPROVED) {
                 throw stillInEffect(step);
             }
-            if (step.is(StepState.LANDING) && !missed && step.last().ofTargets() == Extent.REQUESTED) {
+            if (step.is(StepState.LANDING) && !endedEarly && step.last().ofTargets() == Extent.REQUESTED) {
                 stuck(step, true, step.last().what());
             } else if (!step.is(StepState.DONE)) {
-                miss(step.number(), Reason.FAULT_MISSED, "did not take effect: " + step.last());
+                missed.add(step.number(), Reason.FAULT_MISSED, "did not take effect: " + step.last());
             }
         }
     }

@@ -1,7 +1,7 @@
 package aeterna.chaos.stack;
 
+import aeterna.chaos.format.Nearest;
 import aeterna.chaos.model.Issue;
-import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.yaml.Yaml;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package aeterna.chaos.stack;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.STABLE;
 
-import aeterna.chaos.model.Nearest;
+import aeterna.chaos.format.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.yaml.Yaml;
 import java.io.IOException;

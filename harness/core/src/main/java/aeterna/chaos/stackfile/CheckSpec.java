@@ -1,7 +1,7 @@
 package aeterna.chaos.stackfile;
 
 import aeterna.chaos.check.Promises;
-import aeterna.chaos.client.PromqlApi;
+import aeterna.chaos.client.prometheus.PromqlApi;
 import aeterna.chaos.extension.ValueType;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.process.ProxyVariables;

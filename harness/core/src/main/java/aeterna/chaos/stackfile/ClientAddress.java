@@ -1,7 +1,7 @@
 package aeterna.chaos.stackfile;
 
+import aeterna.chaos.client.ClientKeys;
 import aeterna.chaos.client.ClientProtocol;
-import aeterna.chaos.client.protocol.ClientKeys;
 import aeterna.chaos.yaml.Yaml;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,17 +1,17 @@
 package aeterna.chaos.stackfile;
 
+import aeterna.chaos.client.ClientKeys;
 import aeterna.chaos.client.ClientProtocol;
 import aeterna.chaos.client.ClientProtocol.Authentication;
 import aeterna.chaos.client.ClientProtocol.Feature;
 import aeterna.chaos.client.EndpointTraits;
+import aeterna.chaos.client.http.ClientHeader;
 import aeterna.chaos.client.protocol.BuiltInProtocols;
-import aeterna.chaos.client.protocol.ClientHeader;
-import aeterna.chaos.client.protocol.ClientKeys;
 import aeterna.chaos.extension.Arguments;
 import aeterna.chaos.extension.Key;
 import aeterna.chaos.extension.Registry;
 import aeterna.chaos.extension.ValueType;
-import aeterna.chaos.model.Nearest;
+import aeterna.chaos.format.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.workload.Clients;

@@ -1,10 +1,10 @@
 package aeterna.chaos.stackfile;
 
 import aeterna.chaos.client.ClientAdvice;
+import aeterna.chaos.client.ClientKeys;
 import aeterna.chaos.client.ClientProtocol;
 import aeterna.chaos.client.ClientProtocol.Feature;
-import aeterna.chaos.client.protocol.ClientHeader;
-import aeterna.chaos.client.protocol.ClientKeys;
+import aeterna.chaos.client.http.ClientHeader;
 import aeterna.chaos.extension.Arguments;
 import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;

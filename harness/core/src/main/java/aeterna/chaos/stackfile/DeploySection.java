@@ -51,12 +51,12 @@ record DeploySection(Path directory) {
 
     /** A single local source with none of the keys of a list entry is applied all at once. Anything else is a list. */
     DeploySpec read(Yaml value) {
-        var objections = new ValidationErrors();
+        var errors = new ValidationErrors();
         var steps = new ArrayList<DeployStep>();
         for (var entry : value.isList() ? value.list() : List.of(value)) {
-            objections.attempt(() -> steps.addAll(entry.isText() ? List.of(detected(entry)) : entry(entry)));
+            errors.attempt(() -> steps.addAll(entry.isText() ? List.of(detected(entry)) : entry(entry)));
         }
-        objections.raise(value.file(), "has an invalid 'deploy' key", StackFile.REFERENCE);
+        errors.throwIfAny(value.file(), "has an invalid 'deploy' key", StackFile.REFERENCE);
         if (steps.isEmpty()) {
             throw value.problem(
                     "'deploy' has no source", "Add one, or omit 'deploy' if the stack is already deployed.");

@@ -5,9 +5,9 @@ import aeterna.chaos.fault.catalog.FaultBuilder;
 import aeterna.chaos.fault.spec.FaultSpec;
 import aeterna.chaos.fault.spec.TargetPick;
 import aeterna.chaos.fault.spec.TargetSpec;
+import aeterna.chaos.format.Nearest;
 import aeterna.chaos.model.BlastRadiusLimit;
 import aeterna.chaos.model.Hold;
-import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.model.Topology;
 import aeterna.chaos.model.testbed.Capability;
@@ -113,26 +113,26 @@ public record ExperimentSpec(
     }
 
     /** Reports the targeted workloads that are not among the known ones. */
-    public void checkWorkloads(List<String> known, ValidationErrors objections) {
+    public void checkWorkloads(List<String> known, ValidationErrors errors) {
         fault.allTargets()
                 .distinct()
                 .filter(target -> target.role() == TargetSpec.TargetRole.WORKLOAD
                         && target.namespace().isEmpty()
                         && !known.contains(target.name()))
-                .forEach(target -> objections.add(
+                .forEach(target -> errors.add(
                         places.get(target),
                         "the manifests have no workload '" + target.name() + "'",
                         Nearest.remedy(target.name(), known)));
     }
 
     /** Reports the targets that name the control-plane node. */
-    public void checkNodes(Topology topology, ValidationErrors objections) {
+    public void checkNodes(Topology topology, ValidationErrors errors) {
         var name = topology.controlPlane().name();
         fault.allTargets()
                 .distinct()
                 .filter(target -> target.role() == TargetSpec.TargetRole.NODE
                         && target.name().equals(name))
-                .forEach(target -> objections.add(
+                .forEach(target -> errors.add(
                         places.get(target),
                         name + " is the control-plane node, which node faults never target",
                         "Target a worker node, or use the fault control-plane-outage."));

@@ -59,7 +59,7 @@ public record ExperimentsFile(Yaml section) {
      */
     public BuiltInExperiments forBuiltIn(
             Set<String> groups, StackFile.PromisedTimes inherited, Function<ExperimentSpec, List<Promise>> promises) {
-        var objections = new ValidationErrors();
+        var errors = new ValidationErrors();
         var available = PromiseCatalog.load().all().stream()
                 .filter(promise -> !promise.needsDeclaredClients())
                 .map(PromiseDescriptor::name)
@@ -70,13 +70,13 @@ public record ExperimentsFile(Yaml section) {
                     .forEach(entry -> entry.at("promises").filter(Yaml::isMapping).stream()
                             .flatMap(own -> own.keys().stream())
                             .filter(key -> !available.contains(key.text()))
-                            .forEach(key -> objections.add(
+                            .forEach(key -> errors.add(
                                     key,
                                     "an experiment on the built-in stack cannot set '" + key.text() + "'",
                                     "It can set: " + String.join(", ", available)
                                             + ". Lost writes are always judged.")));
         }
-        raise(objections);
+        throwIfAny(errors);
         var defaults = Section.of(
                 Yaml.parse(
                         section.file(),
@@ -84,24 +84,24 @@ public record ExperimentsFile(Yaml section) {
                                 + inherited.redundancyTime().toMillis() + "ms}"),
                 Set.of("promises"));
         var clients = new PromiseClients(defaults, List.of(), UserWork.NONE, client -> false);
-        var entries = new ExperimentsSection(groups, Optional.of(PromisesSection.of(defaults, clients)), objections);
+        var entries = new ExperimentsSection(groups, Optional.of(PromisesSection.of(defaults, clients)), errors);
         var experiments = entries.read(section);
         experiments.forEach(spec -> spec.changes()
-                .forEach(change -> objections.add(
+                .forEach(change -> errors.add(
                         change.place(),
                         change.fault().type() + " needs a custom stack",
                         "Specify a stack file with --stack.")));
-        raise(objections);
+        throwIfAny(errors);
         var expected = entries.expected().stream()
                 .collect(Collectors.toMap(one -> one.fault().text(), ExpectedVerdict::expectation));
         experiments.forEach(spec -> entries.expectedAt(spec.name())
-                .ifPresent(place -> objections.attempt(() -> Expectations.requireNamed(
+                .ifPresent(place -> errors.attempt(() -> Expectations.requireNamed(
                         place, expected.get(spec.name()), promises.apply(spec), ImplicitChecks.IDS))));
-        raise(objections);
+        throwIfAny(errors);
         return new BuiltInExperiments(experiments, entries.expected());
     }
 
-    private void raise(ValidationErrors objections) {
-        objections.raise(section.file(), "is invalid", "See docs/reference/experiments.md.");
+    private void throwIfAny(ValidationErrors errors) {
+        errors.throwIfAny(section.file(), "is invalid", "See docs/reference/experiments.md.");
     }
 }

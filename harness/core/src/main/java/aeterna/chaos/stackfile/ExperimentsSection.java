@@ -29,7 +29,7 @@ final class ExperimentsSection {
 
     private final Set<String> groups;
     private final Optional<PromisesSection> inherited;
-    private final ValidationErrors objections;
+    private final ValidationErrors errors;
     private final Set<String> names = new HashSet<>();
     private final List<ExpectedVerdict> expected = new ArrayList<>();
     private final Map<String, Yaml> expectedAt = new HashMap<>();
@@ -38,13 +38,13 @@ final class ExperimentsSection {
      * @param groups the names under {@code leaders}
      * @param inherited the file's promises; empty if they have an error, which the experiments must not repeat
      */
-    ExperimentsSection(Set<String> groups, Optional<PromisesSection> inherited, ValidationErrors objections) {
+    ExperimentsSection(Set<String> groups, Optional<PromisesSection> inherited, ValidationErrors errors) {
         this.groups = groups;
         this.inherited = inherited;
-        this.objections = objections;
+        this.errors = errors;
     }
 
-    /** The valid entries. The errors of the others become objections. */
+    /** The valid entries. The errors of the others become errors. */
     List<ExperimentSpec> read(Yaml section) {
         if (!section.isMapping() || section.map().isEmpty() || section.map().size() > MOST_EXPERIMENTS) {
             throw section.problem(
@@ -54,7 +54,7 @@ final class ExperimentsSection {
         }
         var experiments = new ArrayList<ExperimentSpec>();
         section.map()
-                .forEach((name, value) -> objections.attempt(
+                .forEach((name, value) -> errors.attempt(
                         () -> experiment(section.key(name), value).ifPresent(experiments::add)));
         return experiments;
     }
@@ -85,10 +85,10 @@ final class ExperimentsSection {
         var entry = Section.of(value, KEYS);
         var targets = new TargetSection(groups);
         var faults = new ExperimentFault(targets);
-        var fault = objections.reading(() -> faults.read(entry.get("fault")));
-        var hold = fault.flatMap(spec -> objections.reading(() -> ExperimentFault.hold(entry.get("fault"), spec)));
-        var limit = objections.reading(() -> entry.find("blastRadius").map(ExperimentsSection::blastRadius));
-        objections.attempt(() -> entry.find("expected").ifPresent(verdict -> {
+        var fault = errors.reading(() -> faults.read(entry.get("fault")));
+        var hold = fault.flatMap(spec -> errors.reading(() -> ExperimentFault.hold(entry.get("fault"), spec)));
+        var limit = errors.reading(() -> entry.find("blastRadius").map(ExperimentsSection::blastRadius));
+        errors.attempt(() -> entry.find("expected").ifPresent(verdict -> {
             expected.add(new ExpectedVerdict(key, Expectations.expectation(verdict)));
             expectedAt.put(name, verdict);
         }));

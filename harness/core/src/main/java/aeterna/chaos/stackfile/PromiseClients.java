@@ -1,10 +1,10 @@
 package aeterna.chaos.stackfile;
 
+import aeterna.chaos.client.ClientKeys;
 import aeterna.chaos.client.ClientProtocol.Feature;
-import aeterna.chaos.client.protocol.ClientKeys;
+import aeterna.chaos.format.Nearest;
 import aeterna.chaos.model.Client;
 import aeterna.chaos.model.JudgeSettings;
-import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Promise;
@@ -160,21 +160,21 @@ final class PromiseClients {
     }
 
     /** To be called after the promises of the file and of all experiments are read. */
-    void rejectUnusedKeys(List<String> writers, ValidationErrors objections) {
+    void rejectUnusedKeys(List<String> writers, ValidationErrors errors) {
         entries.forEach((name, client) -> {
             var writes = writers.contains(name);
             client.at(InstancesSpec.KEY)
                     .filter(instances -> !readFromInstances.contains(name))
                     .filter(instances -> !writes || userWork.clientNames().contains(name))
                     .ifPresent(
-                            instances -> objections.add(
+                            instances -> errors.add(
                                     instances,
                                     "'instances' has no effect, because no promise is about the reads of '" + name
                                             + "'",
                                     "Name the client under staleReads, monotonicReads or noSeenValueLost, or remove 'instances'."));
             client.at(ClientKeys.EXPIRY.name())
                     .filter(expiry -> !writes)
-                    .ifPresent(expiry -> objections.add(
+                    .ifPresent(expiry -> errors.add(
                             expiry,
                             "'expiry' has no effect, because the client '" + name + "' does not write",
                             "List the client under noDataLoss, or remove 'expiry'."));

@@ -74,16 +74,7 @@ final class PromisesSection {
     }
 
     private static Section promisesIn(Yaml mapping, Set<String> keys) {
-        try {
-            return Section.of(mapping, keys);
-        } catch (Problem invalid) {
-            throw invalid.getMessage().contains("unknown key")
-                    ? new Problem(
-                            invalid.getMessage(),
-                            invalid.remedy() + " A custom promise needs --extension JAR.",
-                            invalid)
-                    : invalid;
-        }
+        return Section.of(mapping, keys, " A custom promise needs --extension JAR.");
     }
 
     /** These promises and settings, overridden key by key by those of an experiment. */

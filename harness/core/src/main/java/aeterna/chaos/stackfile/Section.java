@@ -39,12 +39,18 @@ record Section(Yaml mapping, boolean empty, Optional<Section> inherited) {
 
     /** Rejects unknown keys before anything is read, because a mistyped key would also be reported as missing. */
     static Section of(Yaml mapping, Set<String> keys) {
+        return of(mapping, keys, "");
+    }
+
+    /** @param advice follows the fix for an unknown key */
+    static Section of(Yaml mapping, Set<String> keys, String advice) {
         var deprecated = keys.stream().map(DEPRECATED::get).collect(Collectors.toSet());
         Arguments.rejectUnknown(
                 mapping.keys().stream()
                         .filter(key -> !deprecated.contains(key.text()))
                         .toList(),
-                keys);
+                keys,
+                advice);
         return new Section(mapping, false, Optional.empty());
     }
 
@@ -95,16 +101,16 @@ record Section(Yaml mapping, boolean empty, Optional<Section> inherited) {
 
     /** The valid entries of a section of named entries. */
     <T> List<T> entries(
-            String key, Predicate<Yaml> wanted, BiFunction<String, Yaml, T> parser, ValidationErrors objections) {
+            String key, Predicate<Yaml> wanted, BiFunction<String, Yaml, T> parser, ValidationErrors errors) {
         var all = new ArrayList<T>();
-        objections.attempt(() -> find(key).ifPresent(entries -> {
+        errors.attempt(() -> find(key).ifPresent(entries -> {
             if (entries.textAt("image").or(() -> entries.textAt("promql")).isPresent() && key.matches("load|checks")) {
                 throw entries.problem(
                         "an entry of '" + key + "' has no name", "Write it as " + key + ": {NAME: {KEY: VALUE}}.");
             }
             entries.map().forEach((name, value) -> {
                 if (wanted.test(value)) {
-                    objections.attempt(() -> all.add(
+                    errors.attempt(() -> all.add(
                             parser.apply(StackFileParser.name(entries.key(name), StackFileParser.MAX_NAME), value)));
                 }
             });

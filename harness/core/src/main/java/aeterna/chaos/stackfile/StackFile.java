@@ -11,7 +11,7 @@ import aeterna.chaos.expect.Expectations;
 import aeterna.chaos.expect.ExpectedVerdict;
 import aeterna.chaos.extension.ValueType;
 import aeterna.chaos.fault.catalog.FaultCatalog;
-import aeterna.chaos.model.Nearest;
+import aeterna.chaos.format.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.workload.ClientWork;
@@ -156,7 +156,7 @@ public record StackFile(
                         fault,
                         "unknown fault '" + fault.text() + "' for this stack",
                         Nearest.remedy(fault.text(), faults)));
-        errors.raise(
+        errors.throwIfAny(
                 location,
                 "has invalid entries under 'expected'",
                 "`./chaos list --stack FILE` lists the stack's faults.");

@@ -47,7 +47,7 @@ public final class StackFileParser {
     private final Yaml root;
     private final Section file;
     private final Path directory;
-    private final ValidationErrors objections = new ValidationErrors();
+    private final ValidationErrors errors = new ValidationErrors();
 
     StackFileParser(Yaml root, Path directory) {
         this.root = root;
@@ -56,22 +56,21 @@ public final class StackFileParser {
     }
 
     StackFile parse(Optional<ExperimentsFile> added) {
-        var name = objections.reading(() -> name(file.get("stack"), MAX_NAME));
-        var namespace =
-                file.has("namespace") ? objections.reading(() -> name(file.get("namespace"), MAX_NAMESPACE)) : name;
-        var source = objections.reading(
+        var name = errors.reading(() -> name(file.get("stack"), MAX_NAME));
+        var namespace = file.has("namespace") ? errors.reading(() -> name(file.get("namespace"), MAX_NAMESPACE)) : name;
+        var source = errors.reading(
                 () -> file.find("deploy").filter(deploy -> !deploy.isEmpty()).map(new DeploySection(directory)::read));
-        var changes = objections.reading(() -> TestChanges.read(file));
-        var timers = objections.reading(() -> file.find("nodeTimers").map(StackFileParser::nodeTimers));
-        var declared = objections.reading(this::declaredClients);
+        var changes = errors.reading(() -> TestChanges.read(file));
+        var timers = errors.reading(() -> file.find("nodeTimers").map(StackFileParser::nodeTimers));
+        var declared = errors.reading(this::declaredClients);
         var clients = declared.isEmpty()
                 ? List.<ClientSpec>of()
                 : file.entries(
                         "clients",
                         value -> !UserWork.isContainerClient(value),
                         (client, value) -> ClientSection.read(client, value, namespace),
-                        objections);
-        var userWork = UserWork.read(file, directory, objections);
+                        errors);
+        var userWork = UserWork.read(file, directory, errors);
         // A reference to a client that has an error is not a second error.
         Predicate<String> invalid =
                 client -> declared.map(names -> names.contains(client)).orElse(true)
@@ -81,38 +80,37 @@ public final class StackFileParser {
                 "leaders",
                 any -> true,
                 (group, value) -> LeaderSpec.read(group, value, namespace, clients, invalid),
-                objections);
-        var evidence = objections.reading(() -> new PromiseClients(file, clients, userWork, invalid));
-        var section = evidence.flatMap(all -> objections.reading(() -> PromisesSection.of(file, all)));
-        var promises = section.flatMap(read -> objections.reading(read::times));
-        var objectives = section.flatMap(read -> objections.reading(() -> read.objectives(file.has("leaders"))));
+                errors);
+        var evidence = errors.reading(() -> new PromiseClients(file, clients, userWork, invalid));
+        var section = evidence.flatMap(all -> errors.reading(() -> PromisesSection.of(file, all)));
+        var promises = section.flatMap(read -> errors.reading(read::times));
+        var objectives = section.flatMap(read -> errors.reading(() -> read.objectives(file.has("leaders"))));
         var experimentsSection = new ExperimentsSection(
                 file.find("leaders")
                         .filter(Yaml::isMapping)
-                        .flatMap(groups -> objections.reading(groups::map))
+                        .flatMap(groups -> errors.reading(groups::map))
                         .orElse(Map.of())
                         .keySet(),
                 section.filter(read -> promises.isPresent() && objectives.isPresent()),
-                objections);
-        var experiments = objections.reading(
+                errors);
+        var experiments = errors.reading(
                 () -> Stream.concat(file.find("experiments").stream(), added.map(ExperimentsFile::section).stream())
                         .flatMap(entries -> experimentsSection.read(entries).stream())
                         .toList());
         var expected = new ArrayList<>(experimentsSection.expected());
-        objections.attempt(() -> file.find("expected")
+        errors.attempt(() -> file.find("expected")
                 .ifPresent(faults -> faults.map()
-                        .forEach((fault, verdict) -> objections
-                                .reading(() -> Expectations.expectation(verdict))
+                        .forEach((fault, verdict) -> errors.reading(() -> Expectations.expectation(verdict))
                                 .ifPresent(one -> expected.add(new ExpectedVerdict(faults.key(fault), one))))));
         rejectDuplicates(expected);
-        var assumed = objections.reading(() -> file.find("productionHas").stream()
+        var assumed = errors.reading(() -> file.find("productionHas").stream()
                 .flatMap(names -> names.list().stream())
                 .map(Yaml::text)
                 .toList());
-        var timeout = objections.reading(() -> file.find("clientTimeout").map(StackFile::duration));
-        raise();
+        var timeout = errors.reading(() -> file.find("clientTimeout").map(StackFile::duration));
+        throwIfAny();
         var times = withWritersOf(experiments.orElseThrow(), promises.orElseThrow());
-        evidence.orElseThrow().rejectUnusedKeys(times.noDataLoss(), objections);
+        evidence.orElseThrow().rejectUnusedKeys(times.noDataLoss(), errors);
         var stack = new StackFile(
                 name.orElseThrow(),
                 namespace.orElseThrow(),
@@ -128,14 +126,14 @@ public final class StackFileParser {
                 userWork,
                 assumed.orElseThrow(),
                 root.file());
-        expected.forEach(one -> objections.attempt(() -> Expectations.requireNamed(
+        expected.forEach(one -> errors.attempt(() -> Expectations.requireNamed(
                 experimentsSection.expectedAt(one.fault().text()).orElse(one.fault()),
                 one.expectation(),
                 stack.experiment(FaultCatalog.currentName(one.fault().text()))
                         .map(stack::promisesOf)
                         .orElseGet(stack::allPromises),
                 ImplicitChecks.IDS)));
-        raise();
+        throwIfAny();
         return stack;
     }
 
@@ -152,7 +150,7 @@ public final class StackFileParser {
         var seen = new HashSet<String>();
         for (var entry : expected) {
             if (!seen.add(FaultCatalog.storedName(entry.fault().text()))) {
-                objections.add(
+                errors.add(
                         entry.fault(),
                         "'" + entry.fault().text() + "' names the same fault as an earlier entry",
                         "Keep one of them.");
@@ -160,8 +158,8 @@ public final class StackFileParser {
         }
     }
 
-    private void raise() {
-        objections.raise(root.file(), "is invalid", StackFile.REFERENCE);
+    private void throwIfAny() {
+        errors.throwIfAny(root.file(), "is invalid", StackFile.REFERENCE);
     }
 
     private Set<String> declaredClients() {
@@ -175,7 +173,7 @@ public final class StackFileParser {
                 .filter(value -> !UserWork.isContainerClient(value))
                 .count();
         if (builtIn > StackFile.MAX_CLIENTS) {
-            objections.add(
+            errors.add(
                     file.get("clients"),
                     "the stack has " + builtIn + " clients, and the maximum is " + StackFile.MAX_CLIENTS,
                     "Remove some, or split the file.");

@@ -5,7 +5,7 @@ import aeterna.chaos.fault.spec.TargetPick;
 import aeterna.chaos.fault.spec.TargetSpec;
 import aeterna.chaos.fault.spec.TargetSpec.TargetLevel;
 import aeterna.chaos.fault.spec.TargetSpec.TargetRole;
-import aeterna.chaos.model.Nearest;
+import aeterna.chaos.format.Nearest;
 import aeterna.chaos.yaml.Yaml;
 import java.util.HashMap;
 import java.util.List;

@@ -23,24 +23,23 @@ public record UserWork(List<ContainerClientSpec> clients, List<LoadSpec> loads, 
     }
 
     /** Reads the valid entries, and adds an objection for each of the others. */
-    static UserWork read(Section file, Path directory, ValidationErrors objections) {
+    static UserWork read(Section file, Path directory, ValidationErrors errors) {
         var clients = file.entries(
                 "clients",
                 UserWork::isContainerClient,
                 (name, value) -> ContainerClientSpec.read(name, value, directory),
-                objections);
+                errors);
         var rate = clients.stream().mapToInt(ContainerClientSpec::rate).sum();
         if (rate > ContainerClientSpec.MAX_RATE) {
-            objections.add(
+            errors.add(
                     clients.get(clients.size() - 1).container().place(),
                     "the container clients have a total rate of " + rate + ", and the maximum is "
                             + ContainerClientSpec.MAX_RATE,
                     "Lower their rates, and generate more traffic under 'load'.");
         }
-        var loads =
-                file.entries("load", any -> true, (name, value) -> LoadSpec.read(name, value, directory), objections);
-        var checks = file.entries(
-                "checks", any -> true, (name, value) -> CheckSpec.read(name, value, directory), objections);
+        var loads = file.entries("load", any -> true, (name, value) -> LoadSpec.read(name, value, directory), errors);
+        var checks =
+                file.entries("checks", any -> true, (name, value) -> CheckSpec.read(name, value, directory), errors);
         return clients.isEmpty() && loads.isEmpty() && checks.isEmpty() ? NONE : new UserWork(clients, loads, checks);
     }
 
@@ -68,11 +67,11 @@ public record UserWork(List<ContainerClientSpec> clients, List<LoadSpec> loads, 
      * @throws aeterna.chaos.model.Problem with each such entry
      */
     public void requireExistingClusterSupport() {
-        var objections = new ValidationErrors();
+        var errors = new ValidationErrors();
         var places = new ArrayList<Yaml>();
         containers().map(ContainerSpec::place).forEach(place -> {
             places.add(place);
-            objections.add(
+            errors.add(
                     place,
                     "container clients, loads and command checks cannot run in an existing cluster",
                     "Run this file on a testbed, or remove the entry.");
@@ -81,13 +80,13 @@ public record UserWork(List<ContainerClientSpec> clients, List<LoadSpec> loads, 
                 .flatMap(check -> check.query().flatMap(CheckSpec.PromqlSpec::service).stream())
                 .forEach(service -> {
                     places.add(service.place());
-                    objections.add(
+                    errors.add(
                             service.place(),
                             "a PromQL check cannot use 'service' in an existing cluster",
                             "Specify a 'url' that this machine can reach.");
                 });
         if (!places.isEmpty()) {
-            objections.raise(
+            errors.throwIfAny(
                     places.get(0).file(), "cannot run in an existing cluster", "See docs/guides/load-and-checks.md.");
         }
     }

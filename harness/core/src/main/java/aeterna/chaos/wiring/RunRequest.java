@@ -6,6 +6,13 @@ import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.plan.FaultSelection;
 import aeterna.chaos.plan.StackPlan;
+import aeterna.chaos.session.CustomRequest;
+import aeterna.chaos.session.ExperimentsRequest;
+import aeterna.chaos.session.FixTrials;
+import aeterna.chaos.session.ReportRequest;
+import aeterna.chaos.session.ShardRequest;
+import aeterna.chaos.session.StackRequest;
+import aeterna.chaos.session.TrialRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -21,7 +28,7 @@ import java.util.Optional;
  *     selects all faults instead of the default ones
  * @param planned how long each of the scenarios usually takes; empty when that is not known
  * @param shard the part of the selection to carry out; empty for all of it
- * @param typed the options of the command line that suggested commands take over
+ * @param commandOptions the options of the command line that suggested commands take over
  */
 public record RunRequest(
         Path home,
@@ -33,9 +40,9 @@ public record RunRequest(
         List<String> faults,
         List<Duration> planned,
         Optional<ShardRequest> shard,
-        List<String> typed) {
+        List<String> commandOptions) {
     public RunRequest {
-        typed = List.copyOf(typed);
+        commandOptions = List.copyOf(commandOptions);
         faults = List.copyOf(faults);
         planned = List.copyOf(planned);
         if (trials.ratePercent() != ExperimentConditions.FULL_RATE
@@ -64,7 +71,8 @@ public record RunRequest(
 
     public RunRequest in(ShardRequest part) {
         var own = planned.isEmpty() ? planned : part.planned();
-        return new RunRequest(home, testbed, images, stack, trials, report, faults, own, Optional.of(part), typed);
+        return new RunRequest(
+                home, testbed, images, stack, trials, report, faults, own, Optional.of(part), commandOptions);
     }
 
     /** A copy that knows the options of its command line. */
@@ -85,6 +93,6 @@ public record RunRequest(
     public RunRequest using(Collection<String> components, StackPlan plan) {
         var profile = stack.profile().without(plan.unusedComponents(stack.profile(), components));
         return new RunRequest(
-                home, testbed, images, stack.with(profile), trials, report, faults, planned, shard, typed);
+                home, testbed, images, stack.with(profile), trials, report, faults, planned, shard, commandOptions);
     }
 }

@@ -5,22 +5,12 @@ import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.console.Console;
 import aeterna.chaos.console.ConsoleProgress;
 import aeterna.chaos.console.MaskedProgress;
-import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.model.Activity;
-import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Expectation;
-import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.History;
-import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
-import aeterna.chaos.model.Reason;
-import aeterna.chaos.model.Setting;
-import aeterna.chaos.model.SuggestedCommands;
-import aeterna.chaos.model.Trial;
-import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
-import aeterna.chaos.model.testbed.ImageIds;
 import aeterna.chaos.own.OwnStack;
 import aeterna.chaos.plan.StackPlan;
 import aeterna.chaos.process.Programs;
@@ -33,26 +23,28 @@ import aeterna.chaos.report.TimeSpent;
 import aeterna.chaos.report.output.ConsoleResults;
 import aeterna.chaos.rounds.Rounds;
 import aeterna.chaos.rounds.StackVersion;
-import aeterna.chaos.run.PreviousExperiment;
-import aeterna.chaos.run.Repetition;
-import aeterna.chaos.run.RunContext;
 import aeterna.chaos.run.Runner;
+import aeterna.chaos.session.FixTrials;
+import aeterna.chaos.session.PatchedStack;
+import aeterna.chaos.session.ReferenceStack;
+import aeterna.chaos.session.RunGate;
+import aeterna.chaos.session.RunRecord;
+import aeterna.chaos.session.RunReporter;
+import aeterna.chaos.session.RunResult;
+import aeterna.chaos.session.ScenarioRuns;
+import aeterna.chaos.session.SessionStage;
+import aeterna.chaos.session.ShardProgress;
+import aeterna.chaos.session.StackUnderTest;
+import aeterna.chaos.session.StackVersions;
+import aeterna.chaos.session.Stacks;
+import aeterna.chaos.session.parts.GracefulEnd;
+import aeterna.chaos.session.parts.RunProgress;
 import aeterna.chaos.stack.ComponentStack;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.time.Timekeeper;
-import aeterna.chaos.wiring.session.Diagnoses;
-import aeterna.chaos.wiring.session.GracefulEnd;
-import aeterna.chaos.wiring.session.RunProgress;
-import aeterna.chaos.wiring.session.StackObservers;
-import aeterna.chaos.wiring.testbed.ExistingClusterRun;
 import aeterna.chaos.workload.RunLedger;
 import java.time.Duration;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -62,66 +54,50 @@ import org.apache.commons.lang3.function.FailableRunnable;
 
 /** One run. It gives each scenario a steady stack and a runner, and writes one history and one report for all of them. */
 public final class Session {
-    static final DateTimeFormatter RUN_NAME =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH-mm-ss").withZone(ZoneOffset.UTC);
-
-    private final Console console;
     private final Timekeeper time = Timekeeper.system();
     private final long began = time.nanos();
-    private final Progress progress;
-    private final RunRequest request;
-    private final Map<String, String> buildCommands = new HashMap<>();
-    private final RunExpectations expectations;
-    private final RunReporter reporter;
-    private final ResumedRun earlier;
-    private final ShardProgress shard;
-    private final long seed;
-    private final ConsoleResults results;
-    private final RunProgress runProgress;
-    private final TestbedSetup setup;
-    private final StackUnderTest tested;
-    private final Optional<ReferenceStack> reference;
-    private final List<Runner> runnersOfTrial = new ArrayList<>();
-    private final PreviousExperiment previous = new PreviousExperiment();
     private final FixTrials fixes = new FixTrials();
-    private Optional<PatchedStack> patched = Optional.empty();
-    private ResumedRun earlierReference;
-    private ComparedVersions versions;
-    private StackVersion deployed = StackVersion.RELEASE;
-    private Optional<Repetition> trialOfRound = Optional.empty();
-    private boolean justDeployed = true;
-    private ExperimentConditions conditions = ExperimentConditions.UNKNOWN;
-    private HistoryFile histories;
-    private GracefulEnd end;
-    private String current = "";
+    private final RunRequest request;
+    private final Console console;
+    private final Progress progress;
+    private final ConsoleResults results;
+    private final GracefulEnd end;
+    private final StackUnderTest tested;
+    private final StackVersions versions;
+    private final Optional<ReferenceStack> reference;
+    private final RunReporter reporter;
+    private final RunRecord record;
+    private final ShardProgress shard;
+    private final ScenarioRuns runs;
 
     /** Reads the input files, so that a mistake is reported before anything is created. */
     private Session(RunRequest request, Programs programs, Map<String, String> environment) {
         this.request = request;
-        console = Console.ofSystem(request.typed());
+        var trials = request.trials();
+        console = Console.ofSystem(request.commandOptions());
         // A dry run prints only the targets, and the command does that.
-        progress = request.trials().dryRun() ? Progress.none() : new ConsoleProgress(console, time);
+        progress = trials.dryRun() ? Progress.none() : new ConsoleProgress(console, time);
+        end = new GracefulEnd(console.err());
         tested = new StackUnderTest(request, programs, environment, time, progress, console.out()::println);
-        setup = tested.setup();
-        expectations = new RunExpectations(request.home(), plan());
+        versions = new StackVersions(tested, end, time, progress, console::warn);
         reporter = new RunReporter(request.home());
-        earlier = ResumedRun.of(request, RUN_NAME.format(time.wallTime()));
-        shard = new ShardProgress(request, earlier.folder(), console.out()::println);
-        seed = request.trials().seedOr(earlier.seed());
+        record = new RunRecord(request, tested, time);
+        shard = new ShardProgress(request, folder(), console.out()::println);
         results = new ConsoleResults(console.layout(), request.report().verbose(), console.out()::println);
-        if (request.trials().tryFix()) {
+        if (trials.tryFix()) {
             results.expectFixes();
         }
         // The number of trials of a sequential test is unknown.
-        runProgress = new RunProgress(
-                new MaskedProgress(progress, setup.mask()),
+        var runProgress = new RunProgress(
+                new MaskedProgress(progress, tested.setup().mask()),
                 results,
                 time,
                 request.planned(),
-                request.trials().budget().isPresent() ? 0 : request.trials().number(),
+                trials.budget().isPresent() ? 0 : trials.number(),
                 request.report().verbose());
+        runs = new ScenarioRuns(request, tested, versions, record, runProgress, end, console, time);
         RememberedKeys.install();
-        reference = request.trials().against().map(any -> ReferenceStack.read(request, plan(), programs, environment));
+        reference = trials.against().map(any -> ReferenceStack.read(request, plan(), programs, environment));
     }
 
     /** Finds or creates the testbed, and deploys the stack on it. */
@@ -138,42 +114,30 @@ public final class Session {
     }
 
     private void begin() {
-        // An earlier part may have run on a host that the baseline refuses.
-        request.trials()
-                .gate()
-                .ifPresent(gate -> earlier.histories()
-                        .forEach(history -> gate.promisesOnly(history.began().setting())));
         var identity = reference.map(ReferenceStack::identity);
-        earlierReference = earlier.reference(identity);
-        if (reference.isPresent()) {
-            versions = new ComparedVersions(tested, request.stack(), reference.get(), time, progress);
-            versions.announce(console);
-            setup.clearWith(versions::clear);
-        }
+        record.resume(identity);
+        reference.ifPresent(this::compareWith);
         tested.deploy();
-        readConditions();
-        request.trials().gate().ifPresent(gate -> new RunGate(gate, console).announce(setting("")));
+        record.readConditions(StackVersion.RELEASE);
+        request.trials().gate().ifPresent(gate -> new RunGate(gate, console).announce(record.setting("")));
         shard.begin();
         if (reference.isPresent()) {
             new RoundsFile(identity, RoundsFile.read(folder()).pending()).write(folder());
         }
-        histories = HistoryFile.open(earlier.folder().history(), setup.times()::take)
-                .masking(setup.mask());
-        request.report().reports().markLatest(earlier.folder());
-        end = GracefulEnd.onSignal(console.err());
+        record.open(StackVersion.RELEASE);
+        request.report().reports().markLatest(folder());
+        end.handleSignals();
     }
 
-    /** Read once for each deployment, because they are also recorded after the testbed is lost. */
-    private void readConditions() {
-        conditions = setup.conditions(tested.stack())
-                .withRate(request.trials().ratePercent())
-                .withExperiments(request.stack()
-                        .experiments()
-                        .map(added -> added.file().section().file())
-                        .orElse(""));
-        earlier(deployed).requireSameFaults(conditions.faultRevision());
-        earlier(deployed).requireSameImages(new ImageIds(conditions.images()));
-        earlier(deployed).requireSameRelease(conditions.release());
+    /** Pulls or builds the images of both versions, before there is a testbed. */
+    private void compareWith(ReferenceStack source) {
+        var setup = tested.setup();
+        setup.times().begin(Activity.IMAGES);
+        var resolved = source.resolve(versions.release(), progress);
+        setup.times().begin(Activity.TESTBED);
+        source.announce(versions.release(), resolved, console);
+        versions.compareWith(resolved, source::named);
+        setup.clearWith(versions::removeBoth);
     }
 
     /** Whether the experiments must be run by {@link #runRounds}. */
@@ -188,61 +152,18 @@ public final class Session {
      * @param scenario runs the named experiment, with {@link #ready} and a new {@link #runner}
      */
     public void runRounds(Map<String, Duration> experiments, BiConsumer<String, StackVersion> scenario) {
-        new Rounds(request.trials().roundRules(), new SessionStage(this, scenario), experiments).run();
-    }
-
-    /** Limits a scenario's runners to one trial, and returns their attempts. */
-    List<History> runTrial(Repetition trial, Runnable scenario) {
-        end.refuseWhenEnding();
-        trialOfRound = Optional.of(trial);
-        current = "";
-        try {
-            scenario.run();
-            return runnersOfTrial.stream()
-                    .flatMap(runner -> runner.attempts().stream())
-                    .toList();
-        } finally {
-            trialOfRound = Optional.empty();
-            runnersOfTrial.clear();
-        }
+        var stage = new SessionStage(runs, record, () -> time.since(began), scenario);
+        new Rounds(request.trials().roundRules(), stage, experiments).run();
     }
 
     /** Replaces the deployed version, unless it is that one. Each version has its own history. */
     public void deploy(StackVersion version) {
-        if (version == deployed) {
-            return;
-        }
-        end.refuseWhenEnding();
-        deployed = version;
-        console.out().println("Changing to the " + versionName());
-        versions.deploy(version, end);
-        readConditions();
-        histories.close();
-        histories = HistoryFile.open(earlier(version).folder().history(), setup.times()::take)
-                .masking(setup.mask());
-        previous.forgetClients();
-        justDeployed = true;
-    }
-
-    StackVersion deployed() {
-        return deployed;
-    }
-
-    private String versionName() {
-        return deployed.name().toLowerCase(Locale.ROOT);
-    }
-
-    Duration elapsed() {
-        return time.since(began);
+        runs.use(version);
     }
 
     /** The release's attempts at an experiment from before the run was resumed. */
     public List<History> earlier(String experiment) {
-        return earlier.attempts(experiment);
-    }
-
-    ResumedRun earlier(StackVersion version) {
-        return version == StackVersion.RELEASE ? earlier : earlierReference;
+        return record.earlier(StackVersion.RELEASE).attempts(experiment);
     }
 
     /**
@@ -252,50 +173,14 @@ public final class Session {
      * @throws Problem if the process is shutting down, or if the testbed is lost; the scenario is then recorded as VOID
      */
     public void ready(String scenario, Duration usually) {
-        if (scenario.equals(current) || fixes.current().isPresent()) {
-            return;
-        }
-        end.refuseWhenEnding();
-        if (trialOfRound.isEmpty()) {
-            deploy(StackVersion.RELEASE);
-        }
-        var first = justDeployed;
-        justDeployed = false;
-        current = scenario;
-        setup.times().begin(first ? Activity.DEPLOY : Activity.REPAIR);
-        trialOfRound.ifPresentOrElse(
-                trial -> runProgress.nextInRound(scenario, trial.trials().get(0).number(), versionName()),
-                () -> runProgress.next(scenario, usually));
-        if (request.trials().dryRun()) {
-            return;
-        }
-
-        if (tested.stopConditions().look().isPresent()) {
-            // The runner records the stop for each remaining experiment.
-            return;
-        }
-        var lost = tested.repair(first);
-        if (lost.isPresent()) {
-            var trial = trialOfRound.map(one -> one.trials().get(0)).orElse(Trial.ONLY);
-            recordNotStarted(
-                    setting(scenario).with(trial, seed + trial.number() - 1),
-                    lost.get().getMessage());
-            throw lost.get();
-        }
-    }
-
-    private void recordNotStarted(Setting setting, String because) {
-        var now = time.nanos();
-        try (var recording = histories.begin(new Entry.Began(
-                now, time.wallTime(), setting, "(not started)", "nothing", Hold.oneShot(), List.of()))) {
-            recording.record(
-                    new Entry.Judged(now, Verdict.VOID, "the testbed was lost: " + because, Reason.TESTBED_LOST));
+        if (fixes.current().isEmpty()) {
+            runs.ready(scenario, usually);
         }
     }
 
     /** The plan of the stack under test. */
     public StackPlan plan() {
-        return setup.plan();
+        return tested.setup().plan();
     }
 
     /**
@@ -313,7 +198,7 @@ public final class Session {
 
     /** The same stack with another profile. It is not deployed until {@link #redeploy}. */
     public <T extends ComponentStack> T stack(Class<T> type, Profile profile) {
-        return type.cast(setup.stack(profile));
+        return type.cast(tested.setup().stack(profile));
     }
 
     /** The deployed custom stack. */
@@ -324,7 +209,7 @@ public final class Session {
     /** Deploys a stack over the current one, and waits until it is steady. */
     public void redeploy(ComponentStack other) {
         tested.ledger().clear();
-        setup.redeploy(other);
+        tested.setup().redeploy(other);
     }
 
     /** Removes the stack with its data, and deploys it again. */
@@ -339,7 +224,7 @@ public final class Session {
 
     /** Sets the experiments file that the report's command to reproduce later experiments names. */
     public void recordExperimentsFile(String file) {
-        conditions = conditions.withExperiments(file);
+        record.experimentsFile(file);
     }
 
     /** Prints one line for each later result. A search runs a failure many times, and explains it once. */
@@ -348,7 +233,7 @@ public final class Session {
     }
 
     public Testbed testbed() {
-        return setup.testbed();
+        return tested.testbed();
     }
 
     /**
@@ -380,7 +265,7 @@ public final class Session {
     }
 
     public RunDirectory folder() {
-        return earlier.folder();
+        return record.folder();
     }
 
     /**
@@ -391,56 +276,10 @@ public final class Session {
      */
     public Runner runner(String scenario, String... sources) {
         if (fixes.current().isPresent()) {
-            return runnerOf(fixes.current().get());
+            return runs.runner(fixes.current().get());
         }
         shard.requireOwn(scenario);
-        var setting = setting(scenario, sources);
-        var trials = request.trials();
-        var missing = trialOfRound.orElseGet(() -> earlier.missing(scenario, trials));
-        if (missing.complete()) {
-            runProgress.skip();
-        }
-        var runner = new Runner(
-                        testbed(),
-                        time,
-                        tested.journal(),
-                        histories,
-                        trial -> context(setting, trial),
-                        runProgress,
-                        missing)
-                .stoppedBy(tested.stopConditions())
-                .reportingTo(runProgress);
-        var checked = runner.changing(experiment -> {
-            // The expectation is the release's, and may name a promise that the reference does not have.
-            if (deployed == StackVersion.RELEASE) {
-                expectations
-                        .check(setting.expected(), experiment.promises())
-                        .ifPresent(warning -> console.err().println("chaos: warning: " + warning));
-            }
-            return trials.adjust(experiment);
-        });
-        var running = end.running(trials.dryRun() ? checked.dry() : checked);
-        trialOfRound.ifPresent(any -> runnersOfTrial.add(running));
-        return running;
-    }
-
-    /** Repeats the BROKEN attempt with its seed and its limits. */
-    private Runner runnerOf(FixTrials.Repeat repeat) {
-        var setting = repeat.trial().broken().began().setting();
-        var trials = request.trials();
-        previous.forgetClients();
-        runProgress.nextWithFix();
-        return end.running(new Runner(
-                        testbed(),
-                        time,
-                        tested.journal(),
-                        repeat.histories().masking(setup.mask()),
-                        trial -> context(
-                                setting.with(trial, setting.seed()),
-                                repeat.trial().folder()),
-                        runProgress,
-                        Repetition.of(1, trials.repeatVoid()))
-                .changing(trials::adjust));
+        return runs.runner(scenario, sources);
     }
 
     /** Records how {@code --try-fix} runs a scenario again, with {@link #stack} and a new {@link #runner}. */
@@ -450,56 +289,12 @@ public final class Session {
 
     /** Names the command that runs a scenario which the launcher does not have. */
     public void rerunBy(String scenario, String buildCommand) {
-        buildCommands.put(scenario, buildCommand);
+        record.rerunBy(scenario, buildCommand);
     }
 
     /** The expected verdict of a scenario on this testbed. */
     public Expectation expectation(String scenario) {
-        return expectations.of(scenario, tested.stack().profile().name(), testbed());
-    }
-
-    private Setting setting(String scenario, String... sources) {
-        var stack = tested.stack();
-        return new Setting(
-                folder().name(),
-                scenario,
-                Trial.ONLY,
-                seed,
-                testbed().provider(),
-                testbed().topology().name(),
-                stack.profile().name(),
-                stack.flavours(),
-                expectation(scenario),
-                Stacks.requirementTexts(request.home(), sources),
-                stack.clientRunLabel().map(ExistingClusterRun::end).orElse(""),
-                conditions,
-                SuggestedCommands.ofProcess(request.typed()).options(),
-                buildCommands.getOrDefault(scenario, ""));
-    }
-
-    /** Each trial has its own seed, so that it can be reproduced alone. */
-    private RunContext context(Setting scenario, Trial trial) {
-        return context(
-                scenario.with(trial, seed + trial.number() - 1),
-                earlier(deployed).folder());
-    }
-
-    private RunContext context(Setting setting, RunDirectory folder) {
-        runProgress.at(setting);
-        var stack = tested.stack();
-        var watch = StackObservers.of(testbed(), stack, tested.setup().plan().otherNamespaces(), time);
-        return new RunContext(
-                setting,
-                watch.observers().stream()
-                        .map(observer -> observer.atRate(request.trials().ratePercent()))
-                        .toList(),
-                stack.waits(time),
-                testbed().disposable() ? stack::repair : List::of,
-                watch.maskedEvidence(setup.mask()),
-                folder.evidence(setting),
-                previous,
-                tested.ledger(),
-                Diagnoses.of(testbed(), tested.setup().plan(), tested.setup()::objects, watch.logs(), setup.mask()));
+        return record.expectations().of(scenario, tested.stack().profile().name(), testbed());
     }
 
     /** No failure here may cost the run its report, or change its exit code. */
@@ -512,21 +307,16 @@ public final class Session {
             if (!ending.getAsBoolean() && report.histories().stream().anyMatch(FixTrial::isPossible)) {
                 deploy(StackVersion.RELEASE);
             }
-            patched = Optional.of(
-                    new PatchedStack(tested, request.stack(), TimeSpent.of(report.histories()), end, time, progress));
-            fixes.tryAll(report, patched.get(), ending, results::fix);
+            var patched = PatchedStack.of(versions, this::testbed, TimeSpent.of(report.histories()));
+            fixes.tryAll(report, patched, ending, results::fix);
         } catch (RuntimeException failed) {
-            console.err().println("chaos: warning: the fixes were not tried: " + Words.of(failed));
+            console.warn("the fixes were not tried: " + Words.of(failed));
             // A signal may have interrupted the deployment, and the report is still needed.
             var unused = Thread.interrupted();
         }
         if (!end.ending()) {
-            restore();
+            versions.removePatches();
         }
-    }
-
-    private void restore() {
-        patched.ifPresent(stack -> stack.restore(console));
     }
 
     /** Ends the run and writes the report. The testbed keeps running. */
@@ -542,13 +332,10 @@ public final class Session {
             if (request.trials().tryFix() && !shard.idle()) {
                 tryFixes(interrupted);
             }
-            if (deployed == StackVersion.REFERENCE
-                    && !interrupted
-                    && !end.ending()
-                    && !request.stack().keep()) {
-                versions.removeReference(console);
+            if (!interrupted && !end.ending() && !request.stack().keep()) {
+                versions.removeReference();
             }
-            histories.close();
+            record.close();
             var result = shard.idle()
                     ? new RunResult(folder(), List.of())
                     : reporter.finish(folder(), catalogue, request, console, results);
@@ -558,7 +345,7 @@ public final class Session {
             return result;
         } finally {
             // After a signal the report comes first, because the process may be killed soon.
-            restore();
+            versions.removePatches();
             tested.close();
             reference.ifPresent(ReferenceStack::close);
             end.close();

@@ -1,2 +1,2 @@
-/** The entry points for {@code cli}, {@code junit} and other programs: requests, the harness, and the session that runs a request. */
+/** Keeps the names of {@code Session} and {@code RunRequest}, which belong to {@code session} and which scenarios can inject. */
 package aeterna.chaos.wiring;

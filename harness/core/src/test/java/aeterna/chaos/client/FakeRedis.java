@@ -22,14 +22,14 @@ import javax.net.ServerSocketFactory;
 
 /** A server of Redis's protocol over a map, three keys a page. */
 public final class FakeRedis implements AutoCloseable {
-    static final String HANGS_UP = "hangs up";
+    public static final String HANGS_UP = "hangs up";
     static final String SILENT = "silent";
     private static final int PAGE = 3;
 
     public final Map<String, String> keys =
             new TreeMap<>(Map.of("dragonfly-operator:promotion", "4 aeterna-dragonfly-1"));
-    final AtomicInteger connections = new AtomicInteger();
-    volatile String trouble = "";
+    public final AtomicInteger connections = new AtomicInteger();
+    public volatile String trouble = "";
     public volatile String role = "master";
 
     /** What a client must say with AUTH first: a password, or a user and a password; empty where all may come in. */
@@ -50,7 +50,7 @@ public final class FakeRedis implements AutoCloseable {
         this(ServerSocketFactory.getDefault());
     }
 
-    FakeRedis(ServerSocketFactory sockets) {
+    public FakeRedis(ServerSocketFactory sockets) {
         try {
             server = sockets.createServerSocket(0, 50, InetAddress.getLoopbackAddress());
         } catch (IOException noPort) {

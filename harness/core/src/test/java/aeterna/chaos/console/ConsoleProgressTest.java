@@ -47,7 +47,7 @@ class ConsoleProgressTest {
     void aStepThatTakesLongerThanUsualSaysSo() {
         progress(false).begin("compiling", Duration.ofSeconds(3));
         time.pass(Duration.ofSeconds(10));
-        assertThat(lines()).last().asString().endsWith("longer than usual (a few seconds)");
+        assertThat(lines()).last().asString().endsWith("elapsed, but usually takes a few seconds");
     }
 
     @Test

@@ -2,7 +2,7 @@ package aeterna.chaos.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import aeterna.chaos.model.SuggestedCommands;
+import aeterna.chaos.format.SuggestedCommands;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

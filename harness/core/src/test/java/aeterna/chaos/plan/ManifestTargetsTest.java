@@ -3,10 +3,10 @@ package aeterna.chaos.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import aeterna.chaos.custom.deploy.CustomManifests;
+import aeterna.chaos.custom.plan.CustomFaults;
 import aeterna.chaos.fakes.FakeWorld;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.own.deploy.CustomManifests;
-import aeterna.chaos.own.plan.CustomFaults;
 import aeterna.chaos.stackfile.StackFile;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Trial;
-import aeterna.chaos.wiring.TestbedDefaults;
+import aeterna.chaos.session.TestbedDefaults;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;

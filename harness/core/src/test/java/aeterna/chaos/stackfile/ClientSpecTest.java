@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.client.ExpectedAnswer;
-import aeterna.chaos.client.HttpStep;
-import aeterna.chaos.client.HttpTransport;
 import aeterna.chaos.client.TemplateEndpoint;
-import aeterna.chaos.client.protocol.TcpEndpoint.TcpExchange;
+import aeterna.chaos.client.http.HttpStep;
+import aeterna.chaos.client.http.HttpTransport;
 import aeterna.chaos.client.protocol.TestClients;
+import aeterna.chaos.client.tcp.TcpEndpoint.TcpExchange;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.time.Timekeeper;

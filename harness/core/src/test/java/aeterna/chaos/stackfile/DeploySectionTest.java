@@ -3,9 +3,9 @@ package aeterna.chaos.stackfile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import aeterna.chaos.custom.deploy.CustomManifests;
 import aeterna.chaos.fakes.FakePrograms;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.own.deploy.CustomManifests;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;

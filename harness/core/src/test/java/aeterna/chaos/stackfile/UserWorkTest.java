@@ -20,10 +20,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class UserWorkTest {
     static UserWork read(String text, Path directory) {
-        var objections = new ValidationErrors();
+        var errors = new ValidationErrors();
         var file = Section.of(Yaml.parse("stack.yaml", text), Set.of("clients", "load", "checks"));
-        var work = UserWork.read(file, directory, objections);
-        objections.raise("stack.yaml", "is invalid", "");
+        var work = UserWork.read(file, directory, errors);
+        errors.throwIfAny("stack.yaml", "is invalid", "");
         return work;
     }
 

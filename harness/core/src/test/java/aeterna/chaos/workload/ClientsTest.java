@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.SqlEndpoint;
 import aeterna.chaos.client.TemplateEndpoint;
-import aeterna.chaos.client.protocol.TcpEndpoint;
+import aeterna.chaos.client.tcp.TcpEndpoint;
 import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.model.Client;

@@ -1,8 +1,8 @@
 package aeterna.chaos.aeterna.client;
 
 import aeterna.chaos.client.ClientSession;
-import aeterna.chaos.client.HttpOnce;
 import aeterna.chaos.client.Reply;
+import aeterna.chaos.client.http.HttpOnce;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;

@@ -2,8 +2,8 @@ package aeterna.chaos.aeterna.client;
 
 import aeterna.chaos.client.ClientSession;
 import aeterna.chaos.client.Endpoint;
-import aeterna.chaos.client.HttpOnce;
 import aeterna.chaos.client.Reply;
+import aeterna.chaos.client.http.HttpOnce;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Op.Outcome;
 import java.io.IOException;

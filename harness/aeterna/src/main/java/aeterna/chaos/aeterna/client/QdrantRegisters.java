@@ -1,10 +1,10 @@
 package aeterna.chaos.aeterna.client;
 
-import aeterna.chaos.client.HttpOnce;
 import aeterna.chaos.client.RegisterReply;
 import aeterna.chaos.client.RegisterRequest;
 import aeterna.chaos.client.RegisterStore;
 import aeterna.chaos.client.Reply;
+import aeterna.chaos.client.http.HttpOnce;
 import aeterna.chaos.model.KeyOp;
 import aeterna.chaos.model.KeyOp.KeyFunction;
 import aeterna.chaos.model.Op;

@@ -1,8 +1,8 @@
 package aeterna.chaos.aeterna.deploy;
 
+import aeterna.chaos.custom.deploy.CustomManifests;
+import aeterna.chaos.custom.deploy.UnmodifiedChart;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.own.deploy.CustomManifests;
-import aeterna.chaos.own.deploy.UnmodifiedChart;
 import aeterna.chaos.plan.ReleaseChart;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.yaml.Yaml;

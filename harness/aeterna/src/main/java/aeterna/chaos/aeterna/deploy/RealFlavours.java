@@ -1,6 +1,6 @@
 package aeterna.chaos.aeterna.deploy;
 
-import aeterna.chaos.model.Nearest;
+import aeterna.chaos.format.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.testbed.Image;
 import aeterna.chaos.yaml.Yaml;

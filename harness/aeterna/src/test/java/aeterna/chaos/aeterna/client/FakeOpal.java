@@ -1,6 +1,6 @@
 package aeterna.chaos.aeterna.client;
 
-import aeterna.chaos.client.HttpOnce;
+import aeterna.chaos.client.http.HttpOnce;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -53,7 +53,7 @@ class ProfilesTest {
         "as-documented, three-zones, api opal qdrant, 10",
         "as-documented, two-zones, api opal qdrant, 15"
     })
-    void whatAProfileCannotBeIsKnown(String profile, String topology, String upstream, int issues) {
+    void aProfileListsItsKnownIssues(String profile, String topology, String upstream, int issues) {
         var known =
                 Profile.read(FOLDER, profile).expected().on(topology(topology)).ofKinds(ManifestAudit.KINDS);
 
@@ -99,7 +99,7 @@ class ProfilesTest {
         "as-documented, ''",
         "as-documented, api opal qdrant"
     })
-    void whatUpstreamIsToldIsWhatItReads(String profile, String upstream) {
+    void upstreamObjectsHaveOnlyFieldsThatTheirApisKnow(String profile, String upstream) {
         var fields = KubernetesFields.ofRelease();
         var known = Profile.read(FOLDER, profile).expected();
 

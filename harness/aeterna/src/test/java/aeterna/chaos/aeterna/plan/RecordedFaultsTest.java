@@ -3,6 +3,8 @@ package aeterna.chaos.aeterna.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.aeterna.StackWorld;
+import aeterna.chaos.custom.deploy.CustomManifests;
+import aeterna.chaos.custom.plan.CustomFaults;
 import aeterna.chaos.fakes.AddressedTestbed;
 import aeterna.chaos.fakes.FakeTime;
 import aeterna.chaos.fakes.FakeWorld;
@@ -11,8 +13,6 @@ import aeterna.chaos.model.Mark;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Promise;
 import aeterna.chaos.own.OwnStack;
-import aeterna.chaos.own.deploy.CustomManifests;
-import aeterna.chaos.own.plan.CustomFaults;
 import aeterna.chaos.plan.FaultSelection;
 import aeterna.chaos.plan.StackFaults;
 import aeterna.chaos.stack.ComponentStack;

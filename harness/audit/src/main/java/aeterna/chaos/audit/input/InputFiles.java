@@ -1,9 +1,9 @@
 package aeterna.chaos.audit.input;
 
+import aeterna.chaos.format.Nearest;
 import aeterna.chaos.manifest.ManifestFiles;
 import aeterna.chaos.manifest.SourceFormat;
 import aeterna.chaos.manifest.gitops.Checkout;
-import aeterna.chaos.model.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.yaml.Yaml;
 import java.io.IOException;

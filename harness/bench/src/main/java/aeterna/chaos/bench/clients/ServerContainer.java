@@ -1,8 +1,8 @@
 package aeterna.chaos.bench.clients;
 
 import aeterna.chaos.client.EndpointSpec;
+import aeterna.chaos.custom.connect.ClientSecrets;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.own.connect.ClientSecrets;
 import aeterna.chaos.process.Invocation;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.stackfile.ClientSpec;

@@ -6,8 +6,8 @@ import aeterna.chaos.cli.options.TestbedOptions;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.journal.Journal;
 import aeterna.chaos.model.Problem;
+import aeterna.chaos.session.Harness;
 import aeterna.chaos.time.Timekeeper;
-import aeterna.chaos.wiring.Harness;
 import java.nio.file.Path;
 import picocli.CommandLine.Mixin;
 

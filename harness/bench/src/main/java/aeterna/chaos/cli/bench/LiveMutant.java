@@ -1,6 +1,6 @@
 package aeterna.chaos.cli.bench;
 
-import aeterna.chaos.model.Nearest;
+import aeterna.chaos.format.Nearest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.SteadyCheck;

@@ -16,7 +16,7 @@ import aeterna.chaos.cli.help.Example;
 import aeterna.chaos.cli.help.OptionGroup;
 import aeterna.chaos.cli.options.CliContext;
 import aeterna.chaos.cli.options.ExitCode;
-import aeterna.chaos.model.Nearest;
+import aeterna.chaos.format.Nearest;
 import aeterna.chaos.model.Problem;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package aeterna.chaos.cli.options;
 
-import aeterna.chaos.wiring.GateRequest;
+import aeterna.chaos.session.GateRequest;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;

@@ -1,8 +1,8 @@
 package aeterna.chaos.cli.options;
 
+import aeterna.chaos.session.StackRequest;
 import aeterna.chaos.stackfile.ExperimentsFile;
 import aeterna.chaos.stackfile.StackFile;
-import aeterna.chaos.wiring.StackRequest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

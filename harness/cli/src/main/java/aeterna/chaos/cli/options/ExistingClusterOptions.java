@@ -3,7 +3,7 @@ package aeterna.chaos.cli.options;
 import aeterna.chaos.cluster.TestbedRequest;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.observe.StopWhen;
-import aeterna.chaos.wiring.StackRequest;
+import aeterna.chaos.session.StackRequest;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Mixin;

@@ -1,7 +1,7 @@
 package aeterna.chaos.cli.options;
 
 import aeterna.chaos.gate.SlowdownTolerance;
-import aeterna.chaos.wiring.GateRequest;
+import aeterna.chaos.session.GateRequest;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 

@@ -1,7 +1,7 @@
 package aeterna.chaos.cli.options;
 
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.wiring.ReportRequest;
+import aeterna.chaos.session.ReportRequest;
 import java.util.Optional;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

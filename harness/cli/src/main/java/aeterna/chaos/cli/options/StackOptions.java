@@ -1,9 +1,9 @@
 package aeterna.chaos.cli.options;
 
 import aeterna.chaos.plan.FlavourChoice;
+import aeterna.chaos.session.StackRequest;
 import aeterna.chaos.stackfile.StackFile;
 import aeterna.chaos.time.DurationText;
-import aeterna.chaos.wiring.StackRequest;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Mixin;

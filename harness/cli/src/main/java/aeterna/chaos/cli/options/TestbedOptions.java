@@ -3,8 +3,8 @@ package aeterna.chaos.cli.options;
 import aeterna.chaos.cluster.Provider;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.wiring.Harness;
-import aeterna.chaos.wiring.TestbedDefaults;
+import aeterna.chaos.session.Harness;
+import aeterna.chaos.session.TestbedDefaults;
 import picocli.CommandLine.Option;
 
 /** Selects an existing testbed; used as a picocli mixin. */

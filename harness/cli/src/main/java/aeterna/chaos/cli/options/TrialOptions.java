@@ -1,9 +1,9 @@
 package aeterna.chaos.cli.options;
 
+import aeterna.chaos.session.GateRequest;
+import aeterna.chaos.session.ReferenceRequest;
+import aeterna.chaos.session.TrialRequest;
 import aeterna.chaos.time.DurationText;
-import aeterna.chaos.wiring.GateRequest;
-import aeterna.chaos.wiring.ReferenceRequest;
-import aeterna.chaos.wiring.TrialRequest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,13 @@
 package aeterna.chaos.client.protocol;
 
 import aeterna.chaos.client.ClientProtocol;
+import aeterna.chaos.client.grpc.GrpcProtocol;
+import aeterna.chaos.client.http.HttpProtocol;
+import aeterna.chaos.client.postgres.PostgresProtocol;
+import aeterna.chaos.client.redis.RedisProtocol;
+import aeterna.chaos.client.stream.SseProtocol;
+import aeterna.chaos.client.stream.WebSocketProtocol;
+import aeterna.chaos.client.tcp.TcpProtocol;
 import java.util.List;
 
 /** The protocols that the harness and the probe image contain. */

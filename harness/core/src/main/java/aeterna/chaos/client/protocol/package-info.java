@@ -1,2 +1,2 @@
-/** The descriptors of the built-in client protocols. */
+/** Finds the built-in protocols and those of extensions. */
 package aeterna.chaos.client.protocol;

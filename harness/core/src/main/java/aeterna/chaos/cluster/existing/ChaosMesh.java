@@ -1,9 +1,9 @@
 package aeterna.chaos.cluster.existing;
 
 import aeterna.chaos.cluster.existing.Scope.Removal;
+import aeterna.chaos.format.Shell;
 import aeterna.chaos.model.Mark;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.model.Shell;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
 import aeterna.chaos.yaml.Yaml;

@@ -2,8 +2,8 @@ package aeterna.chaos.cluster.existing;
 
 import aeterna.chaos.cluster.Access;
 import aeterna.chaos.cluster.Cluster;
+import aeterna.chaos.format.Shell;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.model.Shell;
 import aeterna.chaos.model.Words;
 import java.nio.file.Path;
 import java.util.concurrent.Semaphore;

@@ -1,8 +1,8 @@
 package aeterna.chaos.cluster.kube;
 
-import aeterna.chaos.model.Nearest;
+import aeterna.chaos.format.Nearest;
+import aeterna.chaos.format.Shell;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.model.Shell;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.time.Timekeeper;
 import io.fabric8.kubernetes.api.model.NamedContext;

@@ -1,6 +1,6 @@
 package aeterna.chaos.fault.catalog;
 
-import aeterna.chaos.model.Nearest;
+import aeterna.chaos.format.Nearest;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

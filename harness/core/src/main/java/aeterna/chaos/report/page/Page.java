@@ -1,9 +1,9 @@
 package aeterna.chaos.report.page;
 
 import aeterna.chaos.format.Html;
+import aeterna.chaos.format.Shell;
+import aeterna.chaos.format.SuggestedCommands;
 import aeterna.chaos.model.History;
-import aeterna.chaos.model.Shell;
-import aeterna.chaos.model.SuggestedCommands;
 import aeterna.chaos.model.results.TrialEvidence;
 import aeterna.chaos.report.Headline;
 import aeterna.chaos.report.Report;

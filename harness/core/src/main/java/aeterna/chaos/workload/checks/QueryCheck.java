@@ -1,6 +1,6 @@
 package aeterna.chaos.workload.checks;
 
-import aeterna.chaos.client.PromqlApi;
+import aeterna.chaos.client.prometheus.PromqlApi;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.workload.process.ProgramOutput;
 import java.math.BigDecimal;

@@ -1,9 +1,11 @@
 package aeterna.chaos.client.protocol;
 
 import aeterna.chaos.client.EndpointSpec;
-import aeterna.chaos.client.HttpPlan;
-import aeterna.chaos.client.protocol.TcpEndpoint.TcpExchange;
-import aeterna.chaos.own.connect.ClientSecrets;
+import aeterna.chaos.client.http.HttpPlan;
+import aeterna.chaos.client.http.HttpPlanKeys;
+import aeterna.chaos.client.tcp.TcpEndpoint.TcpExchange;
+import aeterna.chaos.client.tcp.TcpProtocol;
+import aeterna.chaos.custom.connect.ClientSecrets;
 import aeterna.chaos.stackfile.ClientSection;
 import aeterna.chaos.stackfile.ClientSpec;
 import aeterna.chaos.yaml.Yaml;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.custom.deploy.CustomManifests;
+import aeterna.chaos.custom.plan.CustomFaults;
 import aeterna.chaos.extension.Key;
 import aeterna.chaos.extension.ValueType;
 import aeterna.chaos.extension.testing.FaultContract;
@@ -22,8 +24,6 @@ import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Target;
 import aeterna.chaos.model.Verdict;
-import aeterna.chaos.own.deploy.CustomManifests;
-import aeterna.chaos.own.plan.CustomFaults;
 import aeterna.chaos.plan.AimedFault;
 import aeterna.chaos.plan.FaultSelection;
 import aeterna.chaos.run.Result;

@@ -3,7 +3,7 @@ package aeterna.chaos.workload.checks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aeterna.chaos.check.Promises;
-import aeterna.chaos.client.PromqlApi;
+import aeterna.chaos.client.prometheus.PromqlApi;
 import aeterna.chaos.fakes.Histories;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;

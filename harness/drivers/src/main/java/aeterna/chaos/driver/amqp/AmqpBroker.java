@@ -1,9 +1,9 @@
 package aeterna.chaos.driver.amqp;
 
 import aeterna.chaos.client.EndpointSpec;
-import aeterna.chaos.client.HttpOnce;
-import aeterna.chaos.client.HttpTransport;
 import aeterna.chaos.client.TlsSockets;
+import aeterna.chaos.client.http.HttpOnce;
+import aeterna.chaos.client.http.HttpTransport;
 import aeterna.chaos.extension.Key;
 import aeterna.chaos.extension.ValueType;
 import aeterna.chaos.model.Op;

@@ -7,7 +7,7 @@ import aeterna.chaos.client.EndpointSpec;
 import aeterna.chaos.client.ServicePort;
 import aeterna.chaos.client.ServicePort.Variable;
 import aeterna.chaos.client.TestData;
-import aeterna.chaos.client.protocol.TcpGreeting;
+import aeterna.chaos.client.tcp.TcpGreeting;
 import aeterna.chaos.driver.DraftLogin;
 import aeterna.chaos.extension.Arguments;
 import aeterna.chaos.extension.Key;

@@ -2,12 +2,12 @@ package aeterna.chaos.driver.kafka;
 
 import aeterna.chaos.client.ClientAdvice;
 import aeterna.chaos.client.ClientDraft;
+import aeterna.chaos.client.ClientKeys;
 import aeterna.chaos.client.ClientProtocol;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.EndpointSpec;
 import aeterna.chaos.client.ServicePort;
 import aeterna.chaos.client.TestData;
-import aeterna.chaos.client.protocol.ClientKeys;
 import aeterna.chaos.extension.Arguments;
 import aeterna.chaos.extension.Key;
 import aeterna.chaos.extension.ValueType;

@@ -2,11 +2,11 @@ package aeterna.chaos.driver.mongodb;
 
 import aeterna.chaos.client.ClientOperation;
 import aeterna.chaos.client.ClientSession;
-import aeterna.chaos.client.ClientStarts;
 import aeterna.chaos.client.CustomEndpoint;
 import aeterna.chaos.client.KeyLookup;
 import aeterna.chaos.client.RegisterStore;
 import aeterna.chaos.client.Reply;
+import aeterna.chaos.client.redis.ClientStarts;
 import aeterna.chaos.model.Op;
 import com.mongodb.MongoException;
 import com.mongodb.ReadConcern;

@@ -2,14 +2,14 @@ package aeterna.chaos.driver.mongodb;
 
 import aeterna.chaos.client.ClientAdvice;
 import aeterna.chaos.client.ClientDraft;
+import aeterna.chaos.client.ClientKeys;
 import aeterna.chaos.client.ClientProtocol;
-import aeterna.chaos.client.ClientStarts;
 import aeterna.chaos.client.CustomEndpoint;
 import aeterna.chaos.client.EndpointSpec;
 import aeterna.chaos.client.ServicePort;
 import aeterna.chaos.client.TestData;
-import aeterna.chaos.client.protocol.ClientKeys;
-import aeterna.chaos.client.protocol.TcpGreeting;
+import aeterna.chaos.client.redis.ClientStarts;
+import aeterna.chaos.client.tcp.TcpGreeting;
 import aeterna.chaos.driver.DraftLogin;
 import aeterna.chaos.extension.Arguments;
 import aeterna.chaos.extension.Key;

@@ -2,8 +2,8 @@ package aeterna.chaos.driver.kafka;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import aeterna.chaos.custom.connect.PodClients;
 import aeterna.chaos.extension.testing.ProtocolContract;
-import aeterna.chaos.own.connect.PodClients;
 import aeterna.chaos.stackfile.ClientSection;
 import aeterna.chaos.stackfile.StackFile;
 import aeterna.chaos.yaml.Yaml;

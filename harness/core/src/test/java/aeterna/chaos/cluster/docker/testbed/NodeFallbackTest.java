@@ -14,7 +14,7 @@ import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.image.Recipes;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Progress;
-import aeterna.chaos.wiring.testbed.LocalTestbeds;
+import aeterna.chaos.session.testbed.LocalTestbeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

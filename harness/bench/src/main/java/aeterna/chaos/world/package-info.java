@@ -1,2 +1,0 @@
-/** Runs generated worlds through the real runner, workloads and checkers on a simulated clock, and compares verdicts with ground truth. */
-package aeterna.chaos.world;

@@ -1,0 +1,167 @@
+package aeterna.chaos.client.grpc;
+
+import aeterna.chaos.client.ClientOperation;
+import aeterna.chaos.client.ClientSession;
+import aeterna.chaos.client.CustomEndpoint;
+import aeterna.chaos.client.EndpointSpec;
+import aeterna.chaos.client.EndpointTraits;
+import aeterna.chaos.client.Reply;
+import aeterna.chaos.client.Timeouts;
+import aeterna.chaos.client.http.HttpOnce;
+import aeterna.chaos.client.http.HttpTransport;
+import aeterna.chaos.model.Op;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import okhttp3.MediaType;
+import okhttp3.Request;
+import okhttp3.RequestBody;
+import okhttp3.Response;
+import okio.Buffer;
+import okio.ByteString;
+
+/** A gRPC server. A request calls {@code grpc.health.v1.Health/Check}, and succeeds if the status is SERVING. */
+final class GrpcEndpoint implements CustomEndpoint {
+    private static final EndpointTraits TRAITS = new EndpointTraits(
+            EndpointTraits.DEFAULT.maxInFlight(),
+            true,
+            "calls only the gRPC health service, not the application's methods");
+
+    private static final MediaType GRPC = MediaType.get("application/grpc");
+
+    /** By their numbers in the protocols. */
+    private static final List<String> HEALTH = List.of("UNKNOWN", "SERVING", "NOT_SERVING", "SERVICE_UNKNOWN");
+
+    private static final Map<String, String> STATUS = Map.of(
+            "4", " (DEADLINE_EXCEEDED)",
+            "5", " (NOT_FOUND: the health service does not know the service name)",
+            "7", " (PERMISSION_DENIED)",
+            "8", " (RESOURCE_EXHAUSTED)",
+            "12", " (UNIMPLEMENTED: the server has no health service)",
+            "13", " (INTERNAL)",
+            "14", " (UNAVAILABLE)",
+            "16", " (UNAUTHENTICATED)");
+
+    /** A message follows a compression flag and its length. */
+    private static final int PREFIX = 5;
+
+    /** Protobuf tags of field 1: the service name in the request, and the status in the response. */
+    private static final int SERVICE_TAG = 0x0A;
+
+    private static final int STATUS_TAG = 0x08;
+
+    private final String name;
+    private final HttpTransport transport;
+    private final Request check;
+    private final Duration timeout;
+
+    GrpcEndpoint(EndpointSpec client) {
+        name = client.name();
+        transport = HttpTransport.of(client, true);
+        var request = new Request.Builder().url(transport.url(client.address()) + "/grpc.health.v1.Health/Check");
+        HttpTransport.headers(client).forEach(request::header);
+        check = request.header("te", "trailers")
+                .post(RequestBody.create(message(client.path()), GRPC))
+                .build();
+        timeout = Timeouts.question(client.deadline());
+    }
+
+    private static ByteString message(String service) {
+        var message = new Buffer();
+        var bytes = service.getBytes(StandardCharsets.UTF_8);
+        if (bytes.length > 0) {
+            message.writeByte(SERVICE_TAG);
+            var length = bytes.length;
+            for (; length > 0x7F; length >>= 7) {
+                message.writeByte(length | 0x80);
+            }
+            message.writeByte(length).write(bytes);
+        }
+        return new Buffer()
+                .writeByte(0)
+                .writeInt((int) message.size())
+                .write(message.readByteString())
+                .readByteString();
+    }
+
+    private static Reply health(Response response) throws IOException {
+        var body = response.body().bytes();
+        if (response.code() != 200 || !response.header("content-type", "").startsWith(GRPC.toString())) {
+            return Reply.fail(
+                    "not a gRPC response: " + HttpOnce.said(response.code(), new String(body, StandardCharsets.UTF_8)));
+        }
+        // An error without a message comes in the headers.
+        var trailers = response.header("grpc-status") == null ? response.trailers() : response.headers();
+        var status = trailers.get("grpc-status");
+        if (status == null) {
+            return Reply.fail("the response has no grpc-status");
+        }
+        if (!status.equals("0")) {
+            return Reply.fail("gRPC status " + status + STATUS.getOrDefault(status, "") + " "
+                    + Objects.requireNonNullElse(trailers.get("grpc-message"), ""));
+        }
+        var health = status(body);
+        return health.equals("SERVING") ? Reply.ok("", 0) : Reply.fail("the health status is " + health);
+    }
+
+    private static String status(byte[] body) throws IOException {
+        var message = new Buffer().write(body);
+        if (body.length < PREFIX || message.readByte() != 0 || message.readInt() != message.size()) {
+            return "not one uncompressed message";
+        }
+        // Protobuf omits a field whose value is 0.
+        var number = message.size() >= 2 && message.readByte() == STATUS_TAG ? message.readByte() & 0xFF : 0;
+        return number < HEALTH.size() ? HEALTH.get(number) : String.valueOf(number);
+    }
+
+    @Override
+    public ClientSession open(Op.Connection connection) {
+        var http = new HttpOnce(connection, transport);
+        return new ClientSession() {
+            @Override
+            public Reply write(String key, Duration within) {
+                throw new IllegalStateException(name + " is a grpc client, which cannot write");
+            }
+
+            @Override
+            public Reply read(Duration within) {
+                return http.exchange(check, within, GrpcEndpoint::health).ofRead();
+            }
+
+            @Override
+            public void close() {
+                http.close();
+            }
+        };
+    }
+
+    @Override
+    public Map<String, Integer> storedKeys(String prefix) {
+        return Map.of();
+    }
+
+    @Override
+    public EndpointTraits traits() {
+        return TRAITS;
+    }
+
+    @Override
+    public String describe(ClientOperation operation) {
+        return "gRPC health check";
+    }
+
+    @Override
+    public Reply ping() {
+        try (var session = open(Op.Connection.NEW)) {
+            return session.read(timeout);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

@@ -1,0 +1,2 @@
+/** The client for gRPC health checks. */
+package aeterna.chaos.client.grpc;

@@ -1,0 +1,202 @@
+package aeterna.chaos.client.http;
+
+import aeterna.chaos.client.ClientKeys;
+import aeterna.chaos.client.EndpointSpec;
+import aeterna.chaos.client.Placeholder;
+import aeterna.chaos.client.TemplateEndpoint.Write;
+import aeterna.chaos.extension.Arguments;
+import aeterna.chaos.extension.Key;
+import aeterna.chaos.extension.ValueType;
+import aeterna.chaos.yaml.Yaml;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Parses the keys of an HTTP client into its requests, and checks that they fit together. */
+public final class HttpPlanKeys {
+    /** A server could echo a value that the read sends, so reads have only these. */
+    static final List<Placeholder> KEY_FORMS =
+            List.of(Placeholder.ID, Placeholder.UUID, Placeholder.INT, Placeholder.LETTERS);
+
+    static final Key<HttpStep.ResponseCheck> EXPECT = HttpStepKeys.expect(
+            599, HttpProtocol.template(Placeholder.ID), "The expected response to a GET of the path.");
+    static final Key<?> LOGIN = Key.optional(
+            "login",
+            ValueType.listOf(HttpStepKeys.REQUEST).named("requests"),
+            "One request or a list, with the keys of `read`. All other requests use its cookies and saved values.");
+    static final Key<String> LOGGED_OUT = Key.optional(
+            "loggedOut",
+            ValueType.text(),
+            "Text in a response that shows that the session has ended, if its status does not.");
+    static final Key<?> WRITE = Key.optional(
+            "write", LOGIN.type(), "The requests that write one record, in the same form. They share cookies.");
+    static final Key<?> READ = Key.optional(
+            "read",
+            HttpStepKeys.REQUEST,
+            "The request that returns a written record, or a list that has it. Without `write`, it replaces the GET of the path.");
+    static final Key<HttpStep.ResponseCheck> NOT_FOUND = Key.optional(
+            "notFound",
+            EXPECT.type(),
+            "The response to `read` for a missing record, if it is an error other than 404 or 410.");
+    static final Key<String> STORED = Key.optional(
+            "stored",
+            ValueType.text(),
+            "Text in the response to `read` that shows that the record exists, if that response does not contain the key.");
+    static final Key<Integer> MENTIONS = Key.optional(
+            "mentions",
+            ValueType.custom(
+                    "1 to 999, or `any`",
+                    "{'anyOf': [{'type': 'integer', 'minimum': 1, 'maximum': 999}, {'const': 'any'}]}",
+                    HttpPlanKeys::mentions),
+            "How often the response to `read` contains one stored value; by default, learned from the first"
+                    + " writes. `any` turns the duplicate count off.");
+
+    private HttpPlanKeys() {}
+
+    /** The requests without anything from Secrets. Throws a {@link Problem} for those that cannot work. */
+    static HttpPlan plan(String path, Arguments client) {
+        var steps = new HttpStepKeys("/" + path, client.has(ClientKeys.SECRET) || client.has(ClientKeys.CONFIG_MAP));
+        var keyForms = client.has(WRITE) ? KEY_FORMS : List.<Placeholder>of();
+        var login = steps.read(client, LOGIN, KEY_FORMS);
+        var headers = new HashMap<String, String>();
+        ClientHeader.of(client)
+                .forEach((name, header) -> headers.put(
+                        name,
+                        ValueType.at(
+                                client.place(ClientHeader.HEADERS).key(name),
+                                () -> Placeholder.allowOnly(header.text(), keyForms, steps.names()))));
+        Placeholder.allowOnly(path, KEY_FORMS, steps.names());
+        var write = steps.read(client, WRITE, List.of(Placeholder.values()));
+        var read = steps.read(client, READ, keyForms).stream().findFirst();
+        var poll = new HttpStep("GET", "/" + path, Optional.empty(), Map.of(), Map.of(), client.find(EXPECT), Map.of());
+        var plan = new HttpPlan(
+                read.filter(any -> write.isEmpty()).orElse(poll),
+                login,
+                write,
+                read.filter(any -> !write.isEmpty())
+                        .map(request -> new HttpPlan.RecordRead(
+                                request,
+                                client.find(STORED),
+                                client.find(MENTIONS).orElse(0),
+                                client.has(ClientKeys.EXPIRY),
+                                client.find(NOT_FOUND))),
+                headers,
+                Map.of(),
+                Map.of(),
+                client.find(LOGGED_OUT));
+        rejectIgnored(client, plan, read);
+        plan.read().ifPresent(any -> requireKey(client, plan));
+        return plan;
+    }
+
+    /** The same with the client's credentials. They are sent by basic authentication, unless a request contains the password. */
+    public static HttpPlan plan(EndpointSpec client, Arguments keys) {
+        var plan = plan(client.path(), keys);
+        var headers = HttpTransport.headers(client);
+        var login = plan.login();
+        var sendsPassword = used(plan).contains("password");
+        if (client.credentials().isPresent() && (sendsPassword || !login.isEmpty())) {
+            var basic = headers.remove("Authorization");
+            headers.putAll(client.headers());
+            login = sendsPassword
+                    ? login
+                    : login.stream().map(step -> authorized(step, basic)).toList();
+        }
+        var credentials = client.credentials()
+                .map(known -> Map.of("username", known.username(), "password", known.password()))
+                .orElse(Map.of());
+        return new HttpPlan(
+                plan.poll(), login, plan.write(), plan.read(), headers, credentials, client.places(), plan.loggedOut());
+    }
+
+    private static HttpStep authorized(HttpStep step, String basic) {
+        var headers = new HashMap<>(step.headers());
+        headers.putIfAbsent("Authorization", basic);
+        return new HttpStep(step.method(), step.path(), step.body(), step.form(), headers, step.expect(), step.saves());
+    }
+
+    private static List<String> used(HttpPlan plan) {
+        var steps = Stream.of(
+                        Stream.of(plan.poll()),
+                        plan.login().stream(),
+                        plan.write().stream(),
+                        plan.read().map(HttpPlan.RecordRead::request).stream())
+                .flatMap(some -> some);
+        return Stream.concat(steps.map(HttpStep::templates), plan.headers().values().stream())
+                .flatMap(text -> Placeholder.names(text).stream())
+                .toList();
+    }
+
+    private static void rejectIgnored(Arguments client, HttpPlan plan, Optional<HttpStep> read) {
+        ClientKeys.requireWith(client, WRITE, MENTIONS, STORED, NOT_FOUND);
+        ClientKeys.requireWith(client, READ, MENTIONS, STORED, NOT_FOUND);
+        ClientKeys.requireWith(client, LOGIN, LOGGED_OUT);
+        if (read.isPresent() && !client.has(WRITE) && client.has(EXPECT)) {
+            throw client.problem(
+                    EXPECT,
+                    "'expect' has no effect, because 'read' replaces the GET of the path",
+                    "Move it into 'read'.");
+        }
+        if (read.filter(step -> !step.saves().isEmpty()).isPresent()) {
+            throw client.problem(READ, "no request follows 'read', so it cannot save a value", "Remove 'save'.");
+        }
+        for (var key : List.of(LOGIN, WRITE)) {
+            for (var step : key == LOGIN ? plan.login() : plan.write()) {
+                for (var name : step.saves().keySet()) {
+                    if (!used(plan).contains(name)) {
+                        throw client.problem(
+                                key,
+                                "no request uses the saved value '" + name + "'",
+                                "Put ${" + name + "} in a header, a path or a body.");
+                    }
+                }
+            }
+        }
+    }
+
+    private static void requireKey(Arguments client, HttpPlan plan) {
+        var sent = plan.sentBy(plan.write());
+        var key = sent.stream().filter(KEY_FORMS::contains).findFirst();
+        var bySavedValue = !plan.savedForRead().isEmpty() && !client.has(STORED);
+        if (sent.isEmpty() || (key.isEmpty() && !bySavedValue)) {
+            throw client.problem(
+                    WRITE,
+                    "the write does not contain ${id}",
+                    "Put ${id}, ${uuid}, ${int} or ${letters} in the body or the path, where the key belongs.");
+        }
+        if (client.has(STORED) && (sent.contains(Placeholder.VALUE) || client.has(MENTIONS))) {
+            throw client.problem(
+                    STORED, "with 'stored', neither ${value} nor 'mentions' is checked", "Keep only one of them.");
+        }
+        var read = plan.read().orElseThrow().request();
+        var asked = plan.sentBy(List.of(read));
+        if (asked.isEmpty() && !bySavedValue) {
+            throw client.problem(
+                    READ,
+                    (read.safe() ? "the path '" + read.path() + "'" : "the read") + " does not contain "
+                            + key.orElseThrow(),
+                    "Specify the request that returns a written value, such as \"/orders/" + key.orElseThrow()
+                            + "\", or use a value that the write saves.");
+        }
+        for (var form : asked) {
+            if (!sent.contains(form)) {
+                throw client.problem(
+                        READ,
+                        "the read asks for " + form + ", which the write does not send",
+                        "Use " + key.orElse(form) + " in both.");
+            }
+        }
+    }
+
+    private static int mentions(Yaml value) {
+        if (!value.text().matches("any|[1-9][0-9]{0,2}")) {
+            throw value.problem(
+                    "invalid value '" + value.text() + "' for 'mentions'",
+                    "Specify how often the response to 'read' contains one stored value, such as 2, or 'any' if that"
+                            + " varies.");
+        }
+        return value.text().equals("any") ? Write.ANY_MENTIONS : Integer.parseInt(value.text());
+    }
+}

@@ -1,0 +1,140 @@
+package aeterna.chaos.client.http;
+
+import aeterna.chaos.client.ClientNotices;
+import aeterna.chaos.client.Reply;
+import aeterna.chaos.client.TestData;
+import aeterna.chaos.model.LedgerEvent.Notice;
+import aeterna.chaos.model.Op;
+import aeterna.chaos.model.Words;
+import aeterna.chaos.time.Clock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import okhttp3.HttpUrl;
+
+/** Sends a client's requests to one address, and logs in when that is necessary. Thread-safe. */
+public final class HttpUser {
+    /** No session expires this early, so the rejection of a younger one is a failed request. */
+    private static final Duration SHORTEST_SESSION = Duration.ofSeconds(10);
+
+    private final HttpPlan plan;
+    private final HttpUrl root;
+    private final HttpTransport transport;
+    private final Duration loginTimeout;
+    private final Clock clock;
+    private final ClientNotices notices;
+    private final HttpLogin login;
+
+    public HttpUser(
+            HttpPlan plan,
+            HttpUrl root,
+            HttpTransport transport,
+            Duration loginTimeout,
+            Clock clock,
+            ClientNotices notices) {
+        this.plan = plan;
+        this.root = root;
+        this.transport = transport;
+        this.loginTimeout = loginTimeout;
+        this.clock = clock;
+        this.notices = notices;
+        login = new HttpLogin(
+                () -> {
+                    try (var http = new HttpOnce(Op.Connection.REUSED, transport)) {
+                        // Some servers need a new name for each token.
+                        var key = TestData.KEY_PREFIX
+                                + UUID.randomUUID().toString().substring(10);
+                        return conversation(key, anonymous(), Map.of()).send(http, plan.login(), loginTimeout);
+                    }
+                },
+                clock);
+    }
+
+    /**
+     * Sends the requests once. Only if the session may have expired, and nothing has taken effect, are they repeated after a new login.
+     *
+     * @param saved what the write of this key saved
+     */
+    public HttpConversation send(
+            HttpOnce http, List<HttpStep> steps, String key, Map<String, String> saved, Duration within) {
+        if (plan.login().isEmpty()) {
+            return checkFixedToken(conversation(key, anonymous(), saved).send(http, steps, within));
+        }
+        for (var repeated = false; ; repeated = true) {
+            var session = login.session();
+            var conversation = conversation(key, session.conversation().values(), saved);
+            if (!session.succeeded()) {
+                return conversation.failed(loginFailure(session.conversation()));
+            }
+            var outcome = conversation.send(http, steps, within).reply().outcome();
+            if (outcome == Op.Outcome.OK) {
+                login.served(session);
+            }
+            if (!conversation.loggedOut()) {
+                return conversation;
+            }
+            var age = clock.since(session.began());
+            if (login.discard(session)) {
+                notices.notice(
+                        Notice.SESSION_ENDED,
+                        "had to log in again, because the server rejected its session after " + Words.of(age)
+                                + session.lifetime()
+                                        .map(life -> ", before it expired")
+                                        .orElse(", which may have expired"));
+            }
+            var withoutEffect = outcome == Op.Outcome.FAIL || steps.stream().allMatch(HttpStep::safe);
+            if (repeated || !withoutEffect || age.compareTo(SHORTEST_SESSION) < 0) {
+                return conversation;
+            }
+        }
+    }
+
+    /** The same user at one pod. It logs in there only if the pod rejects the current session, because logins are slow by design. */
+    public HttpUser at(HttpUrl pod) {
+        var user = new HttpUser(plan, pod, transport, loginTimeout, clock, ClientNotices.IGNORED);
+        user.login.adopt(login);
+        return user;
+    }
+
+    /** Makes the next request log in again. */
+    public void logOut() {
+        if (!plan.login().isEmpty()) {
+            login.discard(login.session());
+        }
+    }
+
+    private Reply loginFailure(HttpConversation attempt) {
+        var status = attempt.lastAnswer().status();
+        var refused = status > 0 && status < 500;
+        return Reply.fail(plan.named("login")
+                + (refused ? ": authentication failed: " : " failed: ")
+                + attempt.reply().error());
+    }
+
+    private HttpConversation checkFixedToken(HttpConversation conversation) {
+        if (!conversation.loggedOut()
+                || plan.headers().values().stream()
+                        .flatMap(value -> TokenLifetime.expiry(value).stream())
+                        .noneMatch(expiry -> expiry <= clock.wallTime().getEpochSecond())) {
+            return conversation;
+        }
+        var mistake = "the token in " + plan.named("headers") + " has expired. Add a 'login', which renews it";
+        notices.notice(Notice.MISTAKE, mistake);
+        return conversation.failed(conversation
+                .reply()
+                .withError("HTTP " + conversation.lastAnswer().status() + ", because " + mistake));
+    }
+
+    private RequestValues anonymous() {
+        return new RequestValues("", plan.credentials(), Map.of());
+    }
+
+    private HttpConversation conversation(String key, RequestValues session, Map<String, String> saved) {
+        var values = new HashMap<>(session.values());
+        values.putAll(saved);
+        return new HttpConversation(
+                plan, root, transport.redaction(), new RequestValues(key, values, session.cookies()));
+    }
+}

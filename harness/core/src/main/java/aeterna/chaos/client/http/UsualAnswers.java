@@ -1,0 +1,81 @@
+package aeterna.chaos.client.http;
+
+import aeterna.chaos.client.ClientNotices;
+import aeterna.chaos.model.LedgerEvent.Notice;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** What all of an endpoint's answers had in common before the fault of the current experiment. Thread-safe. */
+public final class UsualAnswers implements ClientNotices {
+    /** Fewer answers do not show what is constant. */
+    private static final int LEAST_ANSWERS = 5;
+
+    /** What is compared. */
+    public enum AnswerKind {
+        POLL,
+        WRITE,
+        RECORD,
+        FIELDS
+    }
+
+    private record CommonTraits(Set<String> traits, int answers, String example) {}
+
+    private final Map<AnswerKind, CommonTraits> learned = new EnumMap<>(AnswerKind.class);
+    private final Set<Notice> noticed = EnumSet.noneOf(Notice.class);
+
+    /** Present from the end of the baseline. */
+    private Optional<ClientNotices> listener = Optional.empty();
+
+    /** Learns from an answer during the baseline. Afterwards, it returns an error if the answer lacks something. */
+    public synchronized Optional<String> mismatch(AnswerKind kind, Set<String> traits, HttpConversation answered) {
+        var common = learned.get(kind);
+        if (listener.isEmpty()) {
+            var earlier = common == null ? new CommonTraits(new LinkedHashSet<>(traits), 0, answered.quoted()) : common;
+            earlier.traits().retainAll(traits);
+            learned.put(kind, new CommonTraits(earlier.traits(), earlier.answers() + 1, earlier.example()));
+            return Optional.empty();
+        }
+        var lacking = lacking(kind, traits);
+        if (lacking.isPresent() && !noticed.contains(Notice.ANSWER_CHANGED)) {
+            notice(Notice.ANSWER_CHANGED, "before: " + common.example() + "\nafter:  " + answered.quoted());
+        }
+        return lacking.map(trait ->
+                "expected " + trait + ", got HTTP " + answered.lastAnswer().status());
+    }
+
+    /** The first usual trait that is not among these. Empty during the baseline. */
+    synchronized Optional<String> lacking(AnswerKind kind, Set<String> traits) {
+        return Optional.ofNullable(learned.get(kind))
+                .filter(common -> listener.isPresent() && common.answers() >= LEAST_ANSWERS)
+                .flatMap(common -> common.traits().stream()
+                        .filter(trait -> !traits.contains(trait))
+                        .findFirst());
+    }
+
+    synchronized boolean inBaseline() {
+        return listener.isEmpty();
+    }
+
+    public synchronized void endBaseline(ClientNotices notices) {
+        listener = Optional.of(notices);
+    }
+
+    /** The next experiment may run against another version, so it learns again. */
+    public synchronized void endExperiment() {
+        listener = Optional.empty();
+        learned.clear();
+        noticed.clear();
+    }
+
+    /** Passes on the first notice of each kind after the baseline. */
+    @Override
+    public synchronized void notice(Notice kind, String text) {
+        if (listener.isPresent() && noticed.add(kind)) {
+            listener.get().notice(kind, text);
+        }
+    }
+}

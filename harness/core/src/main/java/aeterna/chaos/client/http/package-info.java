@@ -1,0 +1,2 @@
+/** The HTTP client: logins, requests, records and their read-back. */
+package aeterna.chaos.client.http;

@@ -1,0 +1,2 @@
+/** The PostgreSQL client: lookups, registers and transactions. */
+package aeterna.chaos.client.postgres;

@@ -1,0 +1,2 @@
+/** Queries the APIs of Prometheus and Alertmanager. */
+package aeterna.chaos.client.prometheus;

@@ -1,0 +1,99 @@
+package aeterna.chaos.client.redis;
+
+import aeterna.chaos.client.CacheEndpoint;
+import aeterna.chaos.client.EndpointSpec;
+import aeterna.chaos.client.EndpointSpec.Credentials;
+import aeterna.chaos.client.Reply;
+import aeterna.chaos.client.TestData;
+import aeterna.chaos.model.Op;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import redis.clients.jedis.BuilderFactory;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.CommandObject;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Pipeline;
+import redis.clients.jedis.Protocol;
+import redis.clients.jedis.Response;
+import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** Redis in a custom stack. Its user needs only GET, SET, SCAN and UNLINK on keys that start with {@code chaos:}. */
+public class RedisEndpoint extends CacheEndpoint {
+    private static final Pattern ADDRESS = Pattern.compile("\\bladdr=\\[?([^\\s\\]]+?)]?:\\d+");
+
+    private final int replicas;
+
+    /** @param replicas how many replicas must have a write before it counts as acknowledged */
+    public RedisEndpoint(EndpointSpec client, int replicas) {
+        super(client.name(), client.address(), client.credentials(), client.deadline(), client.tls());
+        this.replicas = replicas;
+    }
+
+    RedisEndpoint(RedisEndpoint other, HostAndPort address, Optional<Credentials> login) {
+        super(other, address, login);
+        replicas = other.replicas;
+    }
+
+    /** The primary has the write already, so no failure here is a FAIL. */
+    @Override
+    public Optional<Reply> unconfirmed(Connection cache) {
+        if (replicas == 0) {
+            return Optional.empty();
+        }
+        try {
+            // It ends before the socket's timeout, so that the error has the count. A limit of 0 would mean none.
+            var millis = Math.max(1, cache.getSoTimeout() * 9L / 10);
+            var confirmed = cache.executeCommand(new CommandObject<>(
+                    new CommandArguments(Protocol.Command.WAIT).add(replicas).add(millis), BuilderFactory.LONG));
+            return confirmed >= replicas
+                    ? Optional.empty()
+                    : Optional.of(
+                            Reply.unknown("WAIT: " + confirmed + " of " + replicas + " replicas confirmed the write"));
+        } catch (JedisException failed) {
+            return Optional.of(Reply.unknown("WAIT: " + said(failed)));
+        }
+    }
+
+    /** An application may have keys that start with {@code chaos:} too. */
+    @Override
+    public void deleteAll() throws IOException {
+        delete(TestData.KEY_PREFIX);
+    }
+
+    /** A key of this server that no client writes, without its prefix. */
+    String unusedKey() {
+        return "";
+    }
+
+    /** The server's end of the connection, which is its pod's address. */
+    @Override
+    Response<String> origin(Pipeline question) {
+        return question.appendCommand(
+                new CommandObject<>(new CommandArguments(Protocol.Command.CLIENT).add("INFO"), BuilderFactory.STRING));
+    }
+
+    @Override
+    Reply acknowledged(Response<String> origin) {
+        try {
+            var found = ADDRESS.matcher(origin.get());
+            return Reply.ok(found.find() ? found.group(1) : "", Op.SOLE_LEADER);
+        } catch (JedisDataException untold) {
+            // CLIENT INFO needs Redis 6.2, and an ACL may forbid it.
+            return Reply.ok("", 0);
+        }
+    }
+
+    /** ACLs often forbid INFO, so this detects a replica by a write that changes nothing. */
+    @Override
+    Reply primary(Connection cache) {
+        var question = new Pipeline(cache);
+        var written = question.unlink(OURS + unusedKey());
+        var origin = origin(question);
+        question.sync();
+        written.get();
+        return acknowledged(origin);
+    }
+}

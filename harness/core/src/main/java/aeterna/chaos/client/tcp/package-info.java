@@ -1,0 +1,2 @@
+/** The client for plain TCP, with or without TLS. */
+package aeterna.chaos.client.tcp;

@@ -1,0 +1,91 @@
+package aeterna.chaos.custom.connect;
+
+import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.cluster.state.PodStatus;
+import aeterna.chaos.model.BlastRadius;
+import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.Observer;
+import aeterna.chaos.model.Recorder;
+import aeterna.chaos.model.RunEvent;
+import aeterna.chaos.model.Words;
+import aeterna.chaos.stackfile.StackFile;
+import aeterna.chaos.stackfile.UserWork;
+import aeterna.chaos.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Records which workloads a fault hits, and which ones the clients reach. It looks before the fault, and again at the end for
+ * connections that are opened rarely.
+ */
+public record ConnectionWatch(
+        Testbed testbed, StackObjects objects, StackFile file, ClientPlacement clients, Clock clock)
+        implements Observer {
+    @Override
+    public Watch watch(Recorder recorder) {
+        return new Watch() {
+            private volatile boolean looked;
+
+            @Override
+            public void beforeFault(BlastRadius hit) {
+                attempt(recorder, () -> {
+                    var pods = testbed.cluster().pods();
+                    recorder.record(new RunEvent.WorkloadsHit(
+                            clock.nanos(),
+                            workloads(pods, pod -> hit.pods().contains(pod.id())),
+                            workloads(pods, pod -> hit.nodes().contains(pod.node())),
+                            hit.nodes().contains(entryNode())));
+                    // The later steps of a schedule must not be delayed.
+                    if (!looked) {
+                        looked = true;
+                        recorder.record(look(pods));
+                    }
+                });
+            }
+
+            @Override
+            public void close() {
+                if (looked && testbed.disposable()) {
+                    attempt(
+                            recorder,
+                            () -> recorder.record(look(testbed.cluster().pods())));
+                }
+            }
+        };
+    }
+
+    private void attempt(Recorder recorder, Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException failed) {
+            recorder.record(new Entry.Trouble(clock.nanos(), "connections", Words.withCause(failed)));
+        }
+    }
+
+    /** Clients enter a testbed at its control-plane node. An existing cluster may not show that node. */
+    private String entryNode() {
+        return testbed.disposable() ? testbed.topology().controlPlane().name() : "";
+    }
+
+    private RunEvent.ConnectionsSeen look(List<PodStatus> pods) {
+        var entered = file.clients().stream()
+                .flatMap(client ->
+                        WorkloadConnections.behind(objects.service(client), client.namespace(objects.namespace()), pods)
+                                .stream())
+                .collect(Collectors.toSet());
+        var tracked = testbed.connections();
+        if (tracked.isEmpty()) {
+            return new RunEvent.ConnectionsSeen(clock.nanos(), false, entered, Map.of(), List.of());
+        }
+        var direct = clients.connectsToPods() || !file.userWork().equals(UserWork.NONE);
+        return new WorkloadConnections(testbed.cluster(), pods, entryNode())
+                .seen(clock.nanos(), tracked, entered, direct);
+    }
+
+    private static Set<String> workloads(List<PodStatus> pods, Predicate<PodStatus> which) {
+        return pods.stream().filter(which).map(PodStatus::workload).collect(Collectors.toSet());
+    }
+}

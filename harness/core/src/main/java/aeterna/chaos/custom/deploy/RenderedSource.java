@@ -1,0 +1,278 @@
+package aeterna.chaos.custom.deploy;
+
+import aeterna.chaos.cluster.ObjectId;
+import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.fault.change.HelmRelease;
+import aeterna.chaos.manifest.ArgoHooks;
+import aeterna.chaos.manifest.HelmHooks;
+import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.manifest.PodTemplates;
+import aeterna.chaos.manifest.RemoteManifests;
+import aeterna.chaos.manifest.SourceFormat;
+import aeterna.chaos.manifest.gitops.GitOpsPart;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.process.Programs;
+import aeterna.chaos.stackfile.DeployStep.ApplyStep;
+import aeterna.chaos.stackfile.TestChanges;
+import aeterna.chaos.yaml.Yaml;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.apache.commons.codec.digest.DigestUtils;
+import org.apache.commons.lang3.StringUtils;
+
+/**
+ * The objects of one source under {@code deploy}.
+ *
+ * @param release the name of a chart's release
+ * @param namespace the stack's namespace
+ * @param objects in source order; those that belong in a namespace other than the stack's name it
+ * @param ordered false if the objects are applied all at once; Jobs and hooks are then ordinary objects
+ * @param patches the fix that the objects already have. Helm renders a chart again, so it needs them too
+ */
+public record RenderedSource(
+        ApplyStep step,
+        Programs programs,
+        String release,
+        String namespace,
+        List<Yaml> objects,
+        boolean ordered,
+        ManifestPatches patches,
+        TestChanges changes)
+        implements RenderedStep {
+    static final Set<String> WEBHOOKS = Set.of("MutatingWebhookConfiguration", "ValidatingWebhookConfiguration");
+
+    RenderedSource(
+            ApplyStep step, Programs programs, String release, String namespace, List<Yaml> objects, boolean ordered) {
+        this(step, programs, release, namespace, objects, ordered, ManifestPatches.NONE, TestChanges.NONE);
+    }
+
+    /**
+     * Renders one source.
+     *
+     * @param earlier the sources that are deployed before it, whose APIs a chart sees
+     */
+    static RenderedSource of(
+            ApplyStep step,
+            String stack,
+            String namespace,
+            Programs programs,
+            RemoteManifests remote,
+            List<RenderedSource> earlier) {
+        var deployed =
+                earlier.stream().flatMap(source -> source.objects().stream()).toList();
+        var objects = step
+                .source()
+                .map(source -> source.objects(
+                        programs, step.release().orElse(stack), step.namespace().orElse(namespace), deployed))
+                .or(() -> step.part().map(GitOpsPart::objects))
+                .orElseGet(() -> downloaded(step.place(), remote))
+                .stream()
+                .filter(HelmHooks::isInstalled)
+                .filter(object -> isChart(step) || ArgoHooks.isSynced(object))
+                .map(RenderedSource::identified)
+                .map(object -> step.namespace()
+                        .map(other -> KubeObjects.inNamespace(object, other))
+                        .orElse(object))
+                .toList();
+
+        return new RenderedSource(step, programs, step.release().orElse(stack), namespace, objects, true);
+    }
+
+    /** The same source with other objects. */
+    RenderedSource with(List<Yaml> others) {
+        var placed = others.stream()
+                .map(object -> KubeObjects.inNamespace(object, releaseNamespace()))
+                .toList();
+        return new RenderedSource(step, programs, release, namespace, placed, ordered, patches, changes);
+    }
+
+    /** The same source with a fix. */
+    RenderedSource patched(ManifestPatches fix) {
+        return new RenderedSource(
+                step, programs, release, namespace, fix.appliedTo(objects, releaseNamespace()), ordered, fix, changes);
+    }
+
+    /** The same source without the objects that the stack file omits. */
+    RenderedSource changed(TestChanges by) {
+        var kept = objects.stream()
+                .filter(object -> !TestChanges.isAmong(object, by.omitted()))
+                .toList();
+        return new RenderedSource(step, programs, release, namespace, kept, ordered, patches, by);
+    }
+
+    /** GitOps controllers deploy side by side, so a part's pods may need a later part. An operator must still come first. */
+    boolean blocksNext() {
+        return step.part().map(GitOpsPart::awaited).orElse(true)
+                || objects.stream()
+                        .map(KubeObjects::kind)
+                        .anyMatch(kind -> WEBHOOKS.contains(kind) || kind.equals("CustomResourceDefinition"));
+    }
+
+    boolean isPatched() {
+        return !patches.equals(ManifestPatches.NONE);
+    }
+
+    /** Whether a fix can change that object. Helm 3 passes neither hooks nor CRDs to a post-renderer. */
+    boolean has(ObjectId id) {
+        return (isChart() ? resources() : objects).stream().map(this::id).anyMatch(id::isSameAs);
+    }
+
+    String releaseNamespace() {
+        return step.namespace().orElse(namespace);
+    }
+
+    /** The chart's release on a testbed. */
+    HelmRelease on(Testbed testbed, Duration hookTimeout) {
+        return new HelmRelease(programs, testbed, release, releaseNamespace(), hookTimeout, step.helmWaits());
+    }
+
+    static List<RenderedSource> among(List<RenderedStep> steps) {
+        return steps.stream()
+                .filter(RenderedSource.class::isInstance)
+                .map(RenderedSource.class::cast)
+                .toList();
+    }
+
+    private static List<Yaml> downloaded(Yaml url, RemoteManifests remote) {
+        String text;
+        try {
+            text = remote.text(url.text());
+        } catch (Problem unavailable) {
+            throw url.problem(unavailable.getMessage(), unavailable.remedy());
+        }
+        var objects = KubeObjects.flatten(Yaml.parseAll(url.text(), text)).stream()
+                .filter(object -> object.at("kind").isPresent())
+                .toList();
+        if (objects.isEmpty()) {
+            throw url.problem(url.text() + " contains no Kubernetes manifests", "Specify the URL of the raw file.");
+        }
+        return objects;
+    }
+
+    /** Server-side apply needs a name, and hooks often have only a {@code generateName}. */
+    static Yaml identified(Yaml object) {
+        var prefix = object.textAt("metadata", "generateName").filter(text -> text.matches("[a-z0-9.-]+"));
+        if (object.textAt("apiVersion").isEmpty()
+                || KubeObjects.kind(object).isEmpty()
+                || (KubeObjects.name(object).isEmpty() && prefix.isEmpty())) {
+            throw object.problem(
+                    "an object needs apiVersion, kind and metadata.name: "
+                            + StringUtils.abbreviate(StringUtils.normalizeSpace(object.document()), 120),
+                    "Fix the manifest.");
+        }
+        return KubeObjects.name(object).isEmpty()
+                ? object.patched(Yaml.parse("name", "metadata: {name: " + prefix.orElseThrow() + "chaos}"))
+                : object;
+    }
+
+    ObjectId id(Yaml object) {
+        return id(object, namespace);
+    }
+
+    static ObjectId id(Yaml object, String namespace) {
+        return new ObjectId(
+                object.textAt("apiVersion").orElse(""),
+                KubeObjects.kind(object),
+                KubeObjects.isClusterScoped(object)
+                        ? ""
+                        : object.textAt("metadata", "namespace").orElse(namespace),
+                KubeObjects.name(object));
+    }
+
+    /** Whether an object runs to completion: a Job that is not suspended, or a Pod that is a hook. */
+    static boolean isTask(Yaml object) {
+        return switch (KubeObjects.kind(object)) {
+            case "Job" ->
+                object.textAt("apiVersion").orElse("").startsWith("batch/") && !object.isTrue("spec", "suspend");
+            case "Pod" -> HelmHooks.isHook(object) || ArgoHooks.isHook(object);
+            default -> false;
+        };
+    }
+
+    /** Whether the installation waits until this object has completed. */
+    boolean awaits(Yaml object) {
+        return ordered && isTask(object);
+    }
+
+    /** Whether the harness applies this object over the existing one. Helm decides for itself what it accepts. */
+    boolean updates(Yaml object) {
+        return !isChart() && (!ordered || !(isTask(object) || HelmHooks.isHook(object)));
+    }
+
+    boolean isChart() {
+        return isChart(step);
+    }
+
+    private static boolean isChart(ApplyStep step) {
+        return step.source()
+                .filter(source -> source.kind() == SourceFormat.HELM)
+                .isPresent();
+    }
+
+    /** Namespaces and CRDs, which are applied first even if they are hooks. */
+    List<Yaml> definitions() {
+        return objects.stream().filter(KubeObjects::isDefinition).toList();
+    }
+
+    List<Yaml> hooks(String event) {
+        return ordered ? HelmHooks.of(event, inInstallOrder()) : List.of();
+    }
+
+    /** What is applied between the pre-install and the post-install hooks. */
+    List<Yaml> resources() {
+        if (!ordered && !isChart()) {
+            return objects.stream()
+                    .filter(object -> !KubeObjects.isDefinition(object))
+                    .toList();
+        }
+        return inInstallOrder().stream()
+                .filter(object -> !HelmHooks.isHook(object))
+                .toList();
+    }
+
+    List<Yaml> inStackNamespace() {
+        return resources().stream()
+                .filter(object -> id(object).namespace().equals(namespace))
+                .toList();
+    }
+
+    /** A webhook would reject the pods that serve it if it came before them, and custom resources must pass through it. */
+    private List<Yaml> inInstallOrder() {
+        return objects.stream()
+                .filter(object -> !KubeObjects.isDefinition(object))
+                .sorted(Comparator.comparing((Yaml object) -> id(object).isCustom())
+                        .thenComparing(object -> WEBHOOKS.contains(KubeObjects.kind(object)))
+                        .thenComparing(
+                                object -> PodTemplates.workloadSpec(object).isPresent()))
+                .toList();
+    }
+
+    @Override
+    public Yaml place() {
+        return step.place();
+    }
+
+    @Override
+    public Optional<Duration> timeout() {
+        return step.timeout();
+    }
+
+    /** Any object may affect a Job or a hook. A chart's upgrade may differ from its installation. */
+    @Override
+    public Optional<String> fingerprint() {
+        if (isChart()) {
+            return Optional.of(releaseNamespace() + "/" + release + String.join(",", changes.omitted())
+                    + ChartChecksum.of(step.source().orElseThrow(), objects));
+        }
+        return objects.stream().anyMatch(object -> isTask(object) || HelmHooks.isHook(object))
+                ? Optional.of(DigestUtils.sha256Hex(objects.stream()
+                        .filter(object -> !KubeObjects.isDefinition(object))
+                        .map(Yaml::document)
+                        .collect(Collectors.joining())))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,98 @@
+package aeterna.chaos.custom.deploy;
+
+import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.fault.change.TestbedShell;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.process.Programs;
+import aeterna.chaos.stackfile.DeployStep.CommandStep;
+import aeterna.chaos.yaml.Yaml;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.commons.codec.digest.DigestUtils;
+
+/** The command of a {@code run} entry. It runs on this machine, with the testbed's kubeconfig. */
+public final class SetupCommand implements RenderedStep {
+    private static final int OUTPUT_LINES = 20;
+
+    private final CommandStep step;
+    private final Programs programs;
+    private final String fingerprint;
+
+    /** The fingerprint is taken now, because the command may change the files that it names. */
+    SetupCommand(CommandStep step, Programs programs) {
+        this.step = step;
+        this.programs = programs;
+        var command = step.place().text();
+        fingerprint = DigestUtils.sha256Hex(command
+                + Stream.of(command.split("[\\s'\"<>=;&|()]+"))
+                        .map(this::checksum)
+                        .collect(Collectors.joining()));
+    }
+
+    /** Empty if the word is not the name of a readable file. */
+    private String checksum(String word) {
+        try {
+            var file = step.directory().resolve(word);
+            if (!Files.isRegularFile(file)) {
+                return "";
+            }
+            try (var content = Files.newInputStream(file)) {
+                return DigestUtils.sha256Hex(content);
+            }
+        } catch (IOException | InvalidPathException noFile) {
+            return "";
+        }
+    }
+
+    @Override
+    public Yaml place() {
+        return step.place();
+    }
+
+    @Override
+    public Optional<Duration> timeout() {
+        return step.timeout();
+    }
+
+    @Override
+    public Optional<String> fingerprint() {
+        return Optional.of(fingerprint);
+    }
+
+    /** @param output receives each line that the command prints */
+    void run(Testbed testbed, String namespace, Duration limit, Consumer<String> output) {
+        var invocation = new TestbedShell(testbed, step.directory(), namespace, limit).invocation(place().text());
+        var last = new ArrayDeque<String>();
+        String failure;
+        try {
+            var exitCode = programs.run(invocation, line -> {
+                output.accept(line);
+                synchronized (last) {
+                    last.add(line);
+                    if (last.size() > OUTPUT_LINES) {
+                        last.remove();
+                    }
+                }
+            });
+            if (exitCode == 0) {
+                return;
+            }
+            failure = "exit code " + exitCode;
+        } catch (Problem unfinished) {
+            failure = unfinished.getMessage();
+        }
+        synchronized (last) {
+            throw place().problem(
+                            "the command failed (" + failure + ")"
+                                    + (last.isEmpty() ? "" : ". Its last output:\n  " + String.join("\n  ", last)),
+                            "Fix the command, or raise its 'timeout' if it needs more time.");
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package aeterna.chaos.custom.deploy;
+
+import aeterna.chaos.cluster.ObjectId;
+import aeterna.chaos.manifest.SourceFormat;
+import aeterna.chaos.model.Explanation;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.yaml.Yaml;
+import aeterna.chaos.yaml.YamlText;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Relates a cause and its patches to the charts and kustomizations that the user can edit. */
+public final class SourceFixes {
+    private final List<RenderedSource> sources;
+    private final Map<ObjectId, String> templates = new HashMap<>();
+
+    public SourceFixes(List<RenderedStep> steps) {
+        sources = RenderedSource.among(steps);
+    }
+
+    public Explanation explain(Function<List<Yaml>, Explanation> rules) {
+        sources.stream().filter(RenderedSource::isChart).forEach(this::findTemplates);
+        var withoutLine = new HashMap<String, String>();
+        var objects = new ArrayList<Yaml>();
+        for (var source : sources) {
+            for (var object : source.objects()) {
+                var template = Optional.ofNullable(templates.get(source.id(object)))
+                        .map(file -> Yaml.parse(file, "kind: Template"));
+                template.ifPresent(file -> withoutLine.put(file.place(), file.file()));
+                objects.add(template.map(
+                                file -> file.parseGenerated(object.document()).get(0))
+                        .orElse(object));
+            }
+        }
+        var found = rules.apply(objects).withPlaces(place -> withoutLine.getOrDefault(place, place));
+        var patches = found.fix().map(Explanation.Fix::patches).orElse(List.of());
+        return found.withEdits(
+                sources.stream().flatMap(source -> edits(source, patches)).toList());
+    }
+
+    private List<Yaml> before(RenderedSource source) {
+        return sources.subList(0, sources.indexOf(source)).stream()
+                .flatMap(earlier -> earlier.objects().stream())
+                .toList();
+    }
+
+    private void findTemplates(RenderedSource source) {
+        var chart = source.step().source().orElseThrow();
+        try {
+            chart.byFile(source.programs(), source.release(), source.releaseNamespace(), before(source))
+                    .forEach((file, objects) -> objects.forEach(object ->
+                            templates.put(RenderedSource.id(object, source.releaseNamespace()), chart.file(file))));
+        } catch (Problem unavailable) {
+            // The cause is still known, and its place is the chart's entry in the stack file.
+        }
+    }
+
+    private Stream<Explanation.SourceEdit> edits(RenderedSource source, List<Explanation.ObjectPatch> patches) {
+        var own = patches.stream().filter(patch -> source.has(ManifestPatches.id(patch)));
+        if (source.isChart()) {
+            return own.map(patch -> Optional.of(patch)
+                    .filter(any -> patches.size() == 1)
+                    .flatMap(new ValueSearch(source, before(source))::find)
+                    .orElseGet(() -> new Explanation.SourceEdit(
+                            templates.getOrDefault(
+                                    ManifestPatches.id(patch), source.place().place()),
+                            "")));
+        }
+        return source.step().source().filter(found -> found.kind() == SourceFormat.KUSTOMIZE).stream()
+                .flatMap(found -> Stream.of("kustomization.yaml", "kustomization.yml", "Kustomization")
+                        .map(found.path()::resolve))
+                .filter(Files::exists)
+                .findFirst()
+                .filter(file -> patches.stream().anyMatch(patch -> source.has(ManifestPatches.id(patch))))
+                .map(file -> Stream.concat(
+                        own.map(patch -> kustomized(Yaml.read(file), patch)),
+                        patches.stream()
+                                .filter(ManifestPatches::creates)
+                                .map(patch -> new Explanation.SourceEdit(
+                                        "a new file under 'resources' of " + file,
+                                        ManifestPatches.created(patch)
+                                                .document()
+                                                .strip()))))
+                .orElseGet(Stream::empty);
+    }
+
+    /** Kustomize applies its patches before its prefix, its suffix and its replica counts. */
+    private static Explanation.SourceEdit kustomized(Yaml kustomization, Explanation.ObjectPatch patch) {
+        var name = patch.name()
+                .replaceFirst(
+                        "^" + Pattern.quote(kustomization.textAt("namePrefix").orElse("")), "")
+                .replaceFirst(Pattern.quote(kustomization.textAt("nameSuffix").orElse("")) + "$", "");
+        var operation = ManifestPatches.operations(patch).path(0);
+        return kustomization.listAt("replicas").stream()
+                .filter(entry -> (entry.is(name, "name") || entry.is(patch.name(), "name"))
+                        && operation.path("path").asString().equals("/spec/replicas"))
+                .findFirst()
+                .map(entry -> new Explanation.SourceEdit(
+                        entry.atOrSelf("count").place(), "count: " + operation.path("value")))
+                .orElseGet(() -> new Explanation.SourceEdit(
+                        kustomization.file(),
+                        "patches:\n  - target: {kind: " + patch.kind() + ", name: " + YamlText.of(name)
+                                + "}\n    patch: |-\n      " + patch.jsonPatch()));
+    }
+}

@@ -1,0 +1,164 @@
+package aeterna.chaos.custom.deploy;
+
+import aeterna.chaos.cluster.ObjectId;
+import aeterna.chaos.manifest.HelmHooks;
+import aeterna.chaos.manifest.KubernetesFields;
+import aeterna.chaos.manifest.ManifestJson;
+import aeterna.chaos.model.Explanation;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.process.Invocation;
+import aeterna.chaos.stackfile.ManifestSource;
+import aeterna.chaos.yaml.Yaml;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/**
+ * Finds the value with which a chart renders a patch, and changes nothing else.
+ *
+ * @param earlier the objects that are deployed before the chart
+ */
+record ValueSearch(RenderedSource source, List<Yaml> earlier) {
+    private static final int MOST_RENDERINGS = 30;
+
+    private ManifestSource chart() {
+        return source.step().source().orElseThrow();
+    }
+
+    Optional<Explanation.SourceEdit> find(Explanation.ObjectPatch patch) {
+        try {
+            var original = render(chart());
+            var before = json(original);
+            var wanted = json(new ManifestPatches(List.of(patch)).appliedTo(original, source.releaseNamespace()));
+            // Generated passwords differ in each rendering.
+            var random = differences("", before, json(render(chart()))).collect(Collectors.toSet());
+            var id = key(ManifestPatches.id(patch));
+            return ValueGuess.of(before.path(id), wanted.path(id), knownValues()).stream()
+                    .limit(MOST_RENDERINGS)
+                    .filter(guess -> renderWith(guess)
+                            .filter(objects ->
+                                    differences("", wanted, json(objects)).allMatch(random::contains))
+                            .isPresent())
+                    .findFirst()
+                    .map(guess -> new Explanation.SourceEdit(place(guess), guess.yaml()));
+        } catch (Problem unavailable) {
+            return Optional.empty();
+        }
+    }
+
+    private List<Yaml> render(ManifestSource chart) {
+        return chart.objects(source.programs(), source.release(), source.releaseNamespace(), earlier);
+    }
+
+    /** Empty if the chart rejects the value. */
+    private Optional<List<Yaml>> renderWith(ValueGuess guess) {
+        var chart = chart();
+        try {
+            var file = Files.writeString(Files.createTempFile("aeterna-chaos-values", ".yaml"), guess.yaml());
+            try {
+                return Optional.of(render(new ManifestSource(
+                        chart.kind(),
+                        chart.path(),
+                        Stream.concat(chart.values().stream(), Stream.of(file)).toList(),
+                        chart.set().stream().filter(pair -> !sets(pair, guess)).toList(),
+                        chart.remote(),
+                        chart.apiVersions(),
+                        chart.place())));
+            } finally {
+                Files.delete(file);
+            }
+        } catch (IOException | Problem rejected) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean sets(String pair, ValueGuess guess) {
+        return pair.startsWith(String.join(".", guess.path()) + "=");
+    }
+
+    private List<Yaml> defaults() {
+        var shown = source.programs()
+                .capture(Invocation.of("helm", "show", "values")
+                        .and(chart().location())
+                        .atMost(Duration.ofMinutes(1)));
+        return Yaml.parseAll(chart().file("values.yaml"), shown.out());
+    }
+
+    private Stream<Yaml> ownValues() {
+        return chart().values().stream().flatMap(file -> Yaml.readAll(file).stream());
+    }
+
+    private Map<List<String>, Yaml> knownValues() {
+        var known = new LinkedHashMap<List<String>, Yaml>();
+        Stream.concat(defaults().stream(), ownValues()).forEach(values -> collect(List.of(), values.expanded(), known));
+        return known;
+    }
+
+    private static void collect(List<String> path, Yaml value, Map<List<String>, Yaml> known) {
+        known.put(path, value);
+        if (value.isMapping()) {
+            value.map()
+                    .forEach((key, inner) ->
+                            collect(Stream.concat(path.stream(), Stream.of(key)).toList(), inner, known));
+        }
+    }
+
+    /** Where the value is set now. If only the chart sets it, the user's last values file is the place to override it. */
+    private String place(ValueGuess guess) {
+        if (source.step().part().isPresent()) {
+            return source.place().place() + ", under 'values'";
+        }
+        if (chart().set().stream().anyMatch(pair -> sets(pair, guess))) {
+            return source.place().place() + ", under 'set'";
+        }
+        return lastPlace(ownValues(), guess)
+                .or(() ->
+                        chart().values().stream().reduce((first, last) -> last).map(Path::toString))
+                .or(() -> lastPlace(defaults().stream(), guess))
+                .orElseGet(() -> chart().file("values.yaml"));
+    }
+
+    private static Optional<String> lastPlace(Stream<Yaml> files, ValueGuess guess) {
+        return files.flatMap(file -> file.at(guess.path().toArray(String[]::new)).stream())
+                .reduce((first, last) -> last)
+                .map(Yaml::place);
+    }
+
+    private JsonNode json(List<Yaml> objects) {
+        var json = new ManifestJson(KubernetesFields.ofRelease());
+        var all = JsonNodeFactory.instance.objectNode();
+        objects.stream()
+                .filter(object -> !HelmHooks.isAnyHook(object))
+                .forEach(object -> all.set(key(RenderedSource.id(object, source.releaseNamespace())), json.of(object)));
+        return all;
+    }
+
+    private static String key(ObjectId id) {
+        return id.kind() + "/" + id.namespace() + "/" + id.name();
+    }
+
+    /** The paths of the scalars that differ. */
+    private static Stream<String> differences(String path, JsonNode one, JsonNode other) {
+        if (one.isValueNode() || other.isValueNode()) {
+            return Stream.of(path).filter(any -> !one.equals(other));
+        }
+        if (one.isArray() || other.isArray()) {
+            return IntStream.range(0, Math.max(one.size(), other.size()))
+                    .boxed()
+                    .flatMap(i -> differences(path + "/" + i, one.path(i), other.path(i)));
+        }
+        return Stream.concat(one.propertyNames().stream(), other.propertyNames().stream())
+                .distinct()
+                .flatMap(key -> differences(path + "/" + key, one.path(key), other.path(key)));
+    }
+}

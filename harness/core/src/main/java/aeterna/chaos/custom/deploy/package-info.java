@@ -1,0 +1,2 @@
+/** Renders, checks and installs the manifests of a custom stack. */
+package aeterna.chaos.custom.deploy;

@@ -1,0 +1,206 @@
+package aeterna.chaos.custom.plan;
+
+import aeterna.chaos.cluster.Cluster;
+import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.custom.connect.PodClients;
+import aeterna.chaos.custom.deploy.CustomManifests;
+import aeterna.chaos.custom.deploy.ImageOverrides;
+import aeterna.chaos.custom.deploy.LocalBuilds;
+import aeterna.chaos.custom.deploy.ManifestImages;
+import aeterna.chaos.custom.deploy.ManifestPatches;
+import aeterna.chaos.custom.deploy.MetricsUse;
+import aeterna.chaos.custom.deploy.SetupCommand;
+import aeterna.chaos.custom.deploy.SourceFixes;
+import aeterna.chaos.expect.Expectations;
+import aeterna.chaos.image.Recipe;
+import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.model.Explanation;
+import aeterna.chaos.model.Progress;
+import aeterna.chaos.model.results.Substitutes;
+import aeterna.chaos.model.testbed.Image;
+import aeterna.chaos.own.OwnStack;
+import aeterna.chaos.plan.PlanContext;
+import aeterna.chaos.plan.StackConditions;
+import aeterna.chaos.plan.StackContents;
+import aeterna.chaos.plan.StackFaults;
+import aeterna.chaos.plan.StackPlan;
+import aeterna.chaos.probe.Probes;
+import aeterna.chaos.stack.Profile;
+import aeterna.chaos.stack.StackSettings;
+import aeterna.chaos.stack.images.ImageUse;
+import aeterna.chaos.stackfile.StackFile;
+import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.yaml.Yaml;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** The plan of a custom stack, which a stack file describes. */
+public final class CustomPlan implements StackPlan {
+    private final PlanContext context;
+    private final LocalBuilds builds;
+    private final StackFile file;
+    private final Optional<String> probeImage;
+    private final ImageOverrides overrides;
+    private CustomManifests manifests;
+    private List<String> replacedImages = List.of();
+
+    /** @param probeImage the image of the client pods in an existing cluster; empty on a testbed */
+    public CustomPlan(
+            PlanContext context,
+            LocalBuilds builds,
+            StackFile file,
+            Optional<String> probeImage,
+            ImageOverrides overrides) {
+        this.overrides = overrides;
+        this.context = context;
+        this.builds = builds;
+        this.file = file;
+        this.probeImage = probeImage;
+        if (probeImage.isPresent()) {
+            PodClients.requireSupported(file);
+        }
+    }
+
+    /** Rendered once, because a chart may generate new passwords each time. */
+    private CustomManifests manifests() {
+        if (manifests == null) {
+            manifests = CustomManifests.of(file, context.programs(), builds);
+        }
+        return manifests;
+    }
+
+    @Override
+    public String namespace() {
+        return file.namespace();
+    }
+
+    @Override
+    public List<String> otherNamespaces() {
+        return manifests().objects().stream()
+                .filter(object -> !KubeObjects.kind(object).matches("Role|RoleBinding|ConfigMap|Secret|ServiceAccount"))
+                .map(KubeObjects::namespace)
+                .filter(other -> !other.isEmpty() && !other.equals(namespace()))
+                .distinct()
+                .toList();
+    }
+
+    @Override
+    public Explanation explain(Function<List<Yaml>, Explanation> rules, List<Yaml> objects) {
+        return new SourceFixes(manifests().steps()).explain(rules);
+    }
+
+    @Override
+    public void validate() {
+        overrides.in(manifests());
+    }
+
+    @Override
+    public Optional<String> scenarioPackage() {
+        return Optional.empty();
+    }
+
+    @Override
+    public StackFaults faults() {
+        return new CustomFaults(file, manifests(), probeImage.isPresent());
+    }
+
+    @Override
+    public Expectations expectations() {
+        return file.expectations();
+    }
+
+    /** A custom stack is always deployed completely. */
+    @Override
+    public Set<String> unusedComponents(Profile profile, Collection<String> used) {
+        return Set.of();
+    }
+
+    @Override
+    public Profile keepingDeployed(Profile profile, Cluster cluster) {
+        return profile;
+    }
+
+    /** The size of a custom stack's images is unknown. */
+    @Override
+    public Collection<Image> expectedImages(Profile profile) {
+        return List.of();
+    }
+
+    /** The keys are the manifests' references. */
+    @Override
+    public Map<String, Image> ensureImages(Profile profile, Progress progress) {
+        var byReference = builds.ensure(manifests(), file.userWork().images(), overrides.in(manifests()), progress);
+        replacedImages = replaced(byReference);
+        return byReference;
+    }
+
+    @Override
+    public boolean needsMetrics(Profile profile) {
+        return MetricsUse.isPossible(manifests());
+    }
+
+    @Override
+    public ImageUse imageUse(Map<String, Image> images) {
+        return new ManifestImages(manifests()).use(images, file.source().isPresent());
+    }
+
+    /** The images that a local build replaced. A reference to a recipe itself asks for that build, and replaces nothing. */
+    static List<String> replaced(Map<String, Image> byReference) {
+        return byReference.entrySet().stream()
+                .filter(image -> image.getValue().flavour() == Image.Flavour.OFFLINE)
+                .filter(image -> !image.getKey().startsWith(Recipe.REPOSITORY + "/"))
+                .map(image -> Substitutes.REPLACED_IMAGE + image.getKey() + " (replaced by the local build "
+                        + image.getValue().name() + ")")
+                .sorted()
+                .toList();
+    }
+
+    @Override
+    public StackContents contents(Profile profile, Map<String, Image> images) {
+        return new StackContents(
+                manifests().objects(),
+                manifests().steps().stream()
+                        .filter(SetupCommand.class::isInstance)
+                        .flatMap(step -> step.fingerprint().stream())
+                        .toList());
+    }
+
+    @Override
+    public CustomPlan patched(List<Explanation.ObjectPatch> patches) {
+        var plan = new CustomPlan(context, builds, file, probeImage, overrides);
+        plan.manifests = manifests().patched(new ManifestPatches(patches));
+        plan.replacedImages = replacedImages;
+        return plan;
+    }
+
+    @Override
+    public OwnStack on(Testbed testbed, Profile profile, Map<String, Image> images, Timekeeper time) {
+        var replaced = new TreeMap<String, String>();
+        images.forEach((written, image) -> replaced.put(written, image.reference()));
+        var ids = new TreeMap<String, String>();
+        images.forEach((written, image) -> ids.put(written, image.id()));
+        var clientImages = probeImage
+                .map(reference -> Map.of(Probes.IMAGE, new Image(Probes.IMAGE, Image.Flavour.OFFLINE, reference)))
+                .orElse(Map.of());
+        return new OwnStack(
+                file,
+                manifests().withImages(replaced),
+                ids,
+                new StackSettings(testbed, OwnStack.profile(file), clientImages, time));
+    }
+
+    @Override
+    public OwnStack deployedOn(Testbed testbed, Timekeeper time) {
+        return on(testbed, OwnStack.profile(file), Map.of(), time);
+    }
+
+    @Override
+    public StackConditions conditions(Set<String> componentsWithImages, Set<String> images, Profile profile) {
+        return new StackConditions(file.location(), replacedImages, List.of(), List.of());
+    }
+}

@@ -1,2 +1,0 @@
-/** Renders, checks and installs the manifests of a custom stack. */
-package aeterna.chaos.own.deploy;

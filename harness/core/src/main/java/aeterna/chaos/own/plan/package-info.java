@@ -1,2 +1,0 @@
-/** Connects custom stacks to the harness: their images, fault targets and experiments. */
-package aeterna.chaos.own.plan;

@@ -1,0 +1,87 @@
+package aeterna.chaos.session;
+
+import aeterna.chaos.gate.Baseline;
+import aeterna.chaos.gate.GatePolicy;
+import aeterna.chaos.gate.SlowdownTolerance;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.report.RoundsFile;
+import aeterna.chaos.report.RunDirectory;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+
+/**
+ * The options of the gate, from the command line or from properties. A file or a tolerance demands a baseline that matches the run.
+ *
+ * @param baseline the file that the user named
+ * @param noBaseline whether to check only the promises, even if the default baseline matches
+ */
+public record GateRequest(Optional<Path> baseline, SlowdownTolerance tolerance, boolean noBaseline) {
+    /** The baseline that is used unless another is named. */
+    public static Path defaultBaseline(Path home) {
+        return Home.ofResults(home).resolve("reports/baseline.json");
+    }
+
+    /** The value of a property such as {@code chaos.gate}. A typo is refused, because it would switch the gate off. */
+    public static boolean switchedOn(Properties properties, String name) {
+        var value = properties.getProperty(name, "false");
+        return switch (value) {
+            case "", "true" -> true;
+            case "false" -> false;
+            default -> throw new Problem("invalid value '" + value + "' of " + name, "Specify true or false.");
+        };
+    }
+
+    /** Whether any option is set, which implies the gate. */
+    public boolean isGiven() {
+        return noBaseline || requiresBaseline();
+    }
+
+    private boolean requiresBaseline() {
+        return baseline.isPresent() || !tolerance.equals(SlowdownTolerance.DEFAULT);
+    }
+
+    /** The policy of a run; empty unless the gate is switched on or implied. */
+    public Optional<GatePolicy> policyIf(boolean gated, Optional<ReferenceRequest> against, Path home) {
+        if (against.isPresent()) {
+            return Optional.of(against(against.get().source()));
+        }
+        return gated || isGiven() ? Optional.of(policy(home)) : Optional.empty();
+    }
+
+    /** The policy for a stored run, which may have its own reference. */
+    public GatePolicy policy(Path home, RunDirectory run) {
+        return RoundsFile.read(run)
+                .reference()
+                .map(reference -> against(reference.name()))
+                .orElseGet(() -> policy(home));
+    }
+
+    private GatePolicy against(String reference) {
+        if (baseline.isPresent()) {
+            throw new Problem(
+                    "--baseline cannot be used for a run that is measured against " + reference,
+                    "Omit --baseline. The reference takes its place.");
+        }
+        return new GatePolicy(Optional.empty(), false, tolerance).against(reference, List.of());
+    }
+
+    /** Reads the baseline, and throws a {@link Problem} if it is invalid, or requested and missing. */
+    public GatePolicy policy(Path home) {
+        if (noBaseline && requiresBaseline()) {
+            throw new Problem(
+                    "--no-baseline cannot be combined with --baseline, --margin or --max-slowdown",
+                    "Omit one of the options.");
+        }
+        var file = baseline.orElseGet(() -> defaultBaseline(home));
+        var found = noBaseline ? Optional.<Baseline>empty() : Baseline.read(file);
+        if (found.isEmpty() && requiresBaseline()) {
+            throw new Problem(
+                    "there is no baseline " + file,
+                    "Record one with ./chaos baseline after a run with --trials 5. To check only the promises, omit"
+                            + " --baseline, --margin and --max-slowdown.");
+        }
+        return new GatePolicy(found, requiresBaseline(), tolerance);
+    }
+}

@@ -1,0 +1,32 @@
+package aeterna.chaos.session;
+
+import aeterna.chaos.model.Explanation.ObjectPatch;
+import aeterna.chaos.model.testbed.Image;
+import aeterna.chaos.plan.StackContents;
+import aeterna.chaos.plan.StackPlan;
+import aeterna.chaos.session.parts.VersionRemoval;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** One version of a stack, with the images that it had when the run began. */
+public record ResolvedVersion(StackRequest request, StackPlan plan, Map<String, Image> images) {
+    StackContents contents() {
+        return plan.contents(request.profile(), images);
+    }
+
+    Map<String, String> builds() {
+        return images.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, image -> image.getValue().id()));
+    }
+
+    VersionRemoval removal() {
+        return new VersionRemoval(plan.namespace(), contents().outside(plan.namespace()));
+    }
+
+    ResolvedVersion patched(List<ObjectPatch> patches, Duration steadyWithin) {
+        return new ResolvedVersion(request.within(steadyWithin), plan.patched(patches), images);
+    }
+}

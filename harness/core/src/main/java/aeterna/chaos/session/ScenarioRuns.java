@@ -1,0 +1,203 @@
+package aeterna.chaos.session;
+
+import aeterna.chaos.console.Console;
+import aeterna.chaos.model.Activity;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.Setting;
+import aeterna.chaos.model.Trial;
+import aeterna.chaos.report.RunDirectory;
+import aeterna.chaos.rounds.StackVersion;
+import aeterna.chaos.run.PreviousExperiment;
+import aeterna.chaos.run.Repetition;
+import aeterna.chaos.run.RunContext;
+import aeterna.chaos.run.Runner;
+import aeterna.chaos.session.parts.Diagnoses;
+import aeterna.chaos.session.parts.GracefulEnd;
+import aeterna.chaos.session.parts.RunProgress;
+import aeterna.chaos.session.parts.StackObservers;
+import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.wiring.RunRequest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Gives each scenario a steady stack of the right version, and a runner. */
+public final class ScenarioRuns {
+    private final RunRequest request;
+    private final StackUnderTest tested;
+    private final StackVersions versions;
+    private final RunRecord record;
+    private final RunProgress progress;
+    private final GracefulEnd end;
+    private final Console console;
+    private final Timekeeper time;
+    private final List<Runner> runnersOfTrial = new ArrayList<>();
+    private final PreviousExperiment previous = new PreviousExperiment();
+    private Optional<Repetition> trialOfRound = Optional.empty();
+    private boolean justDeployed = true;
+    private String current = "";
+
+    public ScenarioRuns(
+            RunRequest request,
+            StackUnderTest tested,
+            StackVersions versions,
+            RunRecord record,
+            RunProgress progress,
+            GracefulEnd end,
+            Console console,
+            Timekeeper time) {
+        this.request = request;
+        this.tested = tested;
+        this.versions = versions;
+        this.record = record;
+        this.progress = progress;
+        this.end = end;
+        this.console = console;
+        this.time = time;
+    }
+
+    /** Limits a scenario's runners to one trial, and returns their attempts. */
+    List<History> runTrial(Repetition trial, Runnable scenario) {
+        end.refuseWhenEnding();
+        trialOfRound = Optional.of(trial);
+        current = "";
+        try {
+            scenario.run();
+            return runnersOfTrial.stream()
+                    .flatMap(runner -> runner.attempts().stream())
+                    .toList();
+        } finally {
+            trialOfRound = Optional.empty();
+            runnersOfTrial.clear();
+        }
+    }
+
+    /** @param last whether the experiment needs no further trial */
+    void endOfTrial(boolean last) {
+        progress.endOfRoundTrial(last && deployed() == StackVersion.RELEASE);
+    }
+
+    /** Makes later scenarios test that version. */
+    public void use(StackVersion version) {
+        if (version == deployed()) {
+            return;
+        }
+        end.refuseWhenEnding();
+        console.out().println("Changing to the " + name(version));
+        tested.setup().times().begin(Activity.DEPLOY);
+        versions.deploy(version);
+        record.readConditions(version);
+        record.open(version);
+        previous.forgetClients();
+        justDeployed = true;
+    }
+
+    StackVersion deployed() {
+        return versions.deployed();
+    }
+
+    private static String name(StackVersion version) {
+        return version.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Repairs any damage from the previous scenario. If the testbed is lost, it records the scenario as VOID, and throws. */
+    public void ready(String scenario, Duration usually) {
+        if (scenario.equals(current)) {
+            return;
+        }
+        end.refuseWhenEnding();
+        if (trialOfRound.isEmpty()) {
+            use(StackVersion.RELEASE);
+        }
+        var first = justDeployed;
+        justDeployed = false;
+        current = scenario;
+        tested.setup().times().begin(first ? Activity.DEPLOY : Activity.REPAIR);
+        var trial = trialOfRound.map(one -> one.trials().get(0));
+        trial.ifPresentOrElse(
+                one -> progress.nextInRound(scenario, one.number(), name(deployed())),
+                () -> progress.next(scenario, usually));
+        // After a stop, the runner records it for each remaining experiment.
+        if (request.trials().dryRun() || tested.stopConditions().look().isPresent()) {
+            return;
+        }
+        tested.repair(first).ifPresent(lost -> {
+            record.recordLostTestbed(scenario, trial.orElse(Trial.ONLY), lost.getMessage());
+            throw lost;
+        });
+    }
+
+    public Runner runner(String scenario, String... sources) {
+        var setting = record.setting(scenario, sources);
+        var trials = request.trials();
+        var missing = trialOfRound.orElseGet(
+                () -> record.earlier(StackVersion.RELEASE).missing(scenario, trials));
+        if (missing.complete()) {
+            progress.skip();
+        }
+        var runner = new Runner(
+                        tested.testbed(),
+                        time,
+                        tested.journal(),
+                        record.histories(),
+                        trial -> context(
+                                record.setting(setting, trial),
+                                record.earlier(deployed()).folder()),
+                        progress,
+                        missing)
+                .stoppedBy(tested.stopConditions())
+                .reportingTo(progress);
+        var checked = runner.changing(experiment -> {
+            // The expectation is the release's, and may name a promise that the reference does not have.
+            if (deployed() == StackVersion.RELEASE) {
+                record.expectations()
+                        .check(setting.expected(), experiment.promises())
+                        .ifPresent(console::warn);
+            }
+            return trials.adjust(experiment);
+        });
+        var running = end.running(trials.dryRun() ? checked.dry() : checked);
+        trialOfRound.ifPresent(any -> runnersOfTrial.add(running));
+        return running;
+    }
+
+    /** Repeats the BROKEN attempt with its seed and its limits. */
+    public Runner runner(FixTrials.Repeat repeat) {
+        var setting = repeat.trial().broken().began().setting();
+        var trials = request.trials();
+        previous.forgetClients();
+        progress.nextWithFix();
+        return end.running(new Runner(
+                        tested.testbed(),
+                        time,
+                        tested.journal(),
+                        repeat.histories().masking(tested.setup().mask()),
+                        trial -> context(
+                                setting.with(trial, setting.seed()),
+                                repeat.trial().folder()),
+                        progress,
+                        Repetition.of(1, trials.repeatVoid()))
+                .changing(trials::adjust));
+    }
+
+    private RunContext context(Setting setting, RunDirectory folder) {
+        progress.at(setting);
+        var setup = tested.setup();
+        var stack = tested.stack();
+        var watch = StackObservers.of(setup.testbed(), stack, setup.plan().otherNamespaces(), time);
+        return new RunContext(
+                setting,
+                watch.observers().stream()
+                        .map(observer -> observer.atRate(request.trials().ratePercent()))
+                        .toList(),
+                stack.waits(time),
+                setup.testbed().disposable() ? stack::repair : List::of,
+                watch.maskedEvidence(setup.mask()),
+                folder.evidence(setting),
+                previous,
+                tested.ledger(),
+                Diagnoses.of(setup.testbed(), setup.plan(), setup::objects, watch.logs(), setup.mask()));
+    }
+}

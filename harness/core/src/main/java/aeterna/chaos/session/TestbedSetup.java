@@ -1,0 +1,377 @@
+package aeterna.chaos.session;
+
+import aeterna.chaos.cluster.Provider;
+import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.cluster.TestbedRequest;
+import aeterna.chaos.console.MaskedProgress;
+import aeterna.chaos.doctor.Footprint;
+import aeterna.chaos.doctor.HostSpeedCheck.SpeedReport;
+import aeterna.chaos.format.SecretMask;
+import aeterna.chaos.journal.Watcher;
+import aeterna.chaos.model.Activity;
+import aeterna.chaos.model.ExperimentConditions;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Progress;
+import aeterna.chaos.model.Words;
+import aeterna.chaos.model.testbed.Image;
+import aeterna.chaos.model.testbed.ImageReference;
+import aeterna.chaos.observe.StackSecrets;
+import aeterna.chaos.plan.StackPlan;
+import aeterna.chaos.session.parts.RunConditions;
+import aeterna.chaos.session.testbed.CreatedResources;
+import aeterna.chaos.session.testbed.ExistingClusterRun;
+import aeterna.chaos.session.testbed.MovedPorts;
+import aeterna.chaos.session.testbed.PreparationTimes;
+import aeterna.chaos.session.testbed.TestbedRepair;
+import aeterna.chaos.stack.ComponentStack;
+import aeterna.chaos.stack.Inventory;
+import aeterna.chaos.stack.Profile;
+import aeterna.chaos.stack.images.TestbedImages;
+import aeterna.chaos.time.Timekeeper;
+import aeterna.chaos.yaml.Yaml;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/**
+ * Finds or creates a testbed, deploys the stack, and holds the testbed's lock until it is closed. The testbed keeps running afterwards.
+ * If the stack does not become steady, what was created for it is removed.
+ */
+public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairable {
+    private final Harness harness;
+    private final TestbedRequest request;
+
+    private final Timekeeper clock;
+    private final Progress progress;
+    private final Consumer<String> tell;
+    private final Provider provider;
+
+    private final PreparationTimes times;
+    private final Map<String, String> imageIds = new TreeMap<>();
+    private final StackSecrets secrets = new StackSecrets();
+    private StackRequest wanted;
+    private StackPlan plan;
+    private Consumer<Testbed> clearing = any -> {};
+    private CreatedResources created;
+    private Map<String, Image> images;
+    private Provider.Reservation reservation;
+    private Testbed testbed;
+    private SpeedReport host;
+    private Optional<ExistingClusterRun> begun = Optional.empty();
+
+    /** @param tell receives notices, such as the rollback of an earlier run's faults */
+    public TestbedSetup(
+            Harness harness,
+            TestbedRequest request,
+            StackRequest wanted,
+            Timekeeper clock,
+            Progress progress,
+            Consumer<String> tell) {
+        this(harness, harness.provider(wanted, progress), request, wanted, clock, progress, tell);
+    }
+
+    TestbedSetup(
+            Harness harness,
+            Provider provider,
+            TestbedRequest request,
+            StackRequest wanted,
+            Timekeeper clock,
+            Progress progress,
+            Consumer<String> tell) {
+        this.harness = harness;
+        this.provider = provider;
+        this.request = request;
+        this.wanted = wanted;
+        this.clock = clock;
+        this.progress = new MaskedProgress(progress, mask());
+        this.tell = line -> tell.accept(mask().of(line));
+        plan = harness.plan(wanted);
+        plan.validate();
+        times = new PreparationTimes(clock);
+    }
+
+    /**
+     * Creates the testbed, or reuses the running one after rolling back the faults of earlier runs.
+     *
+     * @param withStack whether to prepare the stack's images too, and to check that this machine has room for the stack
+     */
+    public Testbed up(boolean withStack) {
+        created = CreatedResources.look(provider, request.name(), wanted.keep());
+        if (created.testbedIsOurs()) {
+            harness.requireRoom(request, withStack ? Optional.of(wanted) : Optional.empty(), Optional.of(progress));
+        }
+        // Images come first, because a build starves a starting control plane. On a warm testbed, the images of a
+        // partial stack depend on what is deployed already.
+        if (withStack && (created.testbedIsOurs() || wanted.profile().leftOut().isEmpty())) {
+            times.begin(Activity.IMAGES);
+            images();
+            if (created.testbedIsOurs()) {
+                harness.ensureImages(request.provider(), progress);
+            }
+            times.begin(Activity.TESTBED);
+        }
+        if (created.testbedIsOurs() && (!withStack || plan.needsMetrics(wanted.profile()))) {
+            times.begin(Activity.IMAGES);
+            harness.metrics().ensureImage(progress);
+            times.begin(Activity.TESTBED);
+        }
+        if (created.testbedIsOurs()) {
+            warnOfShortage(harness.footprint(request, withStack ? imagesInPods() : List.of(), false));
+        }
+        reservation = provider.reserve(request.name());
+        testbed = provider.up(request, progress);
+        MovedPorts.line(request.topology(), testbed.topology()).ifPresent(tell);
+        var journal = harness.journal(clock, Watcher.none());
+        harness.leftovers(journal).undo(testbed, tell);
+        clearing.accept(testbed);
+        keepDeployed();
+        if (!testbed.disposable()) {
+            begun = Optional.of(ExistingClusterRun.begin(journal, testbed));
+            tell.accept(ExistingClusterRun.HOW_TO_END);
+        } else if (!withStack) {
+            // Anything may be deployed on a bare cluster.
+            harness.metrics().ensureOn(testbed, progress, clock);
+        } else if (!created.testbedIsOurs()) {
+            checkRoomOnReuse();
+        }
+        return testbed;
+    }
+
+    /** What runs already is missing from the free memory and disk, so only the other images count. */
+    private void checkRoomOnReuse() {
+        times.begin(Activity.IMAGES);
+        var running = testbed.cluster().podImages(Map.of()).stream()
+                .flatMap(pod -> pod.references().stream())
+                .collect(Collectors.toSet());
+        var added = imagesInPods().stream()
+                .filter(image -> !running.contains(ImageReference.normalized(image.reference())))
+                .toList();
+        if (!added.isEmpty()) {
+            warnOfShortage(harness.footprint(request, added, true));
+        }
+        times.begin(Activity.TESTBED);
+    }
+
+    private Collection<Image> imagesInPods() {
+        return plan.imageUse(images()).inPods();
+    }
+
+    private void warnOfShortage(Footprint footprint) {
+        harness.headroom(Optional.of(progress)).warnings(footprint).forEach(tell);
+    }
+
+    /** Sets what {@link #up} removes from the testbed before it looks at what is deployed there. */
+    public void clearWith(Consumer<Testbed> removal) {
+        clearing = removal;
+    }
+
+    /** Makes later deployments use another version of the stack. */
+    void select(ResolvedVersion version) {
+        wanted = version.request();
+        plan = version.plan();
+        images = version.images();
+        imageIds.clear();
+    }
+
+    ResolvedVersion selected() {
+        return new ResolvedVersion(wanted, plan, images());
+    }
+
+    private void keepDeployed() {
+        wanted = wanted.with(plan.keepingDeployed(wanted.profile(), testbed.cluster()));
+        if (!wanted.profile().leftOut().isEmpty()) {
+            tell.accept("stack: skipping components that no selected scenario uses: "
+                    + String.join(", ", new TreeSet<>(wanted.profile().leftOut())));
+        }
+    }
+
+    /** Finds the existing testbed without changing it. */
+    Testbed find() {
+        // Only the built-in stack's components depend on their images.
+        images = wanted.own().isPresent() ? Map.of() : images();
+        reservation = provider.reserve(request.name());
+        testbed = provider.find(request.name())
+                .orElseThrow(() -> new Problem(
+                        "a dry run needs the testbed " + request.name() + ", which does not exist",
+                        "Create it with `./chaos up`."));
+        return testbed;
+    }
+
+    /**
+     * Deploys the stack, and returns it once it is steady.
+     *
+     * @param proof throws a problem when the steady stack is not as it should be
+     * @throws Problem that also says what was removed, or kept
+     */
+    public ComponentStack deploy(Consumer<ComponentStack> proof) {
+        created.beforeTheStack(testbed, plan.namespace(), clock);
+        try {
+            var stack = deployOn(testbed);
+            proof.accept(stack);
+            return stack;
+        } catch (RuntimeException unsteady) {
+            throw created.undone(testbed, unsteady);
+        }
+    }
+
+    /** Deploys the stack on another testbed, and returns it once it is steady. */
+    public ComponentStack deployOn(Testbed other) {
+        secrets.follow(
+                other,
+                plan.namespace(),
+                wanted.own()
+                        .filter(own -> !other.disposable())
+                        .map(own -> ExistingCluster.scope(own).secrets())
+                        .orElse(Set.of()));
+        times.begin(Activity.IMAGES);
+        if (!other.disposable()) {
+            return redeploy(stackOn(other, wanted.profile()));
+        }
+        if (plan.needsMetrics(wanted.profile())) {
+            harness.metrics().ensureOn(other, progress, clock);
+        }
+        var onNodes = new TestbedImages(other, plan.namespace(), clock, progress);
+        onNodes.beforeDeployment(plan.imageUse(images()), harness::imagesInDocker);
+        var stack = redeploy(stackOn(other, wanted.profile()));
+        images().values().forEach(image -> imageIds.put(ImageReference.normalized(image.reference()), image.build()));
+        imageIds.putAll(onNodes.afterDeployment());
+        return stack;
+    }
+
+    /** Measures the host's speed once. Call it before {@link #up}, because Docker's work on images counts as another program's. */
+    SpeedReport host() {
+        if (host == null) {
+            host = harness.measureHost(clock);
+        }
+        return host;
+    }
+
+    /** The conditions of the verdicts about a deployed stack. */
+    ExperimentConditions conditions(ComponentStack stack) {
+        var ofStack = plan.conditions(
+                stack.flavours().keySet(), stack.settings().images().keySet(), stack.profile());
+        return wanted.existingCluster()
+                .map(cluster -> cluster.conditions(ofStack))
+                .orElseGet(() -> RunConditions.onTestbed(
+                                testbed,
+                                ofStack,
+                                wanted.own()
+                                        .map(own -> own.file().productionHas())
+                                        .orElse(List.of()),
+                                stack.adaptations())
+                        .withHost(host().speed()))
+                .withImages(imageIds)
+                .withRelease(stack.release());
+    }
+
+    @Override
+    public ComponentStack redeploy(ComponentStack stack) {
+        times.begin(Activity.DEPLOY);
+        try {
+            stack.deploy(progress, wanted.steadyWithin());
+        } catch (Problem failed) {
+            throw mask().of(failed);
+        }
+        return stack;
+    }
+
+    /** @throws Problem in an existing cluster */
+    @Override
+    public ComponentStack replace() {
+        testbed.requireDisposable();
+        try {
+            testbed.close();
+        } catch (RuntimeException gone) {
+            tell.accept("the connections to the testbed were already closed: " + gone.getMessage());
+        }
+        provider.down(request.name());
+        testbed = provider.up(request, progress);
+        return deployOn(testbed);
+    }
+
+    /** Deploys the stack again with empty volumes. A stack that the harness did not deploy is left as it is. */
+    ComponentStack reinstall(ComponentStack stack) {
+        if (wanted.own().filter(own -> own.file().source().isEmpty()).isPresent()) {
+            return stack;
+        }
+        times.begin(Activity.REPAIR);
+        try {
+            try (var step = progress.begin("stack: removing it with its data", Duration.ofSeconds(40))) {
+                step.at(0, 1, "deleting namespace " + plan.namespace());
+                new Inventory(testbed, plan.namespace(), clock).removeStack();
+            }
+            return deployOn(testbed);
+        } catch (RuntimeException failed) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new Problem(
+                        "interrupted while the stack was being reinstalled", "The next run deploys it.", failed);
+            }
+            tell.accept("the stack could not be reinstalled: " + Words.of(failed) + "; replacing the testbed "
+                    + request.name());
+            return replace();
+        }
+    }
+
+    /** The stack on this testbed, not deployed yet. */
+    public ComponentStack stack(Profile profile) {
+        return stackOn(testbed, profile.without(wanted.profile().leftOut()));
+    }
+
+    private ComponentStack stackOn(Testbed other, Profile profile) {
+        return plan.on(other, profile, images(), clock);
+    }
+
+    /** Builds or pulls the stack's images once, and returns them by name. */
+    public Map<String, Image> images() {
+        if (images == null) {
+            images = plan.ensureImages(wanted.profile(), progress);
+        }
+        return images;
+    }
+
+    /** The objects of the selected version's manifests. */
+    List<Yaml> objects() {
+        return plan.contents(wanted.profile(), images()).objects();
+    }
+
+    /** Masks the values of every Secret that was seen since the first deployment began. */
+    public SecretMask mask() {
+        return secrets.mask();
+    }
+
+    /** Where the time outside experiments went. */
+    public PreparationTimes times() {
+        return times;
+    }
+
+    public StackPlan plan() {
+        return plan;
+    }
+
+    @Override
+    public Testbed testbed() {
+        return testbed;
+    }
+
+    @Override
+    public void close() {
+        try {
+            secrets.close();
+            if (testbed != null) {
+                testbed.close();
+            }
+            begun.ifPresent(ExistingClusterRun::end);
+        } finally {
+            if (reservation != null) {
+                reservation.close();
+            }
+        }
+    }
+}

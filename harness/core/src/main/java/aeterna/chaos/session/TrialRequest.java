@@ -1,0 +1,202 @@
+package aeterna.chaos.session;
+
+import aeterna.chaos.gate.GatePolicy;
+import aeterna.chaos.gate.ReferenceTrials;
+import aeterna.chaos.model.ExperimentConditions;
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.results.Series;
+import aeterna.chaos.rounds.RoundRules;
+import aeterna.chaos.run.Experiment;
+import aeterna.chaos.run.Repetition;
+import aeterna.chaos.time.DurationText;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+
+/**
+ * How each experiment is run.
+ *
+ * @param seed the seed of all random choices; empty for a random seed
+ * @param number how many trials of each, at least 1; the least number if there is a budget
+ * @param repeatVoid whether a VOID is repeated if its cause does not depend on the outcome
+ * @param healAfter when to remove a fault although clients have not recovered; empty for each experiment's timeout
+ * @param dryRun true to print the targets without injecting any fault
+ * @param budget how long each experiment may add trials until a sequential test decides; empty for a fixed number of trials
+ * @param gate the rules of the gate; empty if the run is not gated
+ * @param runBudget the time for a whole gated run; empty for no limit
+ * @param against the version that a gated run also measures
+ * @param tryFix whether each BROKEN experiment is repeated with the patches of its fix
+ * @param ratePercent the clients' request rates, relative to those that the scenarios declare
+ */
+public record TrialRequest(
+        OptionalLong seed,
+        int number,
+        boolean repeatVoid,
+        Optional<Duration> healAfter,
+        boolean dryRun,
+        Optional<Duration> budget,
+        Optional<GatePolicy> gate,
+        Optional<Duration> runBudget,
+        Optional<ReferenceRequest> against,
+        boolean tryFix,
+        int ratePercent) {
+    private static final String AUTO = "auto";
+
+    /** Enough for 30 trials of an experiment that takes 90 s. */
+    private static final Duration DEFAULT_BUDGET = Duration.ofMinutes(45);
+
+    /** Twice the usual promise of 30 s, and the time allowed for rescheduling. Removing a fault earlier could hide a missed promise. */
+    private static final Duration EARLIEST = Duration.ofSeconds(60);
+
+    public TrialRequest {
+        if (against.isPresent() && budget.isEmpty() && number < ReferenceTrials.LEAST_PAIRS) {
+            throw new Problem(
+                    "--against needs at least " + ReferenceTrials.LEAST_PAIRS + " trials of each version",
+                    "Omit --trials, or specify more.");
+        }
+    }
+
+    /** Trials at the declared request rates. */
+    public TrialRequest(
+            OptionalLong seed,
+            int number,
+            boolean repeatVoid,
+            Optional<Duration> healAfter,
+            boolean dryRun,
+            Optional<Duration> budget,
+            Optional<GatePolicy> gate,
+            Optional<Duration> runBudget,
+            Optional<ReferenceRequest> against,
+            boolean tryFix) {
+        this(
+                seed,
+                number,
+                repeatVoid,
+                healAfter,
+                dryRun,
+                budget,
+                gate,
+                runBudget,
+                against,
+                tryFix,
+                ExperimentConditions.FULL_RATE);
+    }
+
+    /** Trials without a reference, and without a limit for the whole run. */
+    public TrialRequest(
+            OptionalLong seed,
+            int number,
+            boolean repeatVoid,
+            Optional<Duration> healAfter,
+            boolean dryRun,
+            Optional<Duration> budget,
+            Optional<GatePolicy> gate) {
+        this(seed, number, repeatVoid, healAfter, dryRun, budget, gate, Optional.empty(), Optional.empty(), false);
+    }
+
+    /** A fixed number of trials, without a gate. */
+    public TrialRequest(
+            OptionalLong seed, int number, boolean repeatVoid, Optional<Duration> healAfter, boolean dryRun) {
+        this(seed, number, repeatVoid, healAfter, dryRun, Optional.empty(), Optional.empty());
+    }
+
+    /** Parses a seed; empty for an empty string. */
+    public static OptionalLong seed(String text) {
+        try {
+            return text.isEmpty() ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(text));
+        } catch (NumberFormatException notANumber) {
+            throw new Problem(
+                    "the seed '" + text + "' is not an integer",
+                    "Copy the seed from a report, or omit it.",
+                    notANumber);
+        }
+    }
+
+    /** The given text of the trials, or else the default: a gate chooses its own number. */
+    public static String trialsOrDefault(String text, boolean gated) {
+        if (text != null) {
+            return text;
+        }
+        return gated ? AUTO : "1";
+    }
+
+    /** The number of trials in a text; 1 for {@code auto}, which is the least that it runs. */
+    public static int number(String text) {
+        if (text.equals(AUTO)) {
+            return 1;
+        }
+        if (!text.matches("[1-9][0-9]{0,2}")) {
+            throw new Problem("invalid number of trials '" + text + "'", "Specify an integer from 1 to 999, or auto.");
+        }
+        return Integer.parseInt(text);
+    }
+
+    /** The time budget that those texts of the trials and the budget ask for; empty for a fixed number of trials. */
+    public static Optional<Duration> budget(String trials, String budget) {
+        if (trials.equals(AUTO)) {
+            return Optional.of(budget.isEmpty() ? DEFAULT_BUDGET : DurationText.parse(budget));
+        }
+        if (!budget.isEmpty()) {
+            throw new Problem(
+                    "a trial budget has no effect on a fixed number of trials",
+                    "Add --trials auto (Maven: -Dchaos.trials=auto), or omit the budget.");
+        }
+        return Optional.empty();
+    }
+
+    /** Whether the experiments take turns, instead of running all their trials at once. */
+    public boolean usesRounds() {
+        return gate.isPresent() && !dryRun;
+    }
+
+    public RoundRules roundRules() {
+        return new RoundRules(gate.orElseThrow(), number, budget, runBudget, repeatVoid);
+    }
+
+    /** The trials that an experiment still needs after those earlier attempts. */
+    Repetition after(List<History> earlier) {
+        Predicate<Series> decided =
+                series -> gate.map(policy -> policy.decided(series)).orElseGet(series::decided);
+        return budget.map(
+                        time -> Repetition.sequential(earlier, new Repetition.StoppingRule(time, decided), repeatVoid))
+                .orElseGet(() -> Repetition.toComplete(earlier, number, repeatVoid));
+    }
+
+    /** Parses the time after which a fault is removed; empty for an empty string. */
+    public static Optional<Duration> healAfter(String text) {
+        var given = Optional.of(text).filter(said -> !said.isEmpty()).map(DurationText::parse);
+        if (given.filter(time -> time.compareTo(EARLIEST) < 0).isPresent()) {
+            throw new Problem(
+                    "--heal-after " + text
+                            + " is too short: removing the fault that early could hide a missed recovery time",
+                    "Specify 60s or more.");
+        }
+        return given;
+    }
+
+    /** Parses {@code --rate}. The percent sign is required, because a plain number could mean requests per second. */
+    public static int ratePercent(String text) {
+        if (text.isEmpty()) {
+            return ExperimentConditions.FULL_RATE;
+        }
+        if (!text.matches("[1-9][0-9]{1,2} ?%")) {
+            throw new Problem("invalid rate '" + text + "'", "Specify a percentage from 10% to 999%, such as 25%.");
+        }
+        return Integer.parseInt(text.replace("%", "").strip());
+    }
+
+    /** The experiment with this run's request rates and fault duration. */
+    Experiment adjust(Experiment declared) {
+        var scaled = declared.atRate(ratePercent);
+        return healAfter.map(scaled::healAfter).orElse(scaled);
+    }
+
+    /** The given seed, or else the resumed run's, or else a random one. */
+    long seedOr(OptionalLong ofRun) {
+        return seed.orElseGet(() -> ofRun.orElseGet(() -> new SecureRandom().nextInt(1, Integer.MAX_VALUE)));
+    }
+}

@@ -1,0 +1,176 @@
+package aeterna.chaos.session.parts;
+
+import aeterna.chaos.model.History;
+import aeterna.chaos.model.Progress;
+import aeterna.chaos.model.Setting;
+import aeterna.chaos.model.Trial;
+import aeterna.chaos.model.results.Series;
+import aeterna.chaos.report.ExperimentResult;
+import aeterna.chaos.report.output.ConsoleResults;
+import aeterna.chaos.run.ResultListener;
+import aeterna.chaos.time.Clock;
+import aeterna.chaos.time.DurationText;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Says which experiment each progress line is about, estimates the remaining time, and prints the results as they arrive. */
+public final class RunProgress implements Progress, ResultListener {
+    private final ConsoleResults results;
+    private final boolean verbose;
+    private final Progress progress;
+    private final Clock clock;
+    private final List<Duration> planned;
+    private final int trials;
+
+    /** The first trial of a gate is printed once it is known whether others follow. Empty outside such a trial. */
+    private Optional<List<Series>> firstTrial = Optional.empty();
+
+    private long began;
+    private int number;
+    private String round = "";
+    private String left = "";
+    private Duration past = Duration.ZERO;
+    private Duration skipped = Duration.ZERO;
+    private Duration current = Duration.ZERO;
+    private volatile String experiment = "";
+
+    /**
+     * @param planned the usual duration of each scenario; empty if unknown
+     * @param trials the number of trials of each; 0 if unknown
+     * @param verbose whether the start of each experiment and its slow phases get lines of their own
+     */
+    public RunProgress(
+            Progress progress,
+            ConsoleResults results,
+            Clock clock,
+            List<Duration> planned,
+            int trials,
+            boolean verbose) {
+        this.results = results;
+        this.verbose = verbose;
+        this.progress = progress;
+        this.clock = clock;
+        this.planned = List.copyOf(planned);
+        this.trials = trials;
+    }
+
+    /** Starts the next scenario. */
+    public void next(String scenario, Duration usually) {
+        if (past.isZero() && current.isZero()) {
+            // Exclude the setup time from the estimate.
+            began = clock.nanos();
+        }
+        number++;
+        round = "";
+        past = past.plus(current);
+        current = usually;
+        left = remaining();
+        announce("Experiment " + number + (planned.isEmpty() ? "" : " of " + planned.size()) + ": " + scenario
+                + (left.isEmpty() ? "" : " (" + left + ")"));
+    }
+
+    /** Starts a trial of a gated run. How many will follow is not known. */
+    public void nextInRound(String scenario, int trial, String version) {
+        round = "round " + trial + ", " + version;
+        left = "";
+        firstTrial = trial == 1 ? Optional.of(new ArrayList<>()) : Optional.empty();
+        announce("Experiment of " + round + ": " + scenario);
+    }
+
+    /** @param decided whether the release needs no further trial of that experiment, so that a first trial is its result */
+    public void endOfRoundTrial(boolean decided) {
+        for (var series : firstTrial.orElse(List.of())) {
+            if (decided) {
+                results.result(series);
+            } else {
+                series.histories().forEach(attempt -> results.trial(attempt, round));
+            }
+        }
+        firstTrial = Optional.empty();
+    }
+
+    /** Starts a repeat of {@code --try-fix}. */
+    public void nextWithFix() {
+        round = "with the fix";
+        left = "";
+    }
+
+    private void announce(String line) {
+        if (verbose) {
+            progress.report(line);
+        }
+    }
+
+    /** Excludes a scenario that a resumed run skips from the estimate. */
+    public void skip() {
+        skipped = skipped.plus(current);
+        current = Duration.ZERO;
+    }
+
+    /** The usual duration of the remaining scenarios, scaled by the speed so far. */
+    private String remaining() {
+        var usual = planned.stream()
+                .reduce(Duration.ZERO, Duration::plus)
+                .minus(past)
+                .minus(skipped);
+        if (usual.isNegative() || usual.isZero() || (past.isZero() && trials == 0)) {
+            return "";
+        }
+        var pace = past.isZero() ? trials : (double) clock.since(began).toMillis() / past.toMillis();
+        return DurationText.roughly(Duration.ofMillis(Math.round(usual.toMillis() * pace))) + " left";
+    }
+
+    /** Starts a trial. */
+    public void at(Setting setting) {
+
+        var which = which(setting.trial());
+        experiment = ExperimentResult.name(setting) + (which.isEmpty() ? "" : ", " + which);
+    }
+
+    private String which(Trial trial) {
+        return round.isEmpty() ? trial.toString() : round;
+    }
+
+    @Override
+    public void attempted(History attempt) {
+        var trial = attempt.began().setting().trial();
+        if (firstTrial.isEmpty() && (trial.of() != 1 || !round.isEmpty())) {
+            results.trial(attempt, which(trial));
+        }
+    }
+
+    /** In rounds, a runner has only one of the trials, so the result waits for the end of the run. */
+    @Override
+    public void finished(Series series) {
+        firstTrial.ifPresent(waiting -> waiting.add(series));
+        if (round.isEmpty()) {
+            results.result(series);
+        }
+    }
+
+    @Override
+    public Step beginQuietly(String what, String detail) {
+        if (verbose) {
+            return begin(what, Duration.ZERO);
+        }
+        // The name comes last, because a narrow terminal shortens the live line.
+        var position = Stream.of(round.isEmpty() && planned.size() > 1 ? number + "/" + planned.size() : "", left)
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(", "));
+        return progress.beginQuietly((position.isEmpty() ? "" : "[" + position + "] ") + what, experiment);
+    }
+
+    @Override
+    public Step begin(String what, Duration expected) {
+        return progress.begin(experiment + ": " + what, expected);
+    }
+
+    @Override
+    public void report(String line) {
+        results.layout().paragraph(experiment + ": " + line).forEach(progress::report);
+    }
+}

@@ -1,0 +1,2 @@
+/** Creates, repairs and cleans up testbeds. */
+package aeterna.chaos.session.testbed;

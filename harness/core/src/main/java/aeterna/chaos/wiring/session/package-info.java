@@ -1,2 +1,0 @@
-/** The parts of a running session: progress, observers, recorded conditions and signal handling. */
-package aeterna.chaos.wiring.session;

@@ -1,2 +1,0 @@
-/** Creates, repairs and cleans up testbeds. */
-package aeterna.chaos.wiring.testbed;

@@ -1,0 +1,202 @@
+package aeterna.chaos.custom.plan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import aeterna.chaos.cluster.Testbed;
+import aeterna.chaos.custom.deploy.CustomManifests;
+import aeterna.chaos.fakes.AddressedTestbed;
+import aeterna.chaos.fakes.FakeTime;
+import aeterna.chaos.fakes.FakeWorld;
+import aeterna.chaos.fakes.ForeignTestbed;
+import aeterna.chaos.fault.catalog.FaultCatalog;
+import aeterna.chaos.model.BlastRadius;
+import aeterna.chaos.model.Problem;
+import aeterna.chaos.model.Promise;
+import aeterna.chaos.model.testbed.Capability;
+import aeterna.chaos.own.OwnStack;
+import aeterna.chaos.plan.AimedFault;
+import aeterna.chaos.plan.FaultSelection;
+import aeterna.chaos.stack.StackSettings;
+import aeterna.chaos.stackfile.StackFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class CustomFaultsTest {
+    private static final FaultSelection DEFAULT = new FaultSelection(List.of(), false);
+    private static final FaultSelection ALL = new FaultSelection(List.of(), true);
+
+    private final FakeWorld world = new FakeWorld();
+    private final Testbed testbed = AddressedTestbed.of(world.testbed());
+
+    @TempDir
+    private Path folder;
+
+    private StackFile file;
+    private CustomManifests manifests;
+    private CustomFaults faults;
+
+    @BeforeEach
+    void read() throws IOException {
+        file = StackFile.read(Files.writeString(folder.resolve("stack.yaml"), """
+            stack: aeterna
+            deploy: {manifests: .}
+            clients: {web: {tcp: "app:80"}}
+            leaders: {db: {label: role=primary}}
+            promises: {served again within: 30s, redundant again within: 3m}
+            """));
+        manifests = CustomManifests.parse("app.yaml", """
+            {apiVersion: apps/v1, kind: Deployment, metadata: {name: app}}
+            ---
+            {apiVersion: v1, kind: Service, metadata: {name: app}, spec: {selector: {a: b}, ports: [{port: 80}]}}
+            """);
+        faults = new CustomFaults(file, manifests, false);
+    }
+
+    private static FaultSelection named(String... names) {
+        return new FaultSelection(List.of(names), false);
+    }
+
+    private OwnStack stack() {
+        return new OwnStack(
+                file,
+                manifests,
+                Map.of(),
+                new StackSettings(testbed, OwnStack.profile(file), Map.of(), new FakeTime()));
+    }
+
+    @Test
+    void theDefaultExperimentsKeepTheirReleasedNamesAndOrder() {
+        assertThat(DEFAULT.on(faults, testbed))
+                .extracting(fault -> faults.experimentName(fault).replace(file.name() + ".", ""))
+                .containsExactly(
+                        "kill-pod-abruptly[app]",
+                        "kill-pod-gracefully[app]",
+                        "roll-out[app]",
+                        "kill-leader[db]",
+                        "freeze-leaders-node[db]",
+                        "evict-node",
+                        "drain-node",
+                        "power-off-node",
+                        "freeze-node",
+                        "isolate-node",
+                        "power-off-zone",
+                        "control-plane-outage");
+    }
+
+    @ParameterizedTest
+    @MethodSource("aeterna.chaos.fakes.SampleTargets#standardFaults")
+    void everyKindIsEitherAimedAtTheStackOrRefusedBeforeDeployment(String kind) {
+        var selection = named(kind);
+        if (Set.of("kill-container", "freeze-process", "fill-volume").contains(kind)) {
+            assertThatThrownBy(() -> selection.planned(faults, testbed.topology()))
+                    .isInstanceOf(Problem.class)
+                    .hasMessageContainingAll(kind, "needs an experiment");
+            return;
+        }
+        if (FaultCatalog.descriptor(kind).needsVolume()) {
+            assertThatThrownBy(() -> selection.on(faults, testbed))
+                    .hasMessageContainingAll(kind, "needs a pod of a StatefulSet");
+            return;
+        }
+        var fault = selection.on(faults, testbed).get(0);
+        var hit = fault.on(stack()).prepare(testbed, new Random(1)).planned().hit();
+        assertThat(faults.experiment(fault, stack()).promises())
+                .extracting(Promise::id)
+                .contains("recoveryTime");
+        assertThat(hit).isNotEqualTo(BlastRadius.none());
+        assertThat(ALL.on(faults, testbed)).extracting(AimedFault::name).containsOnlyOnce(fault.name());
+    }
+
+    @Test
+    void aLeaderFaultIsAimedAtTheLeader() {
+        world.add("primary", "node-2", Map.of("role", "primary"), "StatefulSet/app");
+        var fault = named("freeze-leaders-node").on(faults, testbed).get(0).on(stack());
+        assertThat(fault.prepare(testbed, new Random(1)).planned().hit().nodes())
+                .containsExactly("node-2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"latency", "latency[app]", "pod-latency", "pod-latency[app]"})
+    void aPodDelayHasTheNameOfItsDescriptorAndKeepsItsStoredName(String name) {
+        assertThat(named(name).on(new CustomFaults(file, manifests, true), testbed))
+                .map(fault -> fault.name() + " " + fault.storedName())
+                .containsExactly("pod-latency[app] latency[app]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"partition-leader", "partition-minority[db]", "partition-bridge"})
+    void aGroupCanBePartitionedByName(String name) {
+        world.add("primary", "node-2", Map.of("role", "primary"), "StatefulSet/app");
+        var fault = faults.resolve(named(name).on(faults, testbed), this::stack)
+                .get(0)
+                .on(stack());
+
+        assertThat(fault.prepare(testbed, new Random(1)).planned().hit().pods())
+                .contains("aeterna/primary")
+                .hasSizeGreaterThan(5);
+    }
+
+    @Test
+    void oneZoneIsNotEnoughForAPartition() {
+        assertThatThrownBy(() -> named("partition").planned(faults, new ForeignTestbed(world).topology()))
+                .hasMessageContainingAll("partition", "a second zone");
+    }
+
+    @Test
+    void anUnknownNameGetsTheNearestOne() {
+        assertThatThrownBy(() -> named("frezee-node").planned(faults, testbed.topology()))
+                .isInstanceOfSatisfying(
+                        Problem.class, problem -> assertThat(problem.remedy()).contains("freeze-node"))
+                .hasMessage("unknown fault 'frezee-node' for this stack");
+    }
+
+    @Test
+    void anUnsupportedFaultIsLeftOutUnlessItWasNamed() {
+        world.capabilities.remove(Capability.API_OUTAGE);
+        assertThat(ALL.on(faults, testbed))
+                .extracting(AimedFault::name)
+                .contains("drain-zone")
+                .doesNotContain("control-plane-outage");
+        assertThatThrownBy(() -> named("control-plane-outage").on(faults, testbed))
+                .hasMessageContainingAll("control-plane-outage", Capability.API_OUTAGE.requirement());
+    }
+
+    @Test
+    void anExistingClusterGetsOnlyWhatItsApiCanDo() {
+        var existing = new CustomFaults(file, manifests, true);
+        var cluster = new ForeignTestbed(world);
+        var possible = ALL.on(existing, cluster);
+        assertThat(possible)
+                .extracting(AimedFault::name)
+                .containsExactly("kill-pod-gracefully[app]", "kill-leader[db]", "evict-node");
+        assertThat(possible.get(1).on(stack())).asString().endsWith("gracefully");
+        assertThatThrownBy(() -> named("drain-node").on(existing, cluster))
+                .hasMessageContaining("use evict-node instead");
+        assertThatThrownBy(() -> named("latency").on(existing, cluster))
+                .hasMessageContainingAll("latency[app]", Capability.POD_NETWORK.requirement());
+        assertThatThrownBy(() -> named("bandwidth").on(existing, cluster))
+                .hasMessageContaining(Capability.TRAFFIC.requirement());
+    }
+
+    @Test
+    void allCapabilitiesDoNotOpenTheRestOfTheCatalogueInAnExistingCluster() {
+        var existing = new CustomFaults(file, manifests, true);
+        assertThat(ALL.on(existing, testbed))
+                .extracting(AimedFault::name)
+                .contains("pod-packet-loss[app]")
+                .doesNotContain("repeatedly[app]");
+        assertThatThrownBy(() -> named("repeatedly").on(existing, testbed)).hasMessageContaining("on a testbed");
+    }
+}
