@@ -92,7 +92,7 @@ public class CacheEndpoint implements CustomEndpoint {
     }
 
     /** The TLS for {@link #server}. */
-    TlsSockets tlsForServer(TlsSockets configured) {
+    protected TlsSockets tlsForServer(TlsSockets configured) {
         return configured;
     }
 
@@ -177,12 +177,12 @@ public class CacheEndpoint implements CustomEndpoint {
     }
 
     /** Adds a command that identifies the instance to a request's pipeline. */
-    Response<String> origin(Pipeline pipeline) {
+    protected Response<String> origin(Pipeline pipeline) {
         return pipeline.get(PROMOTION);
     }
 
     /** @param origin the response to {@link #origin} */
-    Reply acknowledged(Response<String> origin) {
+    protected Reply acknowledged(Response<String> origin) {
         try {
             var promoted = PROMOTED.matcher(String.valueOf(origin.get()));
             return promoted.matches()
@@ -195,7 +195,7 @@ public class CacheEndpoint implements CustomEndpoint {
     }
 
     /** Identifies the connection's instance. It fails for a replica, which may lag. */
-    Reply primary(Connection cache) throws IOException {
+    protected Reply primary(Connection cache) throws IOException {
         var pipeline = new Pipeline(cache);
         var replication = pipeline.appendCommand(new CommandObject<>(
                 new CommandArguments(Protocol.Command.INFO).add("replication"), BuilderFactory.STRING));

@@ -26,11 +26,11 @@ public final class ParallelReads {
 
     private ParallelReads() {}
 
-    interface SingleRead {
+    public interface SingleRead {
         void of(String key) throws IOException;
     }
 
-    interface KeyTest {
+    public interface KeyTest {
         boolean stored(String key) throws IOException;
     }
 

@@ -36,7 +36,7 @@ public final class FixTrials {
     }
 
     /** A repeat in progress, with the file that its runners write. */
-    record Repeat(FixTrial trial, HistoryFile histories) {}
+    public record Repeat(FixTrial trial, HistoryFile histories) {}
 
     /** Refuses a run that could not try any fix. */
     public static void requirePossible(StackRequest stack, TrialRequest trials) {

@@ -17,7 +17,7 @@ import okhttp3.Request;
 import okhttp3.RequestBody;
 
 /** Fills the templates of a request. Each value is escaped for the path, header, form, JSON or XML that it enters. */
-record RequestValues(String key, Map<String, String> values, Map<String, String> cookies) {
+public record RequestValues(String key, Map<String, String> values, Map<String, String> cookies) {
     private static final String CONTENT_TYPE = "Content-Type";
     private static final Pattern JSON_LITERAL = Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?|true|false");
     private static final Pattern UNPRINTABLE = Pattern.compile("[^ -~]+");

@@ -70,13 +70,13 @@ public class RedisEndpoint extends CacheEndpoint {
 
     /** The server's end of the connection, which is its pod's address. */
     @Override
-    Response<String> origin(Pipeline question) {
+    protected Response<String> origin(Pipeline question) {
         return question.appendCommand(
                 new CommandObject<>(new CommandArguments(Protocol.Command.CLIENT).add("INFO"), BuilderFactory.STRING));
     }
 
     @Override
-    Reply acknowledged(Response<String> origin) {
+    protected Reply acknowledged(Response<String> origin) {
         try {
             var found = ADDRESS.matcher(origin.get());
             return Reply.ok(found.find() ? found.group(1) : "", Op.SOLE_LEADER);
@@ -88,7 +88,7 @@ public class RedisEndpoint extends CacheEndpoint {
 
     /** ACLs often forbid INFO, so this detects a replica by a write that changes nothing. */
     @Override
-    Reply primary(Connection cache) {
+    protected Reply primary(Connection cache) {
         var question = new Pipeline(cache);
         var written = question.unlink(OURS + unusedKey());
         var origin = origin(question);

@@ -74,7 +74,7 @@ final class RedisMember extends RedisEndpoint {
 
     /** Redis advertises pod IP addresses by default. Certificates lack them, so applications verify a fixed name there. */
     @Override
-    TlsSockets tlsForServer(TlsSockets configured) {
+    protected TlsSockets tlsForServer(TlsSockets configured) {
         var host = advertised().getHost();
         return advertised().equals(service) || TlsSockets.isAddress(host) ? configured : configured.forAdvertised(host);
     }
