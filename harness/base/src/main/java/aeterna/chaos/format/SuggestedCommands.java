@@ -94,7 +94,7 @@ public record SuggestedCommands(String launcher, List<String> options) {
     /**
      * For this process. A run that Maven or an IDE started has properties instead of options.
      *
-     * @param typed the {@link #selecting} options of its command line
+     * @param commandOptions the {@link #selecting} options of its command line
      */
     public static SuggestedCommands ofProcess(List<String> commandOptions) {
         var options = new ArrayList<>(commandOptions);
