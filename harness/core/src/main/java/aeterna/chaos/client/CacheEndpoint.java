@@ -181,7 +181,7 @@ public class CacheEndpoint implements CustomEndpoint {
         return pipeline.get(PROMOTION);
     }
 
-    /** @param origin the response to {@link #origin} */
+    /** The reply to a write, given the response to {@link #origin}. */
     protected Reply acknowledged(Response<String> origin) {
         try {
             var promoted = PROMOTED.matcher(String.valueOf(origin.get()));

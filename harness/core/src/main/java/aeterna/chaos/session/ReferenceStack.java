@@ -31,7 +31,7 @@ import java.util.TreeMap;
 public record ReferenceStack(
         RoundsFile.MeasuredReference identity, StackRequest request, StackPlan plan, Optional<GitRevision> revision)
         implements AutoCloseable {
-    /** @throws Problem if it is unknown or invalid, or cannot be compared with the release */
+    /** Throws a {@link Problem} if it is unknown or invalid, or cannot be compared with the release. */
     public static ReferenceStack read(
             RunRequest run, StackPlan release, Programs programs, Map<String, String> environment) {
         var wanted = run.trials().against().orElseThrow();

@@ -103,7 +103,7 @@ public final class RunRecord {
         buildCommands.put(scenario, buildCommand);
     }
 
-    /** @param sources the numbers of the built-in stack's requirements that the scenario tests */
+    /** The setting of a scenario that tests the built-in stack's requirements with those numbers. */
     public Setting setting(String scenario, String... sources) {
         var stack = tested.stack();
         var testbed = tested.testbed();

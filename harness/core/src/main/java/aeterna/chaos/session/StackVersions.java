@@ -78,7 +78,7 @@ public final class StackVersions {
         return release;
     }
 
-    /** @param blame attributes a problem to the reference */
+    /** Sets the reference, and how a problem is attributed to it. */
     public void compareWith(ResolvedVersion version, UnaryOperator<Problem> blame) {
         release();
         reference = version;

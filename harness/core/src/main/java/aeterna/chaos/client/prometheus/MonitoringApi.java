@@ -61,7 +61,7 @@ public final class MonitoringApi {
                 who, url, "Check that this machine can reach it without credentials.", proxies.client());
     }
 
-    /** @throws Problem unless the status is 200 */
+    /** Throws a {@link Problem} unless the status is 200. */
     public JsonNode get(String path, Map<String, String> parameters) {
         var url = root.newBuilder().addPathSegments(path);
         parameters.forEach(url::addQueryParameter);

@@ -81,7 +81,7 @@ public final class RunProgress implements Progress, ResultListener {
         announce("Experiment of " + round + ": " + scenario);
     }
 
-    /** @param decided whether the release needs no further trial of that experiment, so that a first trial is its result */
+    /** Prints a first trial: as the experiment's result if it is {@code decided}, and otherwise in one line. */
     public void endOfRoundTrial(boolean decided) {
         for (var series : firstTrial.orElse(List.of())) {
             if (decided) {
