@@ -30,6 +30,9 @@ ControlPlaneLossScenario:
   any:
     k3s: "NOT APPLICABLE (not-applicable): the controllers of upstream k3s bypass the API server's port and would mark every worker NotReady"
     k3s-offline: HELD
+DegradedNetworkScenario.slowZonesPromoteNobody[50]:
+  any:
+    any: "BROKEN (recoveryTime until healed under 90s): the API needs about 20 round trips to PostgreSQL for a write, which then exceeds its 2 s; the HA requirements assume less than 10 ms (1.2)"
 DegradedNetworkScenario.slowZonesPromoteNobody[200]:
   any:
     any: "BROKEN (recoveryTime until healed under 90s): with 200 ms of latency each way between zones, a request occupies one of an API replica's five database connections for seconds; the HA requirements assume less than 10 ms (1.2)"

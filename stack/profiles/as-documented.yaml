@@ -59,7 +59,6 @@ api:
   targetCpu: 70
   targetMemory: 80
   minAvailable: 2             # "Aeterna Deployment" (2.3)
-  drainDelay: 0s              # neither the document nor the chart has a preStop hook
 
 cache:
   instances: 2                # "Dragonfly Cache" (6.1)
@@ -148,6 +147,7 @@ changes:
                     topologyKey: topology.kubernetes.io/zone
             containers:
               - name: aeterna
+                lifecycle: null     # neither the document nor the chart has a preStop hook
                 env:
                   - {name: PG_HOST, value: aeterna-postgres-rw}
   - add:

@@ -166,6 +166,9 @@ func (p *Postgres) migrateOnce(ctx context.Context) error {
 // Create inserts and reads the origin in one statement, hence in one transaction on one server.
 func (p *Postgres) Create(ctx context.Context, slug, name string) (tenant Tenant, from Origin, err error) {
 	err = p.acknowledged(ctx, func(ctx context.Context, conn *pgxpool.Conn) error {
+		if err := otherRoundTrips(ctx, conn.Ping, time.Now); err != nil {
+			return err
+		}
 		tenant, from, err = scan(conn.QueryRow(ctx,
 			`with created as (insert into tenants (slug, name) values ($1, $2) returning *)
 			 select `+columns+`, `+origin+` from created`, slug, name))
