@@ -121,12 +121,16 @@ public final class Experiment {
         return with(next -> next.surge = List.of(clients));
     }
 
-    /** Scales the request rates of the clients. A surge keeps its rates, because it must reach an autoscaler's threshold. */
+    /** Scales the request rates of the clients, including those of a surge. */
     @API(status = API.Status.INTERNAL)
     public Experiment atRate(int percent) {
         return percent == ExperimentConditions.FULL_RATE
                 ? this
-                : under(workloads.stream().map(one -> one.atRate(percent)).toArray(Workload[]::new));
+                : under(scaled(workloads, percent)).surge(scaled(surge, percent));
+    }
+
+    private static Workload[] scaled(List<Workload> clients, int percent) {
+        return clients.stream().map(one -> one.atRate(percent)).toArray(Workload[]::new);
     }
 
     /** Sets a fault that is complete once injected, such as a pod kill. An experiment requires one fault. */

@@ -180,7 +180,18 @@ public final class Clients implements Workload {
 
     /** Only the client that reuses connections, with that number appended to its name. */
     Workload reusing(int number) {
-        return one(operation(), Connection.REUSED, " " + number, endpoint.traits(), UnaryOperator.identity());
+        return new Workload() {
+            @Override
+            public Running start(Timekeeper time, Recorder recorder) {
+                return one(operation(), Connection.REUSED, " " + number, endpoint.traits(), UnaryOperator.identity())
+                        .start(time, recorder);
+            }
+
+            @Override
+            public Workload atRate(int percent) {
+                return Clients.this.atRate(percent).reusing(number);
+            }
+        };
     }
 
     private static void requirePositive(String what, Duration time) {

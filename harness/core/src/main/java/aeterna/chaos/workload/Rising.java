@@ -31,6 +31,11 @@ public record Rising(IntFunction<Workload> waves, int most, SteadyCheck untouche
     }
 
     @Override
+    public Workload atRate(int percent) {
+        return new Rising(wave -> waves.apply(wave).atRate(percent), most, untouched);
+    }
+
+    @Override
     public String toString() {
         return waves.apply(1) + ", with rising load";
     }

@@ -15,6 +15,7 @@ import aeterna.chaos.model.Client;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Op;
+import aeterna.chaos.model.SteadyCheck;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,6 +112,17 @@ class ClientsTest {
         assertThat(clients(declared.atRate(25)))
                 .map(client -> client.spacing().toMillis())
                 .containsExactly(400L, 200L, 800L, 800L, 800L, 800L);
+    }
+
+    @Test
+    void aLowerRateAppliesToEveryWaveOfARisingLoad() {
+        var untouched = SteadyCheck.named("not scaled", () -> new SteadyCheck.Look(true, ""));
+        var slower = (Rising) Reads.rising(web, ofMillis(10), untouched).atRate(25);
+
+        assertThat(clients(Workload.together(
+                        slower.waves().apply(1), slower.waves().apply(2))))
+                .map(client -> client.spacing().toMillis())
+                .containsExactlyInAnyOrder(160L, 40L, 40L);
     }
 
     @Test
