@@ -67,7 +67,7 @@ class PartnerGatewayTest {
 
         var stack = stack(PARTNERS);
         var steady = stack.steadyWithNeeds(stack.component(PartnerGateway.class));
-        assertThat(steady.look().seen()).startsWith("endpoint postgres failed with");
+        assertThat(steady.look().seen()).startsWith("endpoint postgres accepts no connection");
 
         assertThat(stack.steadyWithNeeds(stack.qdrant()).look().seen()).isEqualTo("aeterna-qdrant is not deployed");
     }

@@ -97,7 +97,7 @@ class StackTest {
         var look = stack.everythingReady().look();
 
         assertThat(look.steady()).isFalse();
-        assertThat(look.seen()).startsWith("endpoint postgres failed with 08001");
+        assertThat(look.seen()).startsWith("endpoint postgres accepts no connection");
     }
 
     @Test
@@ -133,7 +133,7 @@ class StackTest {
         assertThat(stack.steady(stack.qdrant()).look().seen()).isEqualTo("aeterna-qdrant-2 is terminating");
         assertThat(stack.steady(stack.api()).look().seen())
                 .isEqualTo("aeterna-5d8f-x is not scheduled (CrashLoopBackOff)");
-        assertThat(stack.steady(stack.pooler()).look().seen()).startsWith("endpoint pooler failed with");
+        assertThat(stack.steady(stack.pooler()).look().seen()).startsWith("endpoint pooler accepts no connection");
     }
 
     @Test

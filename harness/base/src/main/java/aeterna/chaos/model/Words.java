@@ -6,9 +6,13 @@ import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Formats durations, lists, percentages and exceptions for messages. */
 public final class Words {
+    private static final Pattern NOT_CONNECTED = Pattern.compile(
+            "(not sent: )?(\\w+Exception: |08001 )?(Connect timed out|Failed to connect to |Connection to \\S+ refused)");
+
     private Words() {}
 
     /** Such as {@code 47.3 s}, {@code 0.02 s}, {@code 30 s} or {@code 5 min}: three significant digits, no trailing zeros. */
@@ -48,6 +52,11 @@ public final class Words {
             rootCause = rootCause.getCause();
         }
         return message.contains(of(rootCause).replaceFirst("\\.$", "")) ? message : message + ": " + of(rootCause);
+    }
+
+    /** Whether this is a library's message for a failed connection attempt. Its address is a node port that the user has never seen. */
+    public static boolean meansNotConnected(String error) {
+        return NOT_CONNECTED.matcher(error).lookingAt();
     }
 
     /** Such as {@code a, b and 3 more}; empty if there are no names. */

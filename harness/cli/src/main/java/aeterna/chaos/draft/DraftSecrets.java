@@ -24,7 +24,8 @@ record DraftSecrets(CustomManifests manifests, Map<String, ManifestIndex> namesp
 
     /** One sentence for each missing object. */
     List<String> missing(Map<String, DraftedClient> clients) {
-        var users = new LinkedHashMap<String, String>();
+        record Needed(String kind, String name) {}
+        var users = new LinkedHashMap<Needed, String>();
         var generated = createdByHooks().or(generated()::contains);
         for (var object : manifests.objects()) {
             PodTemplates.workloadSpec(object).stream()
@@ -32,18 +33,19 @@ record DraftSecrets(CustomManifests manifests, Map<String, ManifestIndex> namesp
                     .filter(reference -> !generated.test(reference.name().text())
                             && !provided(reference.kind(), reference.name().text(), namespaceOf(object)))
                     .forEach(reference -> users.putIfAbsent(
-                            reference.kind() + " '" + reference.name().text() + "'", KubeObjects.title(object)));
+                            new Needed(reference.kind(), reference.name().text()), KubeObjects.title(object)));
         }
         clients.forEach((name, client) -> client.settings()
                 .textAt("secret")
                 .filter(secret -> !generated.test(secret) && !provided("Secret", secret, namespace))
-                .ifPresent(secret -> users.putIfAbsent("Secret '" + secret + "'", "the client " + name)));
+                .ifPresent(secret -> users.putIfAbsent(new Needed("Secret", secret), "the client " + name)));
         var remedy = manifests.haveOperators() || !manifests.ofKind("Job").isEmpty()
                 ? ", unless an operator or a Job creates it."
                 : ".";
         return users.entrySet().stream()
-                .map(use -> use.getValue() + " needs the " + use.getKey() + ", which the manifests lack. Add it"
-                        + (use.getKey().startsWith("Secret") ? " under 'secrets'" : "") + remedy)
+                .map(use -> use.getValue() + " needs the " + use.getKey().kind() + " '"
+                        + use.getKey().name() + "', which the manifests lack. Add it"
+                        + (use.getKey().kind().equals("Secret") ? " under 'secrets'" : "") + remedy)
                 .toList();
     }
 

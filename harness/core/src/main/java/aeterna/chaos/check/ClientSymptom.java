@@ -10,14 +10,10 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Describes what a client saw during an outage, such as {@code GET / failed with HTTP 503}. */
 final class ClientSymptom {
-    /** The messages of the JDK and OkHttp. The address in them is a node port that the user has never seen. */
-    private static final Pattern NOT_CONNECTED = Pattern.compile("Connect timed out|Failed to connect to ");
-
     private ClientSymptom() {}
 
     /** The operation and its most common error, with the share of requests if some were served. */
@@ -57,13 +53,13 @@ final class ClientSymptom {
         if (op.ended() - op.scheduled() >= client.deadline().toNanos()) {
             return "timed out";
         }
+        if (Words.meansNotConnected(op.error())) {
+            return "could not connect";
+        }
         // Whether a request was sent, and the type of an exception, add nothing to its message here.
         var error = op.error()
                 .replaceFirst("^(not sent: )?(\\w+Exception: )?", "")
                 .replaceFirst("^(expected .*?), got (.*)", "$2 ($1)");
-        if (NOT_CONNECTED.matcher(error).lookingAt()) {
-            return "could not connect";
-        }
         return error.isEmpty() ? "failed" : "failed with " + error;
     }
 

@@ -2,6 +2,7 @@ package aeterna.chaos.stack;
 
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.model.SteadyCheck;
+import aeterna.chaos.model.Words;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -13,9 +14,12 @@ public final class SteadyChecks {
     static SteadyCheck open(Endpoint endpoint) {
         return SteadyCheck.named("endpoint " + endpoint + " is reachable", () -> {
             var reply = endpoint.ping();
-            return reply.error().isEmpty()
-                    ? new SteadyCheck.Look(true, endpoint + " answers")
-                    : new SteadyCheck.Look(false, "endpoint " + endpoint + " failed with " + reply.error());
+            if (reply.error().isEmpty()) {
+                return new SteadyCheck.Look(true, endpoint + " answers");
+            }
+            var failure =
+                    Words.meansNotConnected(reply.error()) ? "accepts no connection" : "failed with " + reply.error();
+            return new SteadyCheck.Look(false, "endpoint " + endpoint + " " + failure);
         });
     }
 
