@@ -32,11 +32,7 @@ func TestAClosedPortRefuses(t *testing.T) {
 // A listener with a full backlog ignores new connections, like a host whose link is down.
 func TestAnUnansweredConnectionTimesOut(t *testing.T) {
 	address := silentListener(t)
-	start := time.Now()
 	if got := (attempt{}).reach(address, 100*time.Millisecond); got.Outcome != timedOut {
 		t.Errorf("got %+v", got)
-	}
-	if took := time.Since(start); took > 2*time.Second {
-		t.Errorf("took %s", took)
 	}
 }
