@@ -26,10 +26,12 @@ public final class ParallelReads {
 
     private ParallelReads() {}
 
+    /** Reads one key. */
     public interface SingleRead {
         void of(String key) throws IOException;
     }
 
+    /** Says whether one key is stored. */
     public interface KeyTest {
         boolean stored(String key) throws IOException;
     }

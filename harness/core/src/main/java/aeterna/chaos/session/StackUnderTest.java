@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The testbed and the stack of a session. It deploys the stack, repairs both between scenarios, and owns the journal and its watcher. */
-public final class StackUnderTest implements StackVersions.Installer, AutoCloseable {
+public final class StackUnderTest implements StackVersions.VersionInstaller, AutoCloseable {
     private final RunRequest request;
     private final Timekeeper time;
     private final Progress progress;

@@ -29,7 +29,7 @@ public final class StackVersions {
     /** The limit of deleting a namespace. */
     private static final Duration REMOVAL = Duration.ofMinutes(2);
 
-    private final Installer installer;
+    private final VersionInstaller installer;
     private final GracefulEnd end;
     private final Timekeeper time;
     private final Progress progress;
@@ -46,7 +46,7 @@ public final class StackVersions {
     private Optional<Journal.JournalLine.Announced> rollback = Optional.empty();
 
     /** The testbed on which the versions take turns. */
-    interface Installer {
+    interface VersionInstaller {
         Testbed testbed();
 
         Journal journal();
@@ -62,7 +62,7 @@ public final class StackVersions {
     }
 
     public StackVersions(
-            Installer installer, GracefulEnd end, Timekeeper time, Progress progress, Consumer<String> warn) {
+            VersionInstaller installer, GracefulEnd end, Timekeeper time, Progress progress, Consumer<String> warn) {
         this.installer = installer;
         this.end = end;
         this.time = time;

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class StackVersionsTest implements StackVersions.Installer {
+class StackVersionsTest implements StackVersions.VersionInstaller {
     private static final Path HOME = Path.of("").toAbsolutePath();
     private static final Duration PATIENCE = Duration.ofSeconds(90);
 
