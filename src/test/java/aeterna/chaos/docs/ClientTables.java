@@ -29,17 +29,11 @@ final class ClientTables {
                                         .collect(Collectors.joining(", ")))));
     }
 
-    /** Fails for a protocol that writes and does not say what. */
-    static String testData() {
-        return GeneratedDocsTest.table(
-                List.of("client", "what it writes", "what the harness removes at the end"),
-                shipped()
-                        .filter(protocol -> protocol.features().contains(Feature.WRITES)
-                                || protocol.testData().isPresent())
-                        .map(protocol -> {
-                            var data = protocol.testData().orElseThrow();
-                            return List.of("`" + protocol.name() + "`", data.written(), data.removed());
-                        }));
+    /** The names of the protocols that can write. */
+    static Stream<String> writers() {
+        return shipped()
+                .filter(protocol -> protocol.features().contains(Feature.WRITES))
+                .map(ClientProtocol::name);
     }
 
     static String sharedKeys() {

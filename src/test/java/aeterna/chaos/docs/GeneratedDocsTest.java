@@ -36,7 +36,6 @@ class GeneratedDocsTest {
         tables.put("protocols", ClientTables.protocols());
         tables.put("client-keys", ClientTables.sharedKeys());
         tables.putAll(ClientTables.protocolKeys());
-        tables.put("test-data", ClientTables.testData());
         tables.put("api", apiTypes());
         return tables;
     }
@@ -44,6 +43,18 @@ class GeneratedDocsTest {
     @Test
     void theSchemaIsCurrent() throws IOException {
         requireContent(Path.of("docs/stack.schema.json"), StackSchema.text());
+    }
+
+    @Test
+    void theOwnerOfAnExistingClusterCanReadWhatEachProtocolWrites() throws IOException {
+        var page = Files.readString(Path.of("docs/guides/existing-clusters.md"));
+        var clients = Pattern.compile("(?m)^\\| ([^|]*) \\|")
+                .matcher(page.substring(page.indexOf("| what it writes |")))
+                .results()
+                .map(row -> row.group(1))
+                .collect(Collectors.joining());
+
+        assertThat(ClientTables.writers()).isNotEmpty().allMatch(name -> clients.contains("`" + name + "`"));
     }
 
     @Test

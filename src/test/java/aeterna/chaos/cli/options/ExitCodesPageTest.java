@@ -155,7 +155,8 @@ class ExitCodesPageTest {
                 was.sources(),
                 was.ownersEnd(),
                 was.conditions(),
-                List.of());
+                List.of(),
+                "");
         var began = new Entry.Began(
                 usual.at(),
                 usual.wallTime(),

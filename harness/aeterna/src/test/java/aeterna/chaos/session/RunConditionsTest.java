@@ -88,6 +88,7 @@ class RunConditionsTest {
         var request = custom(file).in(new CustomRequest.ClusterRequest("staging", "probe:1"));
         assertThat(request.existingCluster().orElseThrow().conditions(of(request, Set.of(), Set.of())))
                 .isEqualTo(new ExperimentConditions(
-                        "", Duration.ZERO, Duration.ZERO, List.of(), file.toString(), "staging", "probe:1", false));
+                                "", Duration.ZERO, Duration.ZERO, List.of(), file.toString(), "staging")
+                        .withProbes("probe:1", false));
     }
 }

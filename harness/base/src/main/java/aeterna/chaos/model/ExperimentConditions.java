@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * What a verdict depends on besides the profile, the topology and the flavours.
@@ -77,15 +78,14 @@ public record ExperimentConditions(
         ratePercent = Objects.requireNonNullElse(ratePercent, FULL_RATE);
     }
 
+    /** The conditions of a run whose other conditions are unknown so far. */
     public ExperimentConditions(
             String nodeTimers,
             Duration laterDetection,
             Duration laterEviction,
             List<String> substitutes,
             String stackFile,
-            String context,
-            String probeImage,
-            Boolean stopConditions) {
+            String context) {
         this(
                 nodeTimers,
                 laterDetection,
@@ -93,8 +93,8 @@ public record ExperimentConditions(
                 substitutes,
                 stackFile,
                 context,
-                probeImage,
-                stopConditions,
+                "",
+                false,
                 List.of(),
                 List.of(),
                 "",
@@ -107,120 +107,54 @@ public record ExperimentConditions(
                 FULL_RATE);
     }
 
-    public ExperimentConditions(
-            String nodeTimers,
-            Duration laterDetection,
-            Duration laterEviction,
-            List<String> substitutes,
-            String stackFile,
-            String context) {
-        this(nodeTimers, laterDetection, laterEviction, substitutes, stackFile, context, "", false);
+    public ExperimentConditions withProbes(String image, boolean hasStopConditions) {
+        return with(copy -> {
+            copy.probeImage = image;
+            copy.stopConditions = hasStopConditions;
+        });
     }
 
     public ExperimentConditions withComponents(List<String> present, List<String> absent) {
-        return with(
-                present,
-                absent,
-                experimentsFile,
-                images,
-                host,
-                adaptations,
-                assumed,
-                faultRevision,
-                release,
-                ratePercent);
+        return with(copy -> {
+            copy.deployed = present;
+            copy.leftOut = absent;
+        });
     }
 
     public ExperimentConditions withExperiments(String file) {
-        return with(deployed, leftOut, file, images, host, adaptations, assumed, faultRevision, release, ratePercent);
+        return with(copy -> copy.experimentsFile = file);
     }
 
     public ExperimentConditions withImages(Map<String, String> ids) {
-        return with(
-                deployed,
-                leftOut,
-                experimentsFile,
-                ids,
-                host,
-                adaptations,
-                assumed,
-                faultRevision,
-                release,
-                ratePercent);
+        return with(copy -> copy.images = ids);
     }
 
     public ExperimentConditions withHost(HostSpeed speed) {
-        return with(
-                deployed,
-                leftOut,
-                experimentsFile,
-                images,
-                Optional.of(speed),
-                adaptations,
-                assumed,
-                faultRevision,
-                release,
-                ratePercent);
+        return with(copy -> copy.host = Optional.of(speed));
     }
 
     public ExperimentConditions withAdaptations(List<String> supplied, List<String> unconfirmed) {
-        return with(
-                deployed,
-                leftOut,
-                experimentsFile,
-                images,
-                host,
-                supplied,
-                unconfirmed,
-                faultRevision,
-                release,
-                ratePercent);
+        return with(copy -> {
+            copy.adaptations = supplied;
+            copy.assumed = unconfirmed;
+        });
     }
 
     public ExperimentConditions withFaultRevision(int revision) {
-        return with(
-                deployed, leftOut, experimentsFile, images, host, adaptations, assumed, revision, release, ratePercent);
+        return with(copy -> copy.faultRevision = revision);
     }
 
     public ExperimentConditions withRelease(TestedRelease tested) {
-        return with(
-                deployed,
-                leftOut,
-                experimentsFile,
-                images,
-                host,
-                adaptations,
-                assumed,
-                faultRevision,
-                tested,
-                ratePercent);
+        return with(copy -> copy.release = tested);
     }
 
     public ExperimentConditions withRate(int percent) {
-        return with(
-                deployed,
-                leftOut,
-                experimentsFile,
-                images,
-                host,
-                adaptations,
-                assumed,
-                faultRevision,
-                release,
-                percent);
+        return with(copy -> copy.ratePercent = percent);
     }
 
-    private ExperimentConditions with(
-            List<String> deployed,
-            List<String> leftOut,
-            String experimentsFile,
-            Map<String, String> images,
-            Optional<HostSpeed> host,
-            List<String> adaptations,
-            List<String> assumed,
-            int faultRevision,
-            TestedRelease release,
-            int ratePercent) {
+    private ExperimentConditions with(Consumer<ConditionsCopy> change) {
+        var copy = new ConditionsCopy();
+        change.accept(copy);
         return new ExperimentConditions(
                 nodeTimers,
                 laterDetection,
@@ -228,17 +162,33 @@ public record ExperimentConditions(
                 substitutes,
                 stackFile,
                 context,
-                probeImage,
-                stopConditions,
-                deployed,
-                leftOut,
-                experimentsFile,
-                images,
-                host,
-                adaptations,
-                assumed,
-                faultRevision,
-                release,
-                ratePercent);
+                copy.probeImage,
+                copy.stopConditions,
+                copy.deployed,
+                copy.leftOut,
+                copy.experimentsFile,
+                copy.images,
+                copy.host,
+                copy.adaptations,
+                copy.assumed,
+                copy.faultRevision,
+                copy.release,
+                copy.ratePercent);
+    }
+
+    /** The components that a copy may change, so that each copy method names only its changes. */
+    private final class ConditionsCopy {
+        String probeImage = probeImage();
+        boolean stopConditions = stopConditions();
+        List<String> deployed = deployed();
+        List<String> leftOut = leftOut();
+        String experimentsFile = experimentsFile();
+        Map<String, String> images = images();
+        Optional<HostSpeed> host = host();
+        List<String> adaptations = adaptations();
+        List<String> assumed = assumed();
+        int faultRevision = faultRevision();
+        TestedRelease release = release();
+        int ratePercent = ratePercent();
     }
 }

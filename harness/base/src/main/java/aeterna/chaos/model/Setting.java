@@ -70,37 +70,7 @@ public record Setting(
                 sources,
                 "",
                 ExperimentConditions.UNKNOWN,
-                List.of());
-    }
-
-    public Setting(
-            String run,
-            String scenario,
-            Trial trial,
-            long seed,
-            String provider,
-            String topology,
-            String profile,
-            SortedMap<String, String> flavours,
-            Expectation expected,
-            List<String> sources,
-            String ownersEnd,
-            ExperimentConditions conditions,
-            List<String> options) {
-        this(
-                run,
-                scenario,
-                trial,
-                seed,
-                provider,
-                topology,
-                profile,
-                flavours,
-                expected,
-                sources,
-                ownersEnd,
-                conditions,
-                options,
+                List.of(),
                 "");
     }
 

@@ -183,7 +183,8 @@ public final class JudgedTrials {
                 List.of(),
                 "",
                 host.map(conditions::withHost).orElse(conditions),
-                List.of());
+                List.of(),
+                "");
         var entries = new ArrayList<Entry>();
         entries.add(new Entry.Began(
                 0,

@@ -47,7 +47,8 @@ class RunAgainTest {
                 List.of(),
                 "",
                 conditions,
-                List.of());
+                List.of(),
+                "");
         var history = new History(List.of(
                 new Entry.Began(0, Instant.EPOCH, setting, "it survives", "a fault", Hold.oneShot(), List.of()),
                 new Entry.Judged(1, Verdict.BROKEN, "late")));
@@ -76,14 +77,8 @@ class RunAgainTest {
                 folder.resolve("my stack.yaml"),
                 Files.readString(Path.of("examples/website/stack.yaml")).replaceAll("(?m)^deploy:.*$", ""));
         var conditions = new ExperimentConditions(
-                "",
-                Duration.ZERO,
-                Duration.ZERO,
-                List.of(),
-                file.toString(),
-                "admin@staging",
-                "registry/probe:1",
-                stopConditions);
+                        "", Duration.ZERO, Duration.ZERO, List.of(), file.toString(), "admin@staging")
+                .withProbes("registry/probe:1", stopConditions);
         return again("website.kill-pod[web]", "existing", "admin@staging", "website", conditions);
     }
 

@@ -76,12 +76,6 @@ public interface ClientProtocol extends Descriptor {
         return writes(client);
     }
 
-    /** What its clients write and remove; empty if they change no data. */
-    @API(status = INTERNAL)
-    default Optional<TestData> testData() {
-        return Optional.empty();
-    }
-
     /** Throws a {@link Problem} if this client would write to an application's data in an existing cluster without consent. */
     @API(status = INTERNAL)
     default void validateInExistingCluster(String path, Arguments client) {}

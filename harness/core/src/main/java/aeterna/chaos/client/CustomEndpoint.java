@@ -8,6 +8,9 @@ import java.util.Optional;
  * An endpoint of a custom stack. Its writes and read-back come from the stack file, so they are verified before any fault is injected.
  */
 public interface CustomEndpoint extends Endpoint {
+    /** The start of every key that a client writes. */
+    String KEY_PREFIX = "chaos-";
+
     /** The error of a proof whose value was not found, as happens for a while behind a lagging replica. */
     String NOT_FOUND = "the read-back does not contain the written value";
 

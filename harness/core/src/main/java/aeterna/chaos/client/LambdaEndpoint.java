@@ -25,7 +25,7 @@ final class LambdaEndpoint implements Endpoint, ClientSession {
     private final SavedValues ids = new SavedValues();
     private final Set<String> found = ConcurrentHashMap.newKeySet();
     private final String testKey =
-            TestData.KEY_PREFIX + UUID.randomUUID().toString().substring(0, 8) + "-selftest-00000000";
+            CustomEndpoint.KEY_PREFIX + UUID.randomUUID().toString().substring(0, 8) + "-selftest-00000000";
     private boolean proven;
 
     LambdaEndpoint(String name, RecordWriter writer, RecordReader reader) {

@@ -9,13 +9,10 @@ import aeterna.chaos.fault.parts.NodeFault;
 import aeterna.chaos.fault.parts.PreparedFault;
 import aeterna.chaos.fault.parts.TargetResolver;
 import aeterna.chaos.model.FailureMode;
-import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.Target;
 import aeterna.chaos.model.Undo;
 import aeterna.chaos.model.testbed.Capability;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.apiguardian.api.API;
 
@@ -24,34 +21,14 @@ import org.apiguardian.api.API;
  * accepts connections that are never answered.
  */
 @API(status = STABLE)
-public final class FreezeNode implements HeldFault {
-    private final Target target;
-
+public final class FreezeNode extends NodeOutage {
     private FreezeNode(Target target) {
-        this.target = target;
+        super(target, FailureMode.FROZEN, Capability.MACHINE_FREEZE, Capability.POD_PROCESSES);
     }
 
     /** Freezes the target node, all nodes of the target zone, or the nodes of the target pods. */
     public static FreezeNode of(Target target) {
         return new FreezeNode(target);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Set<Capability> requires() {
-        return Set.of(Capability.MACHINE_FREEZE, Capability.POD_PROCESSES);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Optional<Floor> nodeDetection(Testbed testbed) {
-        return Optional.of(NodeFault.detection(testbed));
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Optional<Floor> floor() {
-        return target.floor(FailureMode.FROZEN);
     }
 
     @Override

@@ -10,12 +10,9 @@ import aeterna.chaos.fault.parts.PreparedFault;
 import aeterna.chaos.fault.parts.Reachability;
 import aeterna.chaos.fault.parts.TargetResolver;
 import aeterna.chaos.model.FailureMode;
-import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.Target;
 import aeterna.chaos.model.Undo;
 import aeterna.chaos.model.testbed.Capability;
-import java.util.Optional;
-import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.apiguardian.api.API;
@@ -25,34 +22,14 @@ import org.apiguardian.api.API;
  * keep running.
  */
 @API(status = STABLE)
-public final class IsolateNode implements HeldFault {
-    private final Target target;
-
+public final class IsolateNode extends NodeOutage {
     private IsolateNode(Target target) {
-        this.target = target;
+        super(target, FailureMode.SILENT, Capability.MACHINE_NETWORK, Capability.TRAFFIC);
     }
 
     /** Isolates the target node, all nodes of the target zone, or the nodes of the target pods. */
     public static IsolateNode of(Target target) {
         return new IsolateNode(target);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Set<Capability> requires() {
-        return Set.of(Capability.MACHINE_NETWORK, Capability.TRAFFIC);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Optional<Floor> nodeDetection(Testbed testbed) {
-        return Optional.of(NodeFault.detection(testbed));
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Optional<Floor> floor() {
-        return target.floor(FailureMode.SILENT);
     }
 
     @Override

@@ -5,17 +5,13 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.fault.parts.NetworkSide;
-import aeterna.chaos.fault.parts.NodeFault;
 import aeterna.chaos.fault.parts.PreparedFault;
 import aeterna.chaos.fault.parts.TargetResolver;
 import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.FailureMode;
-import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.Target;
 import aeterna.chaos.model.testbed.Capability;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.apiguardian.api.API;
 
@@ -24,35 +20,20 @@ import org.apiguardian.api.API;
  * responds, not even its kernel. Kernel timers do continue, so connections with unsent data may time out.
  */
 @API(status = STABLE)
-public final class PauseNode implements HeldFault {
-    private final Target target;
-
+public final class PauseNode extends NodeOutage {
     private PauseNode(Target target) {
-        this.target = target;
+        super(
+                target,
+                FailureMode.SILENT,
+                Capability.MACHINE_FREEZE,
+                Capability.MACHINE_NETWORK,
+                Capability.POD_PROCESSES,
+                Capability.TRAFFIC);
     }
 
     /** Pauses the target node, all nodes of the target zone, or the nodes of the target pods. */
     public static PauseNode of(Target target) {
         return new PauseNode(target);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Set<Capability> requires() {
-        return Set.of(
-                Capability.MACHINE_FREEZE, Capability.MACHINE_NETWORK, Capability.POD_PROCESSES, Capability.TRAFFIC);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Optional<Floor> nodeDetection(Testbed testbed) {
-        return Optional.of(NodeFault.detection(testbed));
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Optional<Floor> floor() {
-        return target.floor(FailureMode.SILENT);
     }
 
     @Override

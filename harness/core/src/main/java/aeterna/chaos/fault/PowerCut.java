@@ -15,7 +15,6 @@ import aeterna.chaos.fault.parts.PreparedFault;
 import aeterna.chaos.fault.parts.SilenceWitness;
 import aeterna.chaos.fault.parts.TargetResolver;
 import aeterna.chaos.model.FailureMode;
-import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Target;
@@ -23,7 +22,6 @@ import aeterna.chaos.model.Undo;
 import aeterna.chaos.model.testbed.Capability;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.apiguardian.api.API;
@@ -34,38 +32,18 @@ import org.apiguardian.api.API;
  * target pod has none.
  */
 @API(status = STABLE)
-public final class PowerCut implements HeldFault {
+public final class PowerCut extends NodeOutage {
     private static final String ONLY_CLAIMS =
             "A power cut drops unsynced writes only on PersistentVolumeClaims of the testbed's"
                     + " StorageClass. Keep the data on one, or use power-off-node, which does not test durability.";
 
-    private final Target target;
-
     private PowerCut(Target target) {
-        this.target = target;
+        super(target, FailureMode.SILENT, Capability.MACHINE_POWER, Capability.POD_PROCESSES, Capability.VOLUMES);
     }
 
     /** Cuts the power of the target node, all nodes of the target zone, or the nodes of the target pods. */
     public static PowerCut of(Target target) {
         return new PowerCut(target);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Set<Capability> requires() {
-        return Set.of(Capability.MACHINE_POWER, Capability.POD_PROCESSES, Capability.VOLUMES);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Optional<Floor> nodeDetection(Testbed testbed) {
-        return Optional.of(NodeFault.detection(testbed));
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Optional<Floor> floor() {
-        return target.floor(FailureMode.SILENT);
     }
 
     @Override

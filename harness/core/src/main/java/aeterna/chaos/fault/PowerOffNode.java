@@ -10,13 +10,10 @@ import aeterna.chaos.fault.parts.PreparedFault;
 import aeterna.chaos.fault.parts.SilenceWitness;
 import aeterna.chaos.fault.parts.TargetResolver;
 import aeterna.chaos.model.FailureMode;
-import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.Target;
 import aeterna.chaos.model.Undo;
 import aeterna.chaos.model.testbed.Capability;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.apiguardian.api.API;
 
@@ -25,11 +22,9 @@ import org.apiguardian.api.API;
  * fault does not test durability. {@link PowerCut} does.
  */
 @API(status = STABLE)
-public final class PowerOffNode implements HeldFault {
-    private final Target target;
-
+public final class PowerOffNode extends NodeOutage {
     private PowerOffNode(Target target) {
-        this.target = target;
+        super(target, FailureMode.SILENT, Capability.MACHINE_POWER, Capability.POD_PROCESSES);
     }
 
     /** Powers off the target node, all nodes of the target zone, or the nodes of the target pods. */
@@ -43,24 +38,6 @@ public final class PowerOffNode implements HeldFault {
      */
     public HeldFault withRequestsInFlight() {
         return new RequestsInFlight(this);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Set<Capability> requires() {
-        return Set.of(Capability.MACHINE_POWER, Capability.POD_PROCESSES);
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Optional<Floor> nodeDetection(Testbed testbed) {
-        return Optional.of(NodeFault.detection(testbed));
-    }
-
-    @Override
-    @API(status = INTERNAL)
-    public Optional<Floor> floor() {
-        return target.floor(FailureMode.SILENT);
     }
 
     @Override

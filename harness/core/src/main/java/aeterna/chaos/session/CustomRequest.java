@@ -48,15 +48,8 @@ public record CustomRequest(StackFile file, List<String> faults, Optional<Cluste
 
         /** Its node timers are unknown. */
         ExperimentConditions conditions(StackConditions stack) {
-            return new ExperimentConditions(
-                    "",
-                    Duration.ZERO,
-                    Duration.ZERO,
-                    List.of(),
-                    stack.file(),
-                    context,
-                    probeImage,
-                    !stopUnless.isEmpty());
+            return new ExperimentConditions("", Duration.ZERO, Duration.ZERO, List.of(), stack.file(), context)
+                    .withProbes(probeImage, !stopUnless.isEmpty());
         }
 
         /** The run stops if the owner withdraws consent, or a monitoring check fails. */

@@ -3,6 +3,7 @@ package aeterna.chaos.session;
 import aeterna.chaos.format.SuggestedCommands;
 import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.model.Entry;
+import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.ExperimentConditions;
 import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Reason;
@@ -103,6 +104,11 @@ public final class RunRecord {
         buildCommands.put(scenario, buildCommand);
     }
 
+    /** The expected verdict of a scenario on this testbed. */
+    public Expectation expectation(String scenario) {
+        return expectations.of(scenario, tested.stack().profile().name(), tested.testbed());
+    }
+
     /** The setting of a scenario that tests the built-in stack's requirements with those numbers. */
     public Setting setting(String scenario, String... sources) {
         var stack = tested.stack();
@@ -116,7 +122,7 @@ public final class RunRecord {
                 testbed.topology().name(),
                 stack.profile().name(),
                 stack.flavours(),
-                expectations.of(scenario, stack.profile().name(), testbed),
+                expectation(scenario),
                 Stacks.requirementTexts(request.home(), sources),
                 stack.clientRunLabel().map(ExistingClusterRun::end).orElse(""),
                 conditions,

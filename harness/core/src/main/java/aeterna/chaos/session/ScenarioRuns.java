@@ -198,6 +198,11 @@ public final class ScenarioRuns {
                 folder.evidence(setting),
                 previous,
                 tested.ledger(),
-                Diagnoses.of(setup.testbed(), setup.plan(), setup::objects, watch.logs(), setup.mask()));
+                Diagnoses.of(
+                        setup.testbed(),
+                        setup.plan(),
+                        () -> setup.selected().contents().objects(),
+                        watch.logs(),
+                        setup.mask()));
     }
 }

@@ -28,7 +28,6 @@ import aeterna.chaos.stack.Inventory;
 import aeterna.chaos.stack.Profile;
 import aeterna.chaos.stack.images.TestbedImages;
 import aeterna.chaos.time.Timekeeper;
-import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -334,11 +333,6 @@ public final class TestbedSetup implements AutoCloseable, TestbedRepair.Repairab
             images = plan.ensureImages(wanted.profile(), progress);
         }
         return images;
-    }
-
-    /** The objects of the selected version's manifests. */
-    List<Yaml> objects() {
-        return plan.contents(wanted.profile(), images()).objects();
     }
 
     /** Masks the values of every Secret that was seen since the first deployment began. */

@@ -60,32 +60,6 @@ public record TrialRequest(
         }
     }
 
-    /** Trials at the declared request rates. */
-    public TrialRequest(
-            OptionalLong seed,
-            int number,
-            boolean repeatVoid,
-            Optional<Duration> healAfter,
-            boolean dryRun,
-            Optional<Duration> budget,
-            Optional<GatePolicy> gate,
-            Optional<Duration> runBudget,
-            Optional<ReferenceRequest> against,
-            boolean tryFix) {
-        this(
-                seed,
-                number,
-                repeatVoid,
-                healAfter,
-                dryRun,
-                budget,
-                gate,
-                runBudget,
-                against,
-                tryFix,
-                ExperimentConditions.FULL_RATE);
-    }
-
     /** Trials without a reference, and without a limit for the whole run. */
     public TrialRequest(
             OptionalLong seed,
@@ -95,7 +69,18 @@ public record TrialRequest(
             boolean dryRun,
             Optional<Duration> budget,
             Optional<GatePolicy> gate) {
-        this(seed, number, repeatVoid, healAfter, dryRun, budget, gate, Optional.empty(), Optional.empty(), false);
+        this(
+                seed,
+                number,
+                repeatVoid,
+                healAfter,
+                dryRun,
+                budget,
+                gate,
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                ExperimentConditions.FULL_RATE);
     }
 
     /** A fixed number of trials, without a gate. */

@@ -294,7 +294,7 @@ public final class Session {
 
     /** The expected verdict of a scenario on this testbed. */
     public Expectation expectation(String scenario) {
-        return record.expectations().of(scenario, tested.stack().profile().name(), testbed());
+        return record.expectation(scenario);
     }
 
     /** No failure here may cost the run its report, or change its exit code. */

@@ -130,29 +130,18 @@ public final class Clients implements Workload {
         if (kind != Kind.WRITE) {
             throw new IllegalStateException("withReads() needs clients that write: use AckedWrites.to(endpoint)");
         }
-        return new Workload() {
-            @Override
-            public Running start(Timekeeper time, Recorder recorder) {
-                var keys = new WrittenKeys();
-                var traits = endpoint.traits();
-                return withConsumer(
-                        time,
-                        recorder,
-                        clients -> Workload.together(
-                                clients.streams(ClientOperation.WRITE, traits.shareOf(Kind.WRITE), keys::writing),
-                                clients.streams(ClientOperation.READ_KEY, traits.shareOf(Kind.READ), keys::reading)));
-            }
+        return new DerivedWorkload(this, " (with reads)", clients -> clients::startWithReads);
+    }
 
-            @Override
-            public Workload atRate(int percent) {
-                return Clients.this.atRate(percent).withReads();
-            }
-
-            @Override
-            public String toString() {
-                return Clients.this + " (with reads)";
-            }
-        };
+    private Running startWithReads(Timekeeper time, Recorder recorder) {
+        var keys = new WrittenKeys();
+        var traits = endpoint.traits();
+        return withConsumer(
+                time,
+                recorder,
+                clients -> Workload.together(
+                        clients.streams(ClientOperation.WRITE, traits.shareOf(Kind.WRITE), keys::writing),
+                        clients.streams(ClientOperation.READ_KEY, traits.shareOf(Kind.READ), keys::reading)));
     }
 
     /** Sets a request interval for each type of connection. */
@@ -174,24 +163,39 @@ public final class Clients implements Workload {
 
     /** Clients with the same timing, whose writes are measured and not read back. */
     Workload uncheckedWrites() {
-        return (time, recorder) -> streams(ClientOperation.UNCHECKED_WRITE, endpoint.traits(), UnaryOperator.identity())
-                .start(time, recorder);
+        return new DerivedWorkload(
+                this,
+                " (unchecked writes)",
+                clients ->
+                        clients.streams(ClientOperation.UNCHECKED_WRITE, endpoint.traits(), UnaryOperator.identity()));
     }
 
     /** Only the client that reuses connections, with that number appended to its name. */
     Workload reusing(int number) {
-        return new Workload() {
-            @Override
-            public Running start(Timekeeper time, Recorder recorder) {
-                return one(operation(), Connection.REUSED, " " + number, endpoint.traits(), UnaryOperator.identity())
-                        .start(time, recorder);
-            }
+        return new DerivedWorkload(
+                this,
+                " (reused connections only)",
+                clients -> clients.one(
+                        operation(), Connection.REUSED, " " + number, endpoint.traits(), UnaryOperator.identity()));
+    }
 
-            @Override
-            public Workload atRate(int percent) {
-                return Clients.this.atRate(percent).reusing(number);
-            }
-        };
+    /** A workload that is built from these clients when it starts, so that it follows their rate. */
+    private record DerivedWorkload(Clients clients, String variant, Function<Clients, Workload> build)
+            implements Workload {
+        @Override
+        public Running start(Timekeeper time, Recorder recorder) {
+            return build.apply(clients).start(time, recorder);
+        }
+
+        @Override
+        public Workload atRate(int percent) {
+            return new DerivedWorkload(clients.atRate(percent), variant, build);
+        }
+
+        @Override
+        public String toString() {
+            return clients + variant;
+        }
     }
 
     private static void requirePositive(String what, Duration time) {
@@ -324,7 +328,6 @@ public final class Clients implements Workload {
     }
 
     private Reader throughEndpoint(Duration every) {
-
         // Reads at least twice as fast as the keys were written, even if every answer takes the whole deadline.
         var concurrency = (int) Math.min(MOST_READ_BACK_REQUESTS, 2 * (deadline.dividedBy(every) + 1));
         var saved = endpoint.savedValues();

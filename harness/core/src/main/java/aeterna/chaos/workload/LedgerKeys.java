@@ -1,6 +1,6 @@
 package aeterna.chaos.workload;
 
-import aeterna.chaos.client.TestData;
+import aeterna.chaos.client.CustomEndpoint;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.UUID;
@@ -19,8 +19,8 @@ public record LedgerKeys(String prefix) {
         var hash =
                 UUID.nameUUIDFromBytes(writer.getBytes(StandardCharsets.UTF_8)).toString();
         var millis = "0".repeat(WIDTH) + Long.toString(start.toEpochMilli(), Character.MAX_RADIX);
-        return new LedgerKeys(
-                TestData.KEY_PREFIX + hash.substring(0, WIDTH) + "-" + millis.substring(millis.length() - WIDTH) + "-");
+        return new LedgerKeys(CustomEndpoint.KEY_PREFIX + hash.substring(0, WIDTH) + "-"
+                + millis.substring(millis.length() - WIDTH) + "-");
     }
 
     /** The key with that sequence number. Eight digits last for a day at a thousand writes per second. */

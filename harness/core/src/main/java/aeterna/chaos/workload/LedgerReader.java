@@ -66,12 +66,10 @@ public final class LedgerReader implements AutoCloseable {
         return unfinished == 0;
     }
 
-    /** Waits for every client's final result. False if the limit has passed. */
-    public boolean await() throws InterruptedException {
-        return await(() -> false);
-    }
-
-    /** The same, but once reading has become pointless for one client, the others get the time of only one more attempt. */
+    /**
+     * Waits for every client's final result. False if the limit has passed. Once reading has become pointless for one client, the others
+     * get the time of only one more attempt.
+     */
     public boolean await(BooleanSupplier pointless) throws InterruptedException {
         while (!done() && time.nanos() < end) {
             if (pointless.getAsBoolean()) {

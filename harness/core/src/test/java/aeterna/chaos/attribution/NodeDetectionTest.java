@@ -48,7 +48,8 @@ class NodeDetectionTest {
                 List.of(),
                 "",
                 conditions,
-                List.of());
+                List.of(),
+                "");
         var outage = new Outage("web", at(10), at(end), Duration.ofSeconds(end - 10L), Duration.ZERO, false, false);
         return new History(List.of(
                 new Entry.Began(0, Instant.EPOCH, setting, "web survives", "power off", Hold.oneShot(), List.of()),

@@ -77,7 +77,8 @@ class ConsoleResultsTest {
                 List.of(),
                 "",
                 new ExperimentConditions("tuned", Duration.ZERO, Duration.ZERO, List.of(), "stack.yaml", ""),
-                List.of());
+                List.of(),
+                "");
         var entries = new ArrayList<Entry>(
                 List.of(new Entry.Began(0, Instant.EPOCH, setting, name, "a fault", Hold.oneShot(), List.of())));
         entries.add(finding);

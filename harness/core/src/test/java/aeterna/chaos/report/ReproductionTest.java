@@ -60,7 +60,8 @@ class ReproductionTest {
                 List.of(),
                 "",
                 conditions,
-                List.of("--stack=s.yaml", "--topology=./my zones.yaml", "--name=second", "--timers=tuned"));
+                List.of("--stack=s.yaml", "--topology=./my zones.yaml", "--name=second", "--timers=tuned"),
+                "");
         assertThat(Reproduction.command(setting))
                 .isEqualTo(
                         "./chaos run --name second --timers tuned kill-pod --stack s.yaml --seed 42 --topology './my zones.yaml'");

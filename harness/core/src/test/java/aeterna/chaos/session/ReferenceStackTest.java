@@ -99,7 +99,8 @@ class ReferenceStackTest {
                         Optional.empty(),
                         Optional.empty(),
                         Optional.of(new ReferenceRequest(source, images)),
-                        false),
+                        false,
+                        100),
                 ReportRequest.of(new Reports(cache), "", ""),
                 List.of(),
                 List.of());

@@ -158,7 +158,7 @@ class RunLedgerTest {
             running.stop();
             time.pass(ofSeconds(1));
             try (var readBack = LedgerReader.start(running, time, entries::add, ofMinutes(5))) {
-                assertThat(readBack.await()).isTrue();
+                assertThat(readBack.await(() -> false)).isTrue();
             } catch (InterruptedException stopped) {
                 throw new AssertionError(stopped);
             }

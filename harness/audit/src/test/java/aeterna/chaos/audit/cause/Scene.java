@@ -206,7 +206,11 @@ final class Scene {
                         "",
                         null,
                         "",
-                        "GET /")));
+                        "GET /",
+                        Optional.empty(),
+                        null,
+                        null,
+                        false)));
         all.add(new Entry.Injecting(at(0), new Injected(BlastRadius.of(hitPods, hitNodes, List.of()), undo)));
         all.add(new Entry.PhaseBegan(at(END), Phase.READ_BACK));
         all.addAll(ops());

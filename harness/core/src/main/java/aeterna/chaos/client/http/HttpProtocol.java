@@ -9,7 +9,6 @@ import aeterna.chaos.client.EndpointSpec;
 import aeterna.chaos.client.Placeholder;
 import aeterna.chaos.client.ServicePort;
 import aeterna.chaos.client.TemplateEndpoint;
-import aeterna.chaos.client.TestData;
 import aeterna.chaos.client.tcp.TcpGreeting;
 import aeterna.chaos.extension.Arguments;
 import aeterna.chaos.extension.Key;
@@ -46,13 +45,6 @@ public record HttpProtocol(boolean secure) implements ClientProtocol {
     @Override
     public String name() {
         return secure ? "https" : "http";
-    }
-
-    @Override
-    public Optional<TestData> testData() {
-        return Optional.of(new TestData(
-                "With `write`, sends that request for each new key. Only `${id}` starts with `chaos-`. `read` may be a POST too",
-                "Nothing"));
     }
 
     @Override

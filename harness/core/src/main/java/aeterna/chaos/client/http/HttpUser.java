@@ -1,8 +1,8 @@
 package aeterna.chaos.client.http;
 
 import aeterna.chaos.client.ClientNotices;
+import aeterna.chaos.client.CustomEndpoint;
 import aeterna.chaos.client.Reply;
-import aeterna.chaos.client.TestData;
 import aeterna.chaos.model.LedgerEvent.Notice;
 import aeterna.chaos.model.Op;
 import aeterna.chaos.model.Words;
@@ -44,7 +44,7 @@ public final class HttpUser {
                 () -> {
                     try (var http = new HttpOnce(Op.Connection.REUSED, transport)) {
                         // Some servers need a new name for each token.
-                        var key = TestData.KEY_PREFIX
+                        var key = CustomEndpoint.KEY_PREFIX
                                 + UUID.randomUUID().toString().substring(10);
                         return conversation(key, anonymous(), Map.of()).send(http, plan.login(), loginTimeout);
                     }

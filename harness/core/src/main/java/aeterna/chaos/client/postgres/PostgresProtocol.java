@@ -10,7 +10,6 @@ import aeterna.chaos.client.EndpointSpec;
 import aeterna.chaos.client.ServicePort;
 import aeterna.chaos.client.ServicePort.Variable;
 import aeterna.chaos.client.SqlEndpoint;
-import aeterna.chaos.client.TestData;
 import aeterna.chaos.client.tcp.TcpGreeting;
 import aeterna.chaos.extension.Arguments;
 import aeterna.chaos.extension.Key;
@@ -24,13 +23,6 @@ public record PostgresProtocol() implements ClientProtocol {
     @Override
     public String name() {
         return "postgres";
-    }
-
-    @Override
-    public Optional<TestData> testData() {
-        return Optional.of(new TestData(
-                "Creates the table `chaos_write` with an index, and inserts rows",
-                "The tables `chaos_write`, `chaos_register` and `chaos_transaction`"));
     }
 
     @Override

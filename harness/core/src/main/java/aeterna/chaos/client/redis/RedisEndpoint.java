@@ -1,10 +1,10 @@
 package aeterna.chaos.client.redis;
 
 import aeterna.chaos.client.CacheEndpoint;
+import aeterna.chaos.client.CustomEndpoint;
 import aeterna.chaos.client.EndpointSpec;
 import aeterna.chaos.client.EndpointSpec.Credentials;
 import aeterna.chaos.client.Reply;
-import aeterna.chaos.client.TestData;
 import aeterna.chaos.model.Op;
 import java.io.IOException;
 import java.util.Optional;
@@ -60,7 +60,7 @@ public class RedisEndpoint extends CacheEndpoint {
     /** An application may have keys that start with {@code chaos:} too. */
     @Override
     public void deleteAll() throws IOException {
-        delete(TestData.KEY_PREFIX);
+        delete(CustomEndpoint.KEY_PREFIX);
     }
 
     /** A key of this server that no client writes, without its prefix. */

@@ -9,7 +9,6 @@ import aeterna.chaos.client.CustomEndpoint;
 import aeterna.chaos.client.EndpointSpec;
 import aeterna.chaos.client.ServicePort;
 import aeterna.chaos.client.ServicePort.Variable;
-import aeterna.chaos.client.TestData;
 import aeterna.chaos.client.tcp.TcpGreeting;
 import aeterna.chaos.extension.Arguments;
 import aeterna.chaos.extension.Key;
@@ -45,11 +44,6 @@ public record RedisProtocol() implements ClientProtocol {
     @Override
     public String name() {
         return "redis";
-    }
-
-    @Override
-    public Optional<TestData> testData() {
-        return Optional.of(new TestData("Sets keys that start with `chaos:chaos-`, without an expiry", "Those keys"));
     }
 
     @Override

@@ -3,14 +3,12 @@ package aeterna.chaos.client.stream;
 import aeterna.chaos.client.CustomEndpoint;
 import aeterna.chaos.client.EndpointSpec;
 import aeterna.chaos.client.Placeholder;
-import aeterna.chaos.client.TestData;
 import aeterna.chaos.client.http.ClientHeader;
 import aeterna.chaos.client.http.HttpProtocol;
 import aeterna.chaos.extension.Arguments;
 import aeterna.chaos.extension.Key;
 import aeterna.chaos.extension.ValueType;
 import java.util.List;
-import java.util.Optional;
 
 /** {@code websocket}: messages that the server pushes, or sends in response to the client's. */
 public record WebSocketProtocol() implements StreamProtocol {
@@ -26,11 +24,6 @@ public record WebSocketProtocol() implements StreamProtocol {
     @Override
     public String name() {
         return "websocket";
-    }
-
-    @Override
-    public Optional<TestData> testData() {
-        return Optional.of(new TestData("Sends the messages in `subscribe` and `send`, if any", "Nothing"));
     }
 
     @Override

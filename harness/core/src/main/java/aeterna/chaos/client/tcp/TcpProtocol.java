@@ -6,7 +6,6 @@ import aeterna.chaos.client.ClientProtocol;
 import aeterna.chaos.client.CustomEndpoint;
 import aeterna.chaos.client.EndpointSpec;
 import aeterna.chaos.client.ServicePort;
-import aeterna.chaos.client.TestData;
 import aeterna.chaos.client.tcp.TcpEndpoint.TcpExchange;
 import aeterna.chaos.extension.Arguments;
 import aeterna.chaos.extension.Key;
@@ -24,11 +23,6 @@ public record TcpProtocol() implements ClientProtocol {
     @Override
     public String name() {
         return "tcp";
-    }
-
-    @Override
-    public Optional<TestData> testData() {
-        return Optional.of(new TestData("Sends the bytes in `send`, if any", "Nothing"));
     }
 
     @Override

@@ -1,10 +1,6 @@
 package aeterna.chaos.fault.parts;
 
-import aeterna.chaos.cluster.EffectiveNodeTimers;
 import aeterna.chaos.cluster.Testbed;
-import aeterna.chaos.floor.LostZone;
-import aeterna.chaos.model.FailureMode;
-import aeterna.chaos.model.Floor;
 import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Undo;
@@ -43,10 +39,4 @@ public final class NodeFault {
 
     /** The nodes that show the effect, with the evidence. */
     public record NodesAffected(Collection<String> nodes, String words) {}
-
-    /** The least time until Kubernetes marks a silent node as not ready. */
-    public static Floor detection(Testbed testbed) {
-        return LostZone.after(FailureMode.SILENT, new EffectiveNodeTimers(testbed.cluster()).read())
-                .least();
-    }
 }

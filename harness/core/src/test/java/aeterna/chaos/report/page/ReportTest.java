@@ -121,7 +121,8 @@ class ReportTest {
                 usual.sources(),
                 command,
                 ExperimentConditions.UNKNOWN,
-                List.of());
+                List.of(),
+                "");
         SampleRun.write(reports, List.of(SampleRun.as(there.with(Trial.ONLY, 43), SampleRun.held())));
         ReportFiles.write(Report.read(run));
         assertThat(Files.readString(run.page()))

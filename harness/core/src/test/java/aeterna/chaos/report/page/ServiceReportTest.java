@@ -74,7 +74,8 @@ class ServiceReportTest {
                 List.of(),
                 "",
                 conditions,
-                List.of());
+                List.of(),
+                "");
         var second = Duration.ofSeconds(1);
         var client = new Client(
                 "db",
@@ -87,7 +88,11 @@ class ServiceReportTest {
                 "",
                 second,
                 "proves <connections> only",
-                "");
+                "",
+                Optional.empty(),
+                null,
+                null,
+                false);
         var levels = new ServiceLevels(
                 2 * SECOND,
                 12 * SECOND,

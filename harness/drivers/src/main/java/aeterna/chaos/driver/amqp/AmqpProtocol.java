@@ -6,7 +6,6 @@ import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.EndpointSpec;
 import aeterna.chaos.client.ServicePort;
 import aeterna.chaos.client.ServicePort.Variable;
-import aeterna.chaos.client.TestData;
 import aeterna.chaos.client.tcp.TcpGreeting;
 import aeterna.chaos.driver.DraftLogin;
 import aeterna.chaos.extension.Arguments;
@@ -56,14 +55,6 @@ public record AmqpProtocol() implements ClientProtocol {
     @Override
     public String name() {
         return "amqp";
-    }
-
-    @Override
-    public Optional<TestData> testData() {
-        return Optional.of(new TestData(
-                "Declares durable queues whose names start with `aeterna-chaos.CLIENT.RANDOM`, after any `queuePrefix`, and"
-                        + " publishes only to them",
-                "Those queues"));
     }
 
     @Override

@@ -7,7 +7,6 @@ import aeterna.chaos.client.ClientProtocol;
 import aeterna.chaos.client.Endpoint;
 import aeterna.chaos.client.EndpointSpec;
 import aeterna.chaos.client.ServicePort;
-import aeterna.chaos.client.TestData;
 import aeterna.chaos.extension.Arguments;
 import aeterna.chaos.extension.Key;
 import aeterna.chaos.extension.ValueType;
@@ -57,14 +56,6 @@ public record KafkaProtocol() implements ClientProtocol {
     @Override
     public String name() {
         return "kafka";
-    }
-
-    @Override
-    public Optional<TestData> testData() {
-        return Optional.of(new TestData(
-                "Creates the group `chaos-CLIENT-RANDOM` and the topic `chaos-CLIENT-HASH`. With `writeToTopic`, writes"
-                        + " plain text to every partition of a named topic instead, which can stop its consumers",
-                "Its own group and topic. Records in a named topic remain"));
     }
 
     @Override

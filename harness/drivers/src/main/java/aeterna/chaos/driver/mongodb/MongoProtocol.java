@@ -7,7 +7,6 @@ import aeterna.chaos.client.ClientProtocol;
 import aeterna.chaos.client.CustomEndpoint;
 import aeterna.chaos.client.EndpointSpec;
 import aeterna.chaos.client.ServicePort;
-import aeterna.chaos.client.TestData;
 import aeterna.chaos.client.redis.ClientStarts;
 import aeterna.chaos.client.tcp.TcpGreeting;
 import aeterna.chaos.driver.DraftLogin;
@@ -75,14 +74,6 @@ public record MongoProtocol() implements ClientProtocol {
     @Override
     public String name() {
         return "mongodb";
-    }
-
-    @Override
-    public Optional<TestData> testData() {
-        return Optional.of(
-                new TestData(
-                        "Inserts documents into the collection `chaos_write`",
-                        "All documents of `chaos_write` and `chaos_register`, and `chaos_write` itself if this run created it"));
     }
 
     @Override

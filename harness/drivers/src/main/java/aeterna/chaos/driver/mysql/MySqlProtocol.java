@@ -8,7 +8,6 @@ import aeterna.chaos.client.CustomEndpoint;
 import aeterna.chaos.client.EndpointSpec;
 import aeterna.chaos.client.ServicePort;
 import aeterna.chaos.client.ServicePort.Variable;
-import aeterna.chaos.client.TestData;
 import aeterna.chaos.client.tcp.TcpGreeting;
 import aeterna.chaos.driver.DraftLogin;
 import aeterna.chaos.extension.Arguments;
@@ -38,14 +37,6 @@ public record MySqlProtocol() implements ClientProtocol {
     @Override
     public String name() {
         return "mysql";
-    }
-
-    @Override
-    public Optional<TestData> testData() {
-        return Optional.of(new TestData(
-                "Creates the table `chaos_write`, and inserts rows. With `createDatabase`, also creates the database",
-                "All rows of `chaos_write`, `chaos_register` and `chaos_transaction`. It drops those that it created, which have"
-                        + " the comment `aeterna-chaos`. The database remains"));
     }
 
     @Override
