@@ -111,11 +111,11 @@ public record LogChanges(Cluster cluster, String namespace, SecretMask secrets) 
 
     /** Masks before it truncates, because a truncated URL no longer shows where its password ends. */
     private String masked(String text) {
-        return cut(secrets.of(text));
+        return cut(secrets.of(StructuredLogLine.messageFirst(text)));
     }
 
     private static String shape(TimedLine line) {
-        return Diagnostic.LogLine.shape(cut(line.text()));
+        return Diagnostic.LogLine.shape(cut(StructuredLogLine.messageFirst(line.text())));
     }
 
     /** Without control characters. */

@@ -57,6 +57,29 @@ class LogChangesTest {
     }
 
     @Test
+    void aJsonLineIsComparedAndShownByItsMessage() {
+        var wrapped = "{'level':'info','msg':'record','pod':'" + "x".repeat(300)
+                + "','record':{'log_time':'12:00','error_severity':'%s','message':'%s','user':'app'}}";
+        logs("db-1", 5, wrapped.formatted("LOG", "checkpoint complete").replace('\'', '"'))
+                .logs(
+                        "db-1",
+                        11,
+                        wrapped.formatted("LOG", "checkpoint complete").replace('\'', '"'))
+                .logs("db-1", 12, wrapped.formatted("FATAL", "too many clients").replace('\'', '"'))
+                .logs("db-1", 13, "{\"msg\":\"login with hunter2\",\"token\":\"abc\"}")
+                .logs("db-1", 14, "{\"status\":\"degraded\"}")
+                .logs("db-1", 15, "{not JSON");
+
+        assertThat(found())
+                .extracting(Diagnostic.LogLine::text)
+                .containsExactly(
+                        "FATAL too many clients {\"user\":\"app\"}",
+                        "login with [redacted] {\"token\":\"[redacted]\"}",
+                        "{\"status\":\"degraded\"}",
+                        "{not JSON");
+    }
+
+    @Test
     void aRepeatedLineComesFirstAndStackFramesAreLeftOut() {
         logs("web-1", -30, "ERROR no connection").logs("web-1", 11, "ERROR no connection");
         for (var second = 12; second < 40; second++) {
