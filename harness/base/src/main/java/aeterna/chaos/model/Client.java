@@ -61,8 +61,16 @@ public record Client(
         reportsDisconnects = Boolean.TRUE.equals(reportsDisconnects);
     }
 
-    /** A client outside all zones, whose origin and label follow from its name, as in older histories. */
-    public Client(String name, Op.Kind kind, Op.Connection connection, Duration spacing, Duration deadline, int cap) {
+    /** A client as older histories store it: its origin and label follow from its name. */
+    public Client(
+            String name,
+            Op.Kind kind,
+            Op.Connection connection,
+            Duration spacing,
+            Duration deadline,
+            int cap,
+            String vantage,
+            String process) {
         this(
                 name,
                 kind,
@@ -70,8 +78,8 @@ public record Client(
                 spacing,
                 deadline,
                 cap,
-                "",
-                "",
+                vantage,
+                process,
                 deadline,
                 "",
                 "",
@@ -79,6 +87,21 @@ public record Client(
                 null,
                 null,
                 false);
+    }
+
+    public Client(
+            String name,
+            Op.Kind kind,
+            Op.Connection connection,
+            Duration spacing,
+            Duration deadline,
+            int cap,
+            String vantage) {
+        this(name, kind, connection, spacing, deadline, cap, vantage, "");
+    }
+
+    public Client(String name, Op.Kind kind, Op.Connection connection, Duration spacing, Duration deadline, int cap) {
+        this(name, kind, connection, spacing, deadline, cap, "");
     }
 
     /** A client with the usual name and label. */

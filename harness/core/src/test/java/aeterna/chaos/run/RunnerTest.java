@@ -22,7 +22,6 @@ import aeterna.chaos.model.Verdict;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Nested;
@@ -36,21 +35,7 @@ class RunnerTest extends RunnerRig {
         @Test
         void inZoneClientsAreRecordedButNotJudged() {
             var inside = new Client(
-                    "zone-b read",
-                    Op.Kind.READ,
-                    Op.Connection.NEW,
-                    Rig.SPACING,
-                    Duration.ofSeconds(2),
-                    1,
-                    "zone-b",
-                    "",
-                    Duration.ofSeconds(2),
-                    "",
-                    "",
-                    Optional.empty(),
-                    null,
-                    null,
-                    false);
+                    "zone-b read", Op.Kind.READ, Op.Connection.NEW, Rig.SPACING, Duration.ofSeconds(2), 1, "zone-b");
             var failed =
                     new Op(inside.name(), inside.kind(), inside.connection(), 1, 2, 3, Op.Outcome.FAIL, "", "", "", 0);
             rig.observers.add(recorder -> {
