@@ -10,7 +10,12 @@ metadata:
   annotations:
     # The default liveness probe checks only the network, so it succeeds while PostgreSQL hangs. The instance manager then keeps
     # renewing the primary's lease, and no standby is promoted. This probe queries PostgreSQL.
-    cnpg.io/podPatch: '[{"op": "replace", "path": "/spec/containers/0/livenessProbe/httpGet/path", "value": "/startupz"}]'
+    # A WAL receiver connects without a timeout. If the primary's node fails after it has accepted the connection, only TCP keepalive
+    # ends the wait, by default after two hours. With these sysctls, it ends before a new primary needs the standby.
+    cnpg.io/podPatch: >-
+      [{"op": "replace", "path": "/spec/containers/0/livenessProbe/httpGet/path", "value": "/startupz"},
+      {"op": "add", "path": "/spec/securityContext/sysctls", "value": [{"name": "net.ipv4.tcp_keepalive_time", "value": "8"},
+      {"name": "net.ipv4.tcp_keepalive_intvl", "value": "1"}, {"name": "net.ipv4.tcp_keepalive_probes", "value": "3"}]}]
 spec:
   instances: ${postgres.instances}
   imageName: "${image.real.postgres}"
