@@ -3,11 +3,11 @@ package aeterna.chaos.bench;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.process.Invocation;
 import aeterna.chaos.process.Programs;
+import aeterna.chaos.time.AsyncResults;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** A part of a measurement in a process of its own, with this process's own Java options; closing it ends it. */
-final class OtherProcess implements AutoCloseable {
+public final class OtherProcess implements AutoCloseable {
     private static final Duration LEAVING = Duration.ofSeconds(10);
 
     private final String name;
@@ -52,14 +52,21 @@ final class OtherProcess implements AutoCloseable {
     }
 
     private static OtherProcess start(Programs programs, List<String> before, Class<?> main, Object... arguments) {
-        var command = new ArrayList<>(before);
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        var options = new ArrayList<>(ManagementFactory.getRuntimeMXBean().getInputArguments());
         // The JDK's HTTP server would otherwise hold each small answer back for 40 ms.
-        command.add("-Dsun.net.httpserver.nodelay=true");
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
-        Arrays.stream(arguments).map(Object::toString).forEach(command::add);
-        return new OtherProcess(main.getSimpleName(), programs, Invocation.of(command));
+        options.add("-Dsun.net.httpserver.nodelay=true");
+        var command = java(options, main, List.of(arguments)).command();
+        return new OtherProcess(
+                main.getSimpleName(), programs, Invocation.of(before).and(command));
+    }
+
+    /** Runs a main class with this process's Java and class path. */
+    public static Invocation java(List<String> options, Class<?> main, List<?> arguments) {
+        var java = Path.of(System.getProperty("java.home"), "bin", "java");
+        return Invocation.of(java.toString())
+                .and(options)
+                .and(List.of("-cp", System.getProperty("java.class.path"), main.getName()))
+                .and(arguments.stream().map(Object::toString).toList());
     }
 
     /** Called by the child: halts when the parent process exits. */
@@ -84,19 +91,14 @@ final class OtherProcess implements AutoCloseable {
     }
 
     String line(Duration within) {
-        try {
-            var line = lines.poll(within.toNanos(), TimeUnit.NANOSECONDS);
-            if (line == null) {
-                throw new Problem(
-                        name + " printed nothing for " + within.toSeconds() + " s",
-                        "Check whether the machine is overloaded.");
-            }
-            return line;
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw (CancellationException)
-                    new CancellationException(name + ": interrupted while waiting for it").initCause(interrupted);
+        var line = AsyncResults.result(
+                () -> lines.poll(within.toNanos(), TimeUnit.NANOSECONDS), name + ": interrupted while waiting for it");
+        if (line == null) {
+            throw new Problem(
+                    name + " printed nothing for " + within.toSeconds() + " s",
+                    "Check whether the machine is overloaded.");
         }
+        return line;
     }
 
     /** An error with an unexpected line and the output after it. */

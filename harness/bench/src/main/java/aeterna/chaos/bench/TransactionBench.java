@@ -14,7 +14,6 @@ import aeterna.chaos.model.Reason;
 import aeterna.chaos.model.Transaction;
 import aeterna.chaos.model.Transaction.TransactionWorkload;
 import aeterna.chaos.model.Words;
-import aeterna.chaos.process.Invocation;
 import aeterna.chaos.process.Programs;
 import aeterna.chaos.time.Timekeeper;
 import java.io.PrintStream;
@@ -91,17 +90,9 @@ public record TransactionBench(Programs programs, Timekeeper time, PrintStream o
 
     private boolean measure(BenchHistory each, RawResults raw) {
         var memory = new PeakMemory(time);
-        var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        var output = memory.during(() -> programs.capture(Invocation.of(
-                        java,
-                        "-Xmx800m",
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        TransactionBench.class.getName(),
-                        each.name())
-                .atMost(Duration.ofMinutes(10))));
+        var options = List.of("-Xmx800m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+        var judge = OtherProcess.java(options, TransactionBench.class, List.of(each.name()));
+        var output = memory.during(() -> programs.capture(judge.atMost(Duration.ofMinutes(10))));
         if (!output.ok()) {
             out.println(each.name() + ": MISSED: " + output.err().strip());
             return false;

@@ -13,7 +13,6 @@ import aeterna.chaos.time.Timekeeper;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -179,9 +178,5 @@ public record CrashBench(Setup setup, Programs programs, Timekeeper time, PrintS
         } catch (RuntimeException unseen) {
             return List.of("could not be checked: " + unseen.getMessage());
         }
-    }
-
-    public static List<CrashTarget> everyWay() {
-        return Arrays.asList(CrashTarget.values());
     }
 }

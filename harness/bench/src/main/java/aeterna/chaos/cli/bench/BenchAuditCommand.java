@@ -2,10 +2,6 @@ package aeterna.chaos.cli.bench;
 
 import aeterna.chaos.bench.AuditBench;
 import aeterna.chaos.cli.help.Example;
-import aeterna.chaos.cli.options.CliContext;
-import aeterna.chaos.cli.options.ExitCode;
-import aeterna.chaos.model.Problem;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -19,9 +15,7 @@ import picocli.CommandLine.Option;
             "Exit code: 0 all targets are met, 1 a target is missed, 2 invalid usage or a failed audit."
         })
 @Example(does = "Measure three rounds", with = "--rounds 3")
-final class BenchAuditCommand implements Callable<Integer> {
-    private final CliContext cliContext;
-
+final class BenchAuditCommand extends Benchmark {
     @Option(
             names = "--rounds",
             paramLabel = "N",
@@ -29,16 +23,10 @@ final class BenchAuditCommand implements Callable<Integer> {
             description = "The number of rounds (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
-    BenchAuditCommand(CliContext cliContext) {
-        this.cliContext = cliContext;
-    }
-
     @Override
     public Integer call() {
-        if (rounds < 1) {
-            throw new Problem("--rounds is " + rounds, "Specify at least 1.");
-        }
-        var bench = new AuditBench(cliContext.programs(), cliContext.launcher(), cliContext.clock(), cliContext.out());
-        return bench.run(rounds, cliContext.benchmarkDirectory()) ? ExitCode.OK : ExitCode.MISSED;
+        requireAtLeast(1, "--rounds", rounds);
+        var bench = new AuditBench(programs(), cliContext().launcher(), clock(), out());
+        return exitCode(bench.run(rounds, results()));
     }
 }

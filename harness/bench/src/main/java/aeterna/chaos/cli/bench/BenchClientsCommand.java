@@ -5,8 +5,6 @@ import aeterna.chaos.bench.clients.BenchServer;
 import aeterna.chaos.bench.clients.ClientThroughput;
 import aeterna.chaos.bench.clients.ServerContainer;
 import aeterna.chaos.cli.help.Example;
-import aeterna.chaos.cli.options.CliContext;
-import aeterna.chaos.cli.options.ExitCode;
 import aeterna.chaos.client.protocol.ExtensionEndpoint;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.model.Problem;
@@ -15,7 +13,6 @@ import aeterna.chaos.yaml.Yaml;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -35,10 +32,8 @@ import picocli.CommandLine.Parameters;
             "Exit code: 0 all targets are met, 1 a target is missed, 2 usage or environment error."
         })
 @Example(does = "Measure each client for 30 seconds", with = "--seconds 30")
-final class BenchClientsCommand implements Callable<Integer> {
+final class BenchClientsCommand extends Benchmark {
     private static final long MOST_MEGABYTES = 512;
-
-    private final CliContext cliContext;
 
     @Parameters(
             paramLabel = "CLIENT",
@@ -61,62 +56,48 @@ final class BenchClientsCommand implements Callable<Integer> {
             description = "How many operations a second open a new connection (default: ${DEFAULT-VALUE}).")
     private int fresh;
 
-    BenchClientsCommand(CliContext cliContext) {
-        this.cliContext = cliContext;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
-        if (seconds < 1) {
-            throw new Problem("--seconds is " + seconds, "Specify at least 1.");
-        }
+        requireAtLeast(1, "--seconds", seconds);
         if (fresh < 1 || fresh >= ClientThroughput.RATE) {
             throw new Problem("--new-connections is " + fresh, "Specify 1 to " + (ClientThroughput.RATE - 1) + ".");
         }
         var servers = names.isEmpty()
                 ? BenchServer.ALL
                 : names.stream().map(BenchClientsCommand::server).toList();
-        var images = cliContext
+        var images = cliContext()
                 .images(ImageMode.OFFLINE)
-                .ensure(servers.stream().map(BenchServer::image).distinct().toList(), cliContext.progress());
+                .ensure(
+                        servers.stream().map(BenchServer::image).distinct().toList(),
+                        cliContext().progress());
         var all = true;
         for (var server : servers) {
             var result = measure(server, images.get(server.image()).reference());
-            var peak = PeakMemory.ownMegabytes(cliContext.clock());
-            var met = result.sustained() && peak < MOST_MEGABYTES;
-            cliContext
-                    .out()
-                    .println((met ? "met     " : "MISSED  ") + server.name() + ": " + result + "; peak resident memory "
-                            + peak + " MB");
-            all &= met;
+            var peak = PeakMemory.ownMegabytes(clock());
+            all &= target(
+                    result.sustained() && peak < MOST_MEGABYTES,
+                    server.name() + ": " + result + "; peak resident memory " + peak + " MB");
         }
-        return all ? ExitCode.OK : ExitCode.MISSED;
+        return exitCode(all);
     }
 
     private static BenchServer server(String name) {
-        return BenchServer.ALL.stream()
-                .filter(server -> server.name().equals(name))
-                .findFirst()
-                .orElseThrow(() -> new Problem(
-                        "unknown client '" + name + "'",
-                        "Use one of "
-                                + String.join(
-                                        ", ",
-                                        BenchServer.ALL.stream()
-                                                .map(BenchServer::name)
-                                                .toList()) + "."));
+        var known = BenchServer.ALL.stream().map(BenchServer::name).toList();
+        if (!known.contains(name)) {
+            throw new Problem("unknown client '" + name + "'", "Use one of " + String.join(", ", known) + ".");
+        }
+        return BenchServer.ALL.get(known.indexOf(name));
     }
 
     private ClientThroughput measure(BenchServer server, String image) throws InterruptedException {
         var client = ClientSection.read(
                 server.name(), Yaml.parse(server.name(), "{" + server.client() + "}"), Optional.empty());
         var period = Duration.ofSeconds(seconds);
-        try (var container = new ServerContainer(cliContext.programs(), server, image, period.plusMinutes(7))) {
+        try (var container = new ServerContainer(programs(), server, image, period.plusMinutes(7))) {
             var endpoint = ExtensionEndpoint.of(client.protocol(), container.endpoint(client));
             try {
-                ClientThroughput.awaitServer(endpoint, client.writes(), cliContext.clock());
-                return ClientThroughput.measure(
-                        endpoint, client.writes(), server.rate(), fresh, period, cliContext.clock());
+                ClientThroughput.awaitServer(endpoint, client.writes(), clock());
+                return ClientThroughput.measure(endpoint, client.writes(), server.rate(), fresh, period, clock());
             } finally {
                 endpoint.release();
             }

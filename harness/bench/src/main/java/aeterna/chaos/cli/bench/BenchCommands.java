@@ -10,25 +10,25 @@ public final class BenchCommands implements CommandProvider {
     @Override
     public List<Object> commands(CliContext cliContext) {
         return List.of(
-                new CommandLine(new BenchCommand())
-                        .addSubcommand(new BenchUpCommand(cliContext))
-                        .addSubcommand(new BenchProbeCommand(cliContext))
-                        .addSubcommand(new BenchCrashCommand(cliContext))
-                        .addSubcommand(new BenchZoneCommand(cliContext))
-                        .addSubcommand(new BenchFaultsCommand(cliContext))
-                        .addSubcommand(new BenchExistingClusterCommand(cliContext))
-                        .addSubcommand(hidden("foreign", new BenchExistingClusterCommand(cliContext)))
-                        .addSubcommand(new BenchAuditCommand(cliContext))
-                        .addSubcommand(new BenchJudgeCommand(cliContext))
-                        .addSubcommand(new BenchGateCommand(cliContext))
-                        .addSubcommand(new BenchContentionCommand(cliContext))
-                        .addSubcommand(new BenchReportCommand(cliContext))
-                        .addSubcommand(new BenchConsistencyCommand(cliContext))
-                        .addSubcommand(new BenchTransactionsCommand(cliContext))
-                        .addSubcommand(new BenchContainerClientCommand(cliContext))
-                        .addSubcommand(new BenchLedgerCommand(cliContext))
-                        .addSubcommand(new BenchClientsCommand(cliContext))
-                        .addSubcommand(new BenchFirstRunCommand(cliContext)),
+                new CommandLine(new BenchCommand(cliContext))
+                        .addSubcommand(new BenchUpCommand())
+                        .addSubcommand(new BenchProbeCommand())
+                        .addSubcommand(new BenchCrashCommand())
+                        .addSubcommand(new BenchZoneCommand())
+                        .addSubcommand(new BenchFaultsCommand())
+                        .addSubcommand(new BenchExistingClusterCommand())
+                        .addSubcommand(hidden("foreign", new BenchExistingClusterCommand()))
+                        .addSubcommand(new BenchAuditCommand())
+                        .addSubcommand(new BenchJudgeCommand())
+                        .addSubcommand(new BenchGateCommand())
+                        .addSubcommand(new BenchContentionCommand())
+                        .addSubcommand(new BenchReportCommand())
+                        .addSubcommand(new BenchConsistencyCommand())
+                        .addSubcommand(new BenchTransactionsCommand())
+                        .addSubcommand(new BenchContainerClientCommand())
+                        .addSubcommand(new BenchLedgerCommand())
+                        .addSubcommand(new BenchClientsCommand())
+                        .addSubcommand(new BenchFirstRunCommand()),
                 new CrashSubjectCommand(cliContext));
     }
 

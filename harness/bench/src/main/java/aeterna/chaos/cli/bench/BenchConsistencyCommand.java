@@ -2,11 +2,7 @@ package aeterna.chaos.cli.bench;
 
 import aeterna.chaos.bench.ConsistencyBench;
 import aeterna.chaos.cli.help.Example;
-import aeterna.chaos.cli.options.CliContext;
-import aeterna.chaos.cli.options.ExitCode;
-import aeterna.chaos.model.Problem;
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -20,9 +16,7 @@ import picocli.CommandLine.Option;
             "Exit code: 0 all targets are met, 1 a verdict differs or a target is missed, 2 invalid usage."
         })
 @Example(does = "Compare 1,000 histories", with = "--histories 1000")
-final class BenchConsistencyCommand implements Callable<Integer> {
-    private final CliContext cliContext;
-
+final class BenchConsistencyCommand extends Benchmark {
     @Option(
             names = "--histories",
             paramLabel = "N",
@@ -37,22 +31,11 @@ final class BenchConsistencyCommand implements Callable<Integer> {
             description = "The seed of the first history (default: ${DEFAULT-VALUE}).")
     private long seed;
 
-    BenchConsistencyCommand(CliContext cliContext) {
-        this.cliContext = cliContext;
-    }
-
     @Override
     public Integer call() throws IOException {
-        if (histories < 1) {
-            throw new Problem("--histories is " + histories, "Specify at least 1.");
-        }
-        var bench = new ConsistencyBench(cliContext.programs(), cliContext.clock(), cliContext.out());
-        return bench.run(
-                        cliContext.home().resolve("harness/bench/porcupine"),
-                        histories,
-                        seed,
-                        cliContext.benchmarkDirectory())
-                ? ExitCode.OK
-                : ExitCode.MISSED;
+        requireAtLeast(1, "--histories", histories);
+        var bench = new ConsistencyBench(programs(), clock(), out());
+        var driver = cliContext().home().resolve("harness/bench/porcupine");
+        return exitCode(bench.run(driver, histories, seed, results()));
     }
 }

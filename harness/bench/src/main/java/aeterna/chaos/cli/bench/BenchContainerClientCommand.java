@@ -4,11 +4,10 @@ import static aeterna.chaos.check.Promises.noAcknowledgedWriteLost;
 import static aeterna.chaos.check.Promises.servedAgainWithin;
 
 import aeterna.chaos.bench.FileStoreClient;
+import aeterna.chaos.bench.OtherProcess;
 import aeterna.chaos.bench.PeakMemory;
 import aeterna.chaos.bench.PipedProgram;
 import aeterna.chaos.cli.help.Example;
-import aeterna.chaos.cli.options.CliContext;
-import aeterna.chaos.cli.options.ExitCode;
 import aeterna.chaos.model.Finding;
 import aeterna.chaos.model.History;
 import aeterna.chaos.model.Ledger;
@@ -31,7 +30,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -48,15 +46,13 @@ import picocli.CommandLine.Option;
             "Exit code: 0 all targets are met, 1 a target is missed, 2 usage or environment error."
         })
 @Example(does = "Measure for 30 seconds", with = "--seconds 30")
-final class BenchContainerClientCommand implements Callable<Integer> {
+final class BenchContainerClientCommand extends Benchmark {
     private static final int RATE = 5000;
     private static final long MOST_MEGABYTES = 512;
     private static final int LEAST_SECONDS = 20;
     private static final Duration OUTAGE = Duration.ofSeconds(5);
     private static final Duration TOLERANCE = Duration.ofMillis(250);
     private static final Path STATUS = Path.of("/proc/self/status");
-
-    private final CliContext cliContext;
 
     @Option(
             names = "--seconds",
@@ -65,49 +61,36 @@ final class BenchContainerClientCommand implements Callable<Integer> {
             description = "How long to observe after a baseline of 10 s (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
-    BenchContainerClientCommand(CliContext cliContext) {
-        this.cliContext = cliContext;
-    }
-
     @Override
     public Integer call() throws IOException {
-        if (seconds < LEAST_SECONDS) {
-            throw new Problem("--seconds is " + seconds, "Specify at least " + LEAST_SECONDS + ".");
-        }
+        requireAtLeast(LEAST_SECONDS, "--seconds", seconds);
         if (!Files.isReadable(STATUS)) {
             throw new Problem("this benchmark reads its memory from " + STATUS, "Run it on Linux.");
         }
-        var directory = Files.createDirectories(cliContext.benchmarkDirectory().resolve("container-client"));
-        var began = cliContext.clock().nanos();
+        var directory = Files.createDirectories(results().resolve("container-client"));
+        var began = clock().nanos();
         var met = judge(run(directory));
         ReportFiles.write(Report.read(new RunDirectory(directory)));
-        var peak = PeakMemory.ownMegabytes(cliContext.clock());
+        var peak = PeakMemory.ownMegabytes(clock());
         met &= target(peak < MOST_MEGABYTES, "peak resident memory: " + peak + " MB of at most " + MOST_MEGABYTES);
-        cliContext.out().println("Took " + Words.of(cliContext.clock().since(began)) + ".");
-        return met ? ExitCode.OK : ExitCode.MISSED;
+        out().println("Took " + Words.of(clock().since(began)) + ".");
+        return exitCode(met);
     }
 
     private History run(Path directory) throws IOException {
-        var time = cliContext.clock();
+        var time = clock();
         var store = directory.resolve("store");
         var outage = directory.resolve("outage");
         Files.deleteIfExists(store);
         Files.deleteIfExists(outage);
-        var command = List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                FileStoreClient.class.getName(),
-                store.toString(),
-                outage.toString());
+        var options = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+        var client = OtherProcess.java(options, FileStoreClient.class, List.of(store, outage));
         var schedule = ContainerClient.schedule(
                 "store", Op.Kind.WRITE, RATE, Clients.DEFAULT_DEADLINE, Clients.DEFAULT_DEADLINE);
         var experiment = Experiment.that("a container client's operations are recorded and judged")
                 .steadyWhen(SteadyCheck.named(
                         "the store is up", () -> new SteadyCheck.Look(Files.notExists(outage), "down")))
-                .under(new ContainerClient("store", schedule, new PipedProgram(command, time)))
+                .under(new ContainerClient("store", schedule, new PipedProgram(client.command(), time)))
                 .promise(servedAgainWithin(Duration.ofSeconds(seconds)), noAcknowledgedWriteLost());
         var history = new SimulatedRuns(directory).withFault(experiment, time, () -> {
             signal(outage, true);
@@ -162,11 +145,6 @@ final class BenchContainerClientCommand implements Callable<Integer> {
                 ledger.acknowledged().size() + " acknowledged writes, "
                         + ledger.lost().size() + " lost, " + ledger.duplicated().size() + " duplicated of 1 planted: "
                         + history.judged().verdict());
-        return met;
-    }
-
-    private boolean target(boolean met, String what) {
-        cliContext.out().println((met ? "met     " : "MISSED  ") + what);
         return met;
     }
 }

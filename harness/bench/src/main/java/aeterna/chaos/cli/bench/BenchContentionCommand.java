@@ -2,12 +2,10 @@ package aeterna.chaos.cli.bench;
 
 import aeterna.chaos.bench.CompetingLoad;
 import aeterna.chaos.cli.help.Example;
-import aeterna.chaos.cli.options.CliContext;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.process.Invocation;
 import aeterna.chaos.time.Timekeeper;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -21,26 +19,18 @@ import picocli.CommandLine.Parameters;
             "Exit code: that of the command, or 2 if it cannot be started."
         })
 @Example(does = "Run the smoke group on a busy machine", with = "-- ./chaos run smoke")
-final class BenchContentionCommand implements Callable<Integer> {
-    private final CliContext cliContext;
-
+final class BenchContentionCommand extends Benchmark {
     @Parameters(arity = "1..*", paramLabel = "COMMAND", description = "The program and its arguments, after --.")
     private List<String> command;
-
-    BenchContentionCommand(CliContext cliContext) {
-        this.cliContext = cliContext;
-    }
 
     @Override
     public Integer call() {
         var time = Timekeeper.system();
         var began = time.nanos();
         try (var load = new CompetingLoad(time)) {
-            var exitCode = cliContext.programs().run(Invocation.of(command), cliContext.out()::println);
-            cliContext
-                    .out()
-                    .println("Exit code " + exitCode + " after " + Words.of(time.since(began))
-                            + ". The competing load took " + Words.percent(load.share()) + " of the CPUs.");
+            var exitCode = programs().run(Invocation.of(command), out()::println);
+            out().println("Exit code " + exitCode + " after " + Words.of(time.since(began))
+                    + ". The competing load took " + Words.percent(load.share()) + " of the CPUs.");
             return exitCode;
         }
     }

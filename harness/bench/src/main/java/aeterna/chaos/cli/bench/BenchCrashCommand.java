@@ -1,12 +1,11 @@
 package aeterna.chaos.cli.bench;
 
+import aeterna.chaos.bench.OtherProcess;
 import aeterna.chaos.bench.crash.CrashBench;
 import aeterna.chaos.bench.crash.CrashTarget;
 import aeterna.chaos.bench.crash.CrashTrial;
 import aeterna.chaos.cli.Main;
 import aeterna.chaos.cli.help.Example;
-import aeterna.chaos.cli.options.CliContext;
-import aeterna.chaos.cli.options.ExitCode;
 import aeterna.chaos.cli.options.TestbedOptions;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.state.NodeStatus;
@@ -18,11 +17,8 @@ import aeterna.chaos.model.SteadyCheck;
 import aeterna.chaos.process.Invocation;
 import aeterna.chaos.time.Timekeeper;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -40,9 +36,7 @@ import picocli.CommandLine.Option;
             "Exit code: 0 the target was met, 1 it was missed, 2 usage or environment error."
         })
 @Example(does = "Kill the harness during two kinds of fault", with = "--trials 4 --fault stall-disk,power-cut")
-final class BenchCrashCommand implements Callable<Integer> {
-    private final CliContext cliContext;
-
+final class BenchCrashCommand extends Benchmark {
     @Mixin
     private TestbedOptions options;
 
@@ -68,7 +62,7 @@ final class BenchCrashCommand implements Callable<Integer> {
             paramLabel = "WAY",
             split = ",",
             description = "What to kill: ${COMPLETION-CANDIDATES} (default: each in turn).")
-    private List<CrashTarget> ways = CrashBench.everyWay();
+    private List<CrashTarget> ways = List.of(CrashTarget.values());
 
     @Option(names = "--bare", description = "Use a testbed without the stack, and only the faults that need no stack.")
     private boolean bare;
@@ -76,42 +70,34 @@ final class BenchCrashCommand implements Callable<Integer> {
     @Option(names = "--resume", description = "Resume the latest interrupted measurement.")
     private boolean resume;
 
-    BenchCrashCommand(CliContext cliContext) {
-        this.cliContext = cliContext;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
         if (trials < 1) {
             throw new Problem("--trials is " + trials, "Kill at least one process.");
         }
-        var harness = options.harness(cliContext);
+        var harness = options.harness(cliContext());
         if (ways.contains(CrashTarget.MAVEN)) {
             compileTests();
         }
         var time = Timekeeper.system();
-        var subject = CrashSubjectCommand.subject(cliContext, options.name());
+        var subject = CrashSubjectCommand.subject(cliContext(), options.name());
         var all = bare ? subject.faultsThatAim() : subject.faults();
         var chosen = faults.stream().map(FaultCatalog::currentName).toList();
         chosen.stream().filter(name -> !all.contains(name)).findFirst().ifPresent(unknown -> {
             throw new Problem("unknown fault '" + unknown + "'", "Choose from " + String.join(", ", all) + ".");
         });
-        try (Testbed testbed = options.testbed(harness.provider(cliContext.progress()))) {
-            var stack = BenchStack.on(testbed, cliContext.home(), time);
+        try (Testbed testbed = options.testbed(harness.provider(cliContext().progress()))) {
+            var stack = BenchStack.on(testbed, cliContext().home(), time);
             var setup = new CrashBench.Setup(
                     testbed.name(),
                     harness.journal(time, Watcher.none()),
                     new ResidueAudit(testbed),
                     bare ? nodesReady(testbed) : stack.everythingReady(),
-                    this::command,
+                    trial -> invocation(trial).command(),
                     seed);
-            var met = new CrashBench(
-                            setup,
-                            cliContext.programs(),
-                            time,
-                            cliContext.console().out())
-                    .run(trials, chosen.isEmpty() ? all : chosen, ways, cliContext.benchmarkDirectory(), resume);
-            return met ? ExitCode.OK : ExitCode.MISSED;
+            var met = new CrashBench(setup, programs(), time, out())
+                    .run(trials, chosen.isEmpty() ? all : chosen, ways, results(), resume);
+            return exitCode(met);
         }
     }
 
@@ -125,28 +111,18 @@ final class BenchCrashCommand implements Callable<Integer> {
         });
     }
 
-    private List<String> command(CrashTrial trial) {
+    private Invocation invocation(CrashTrial trial) {
         var arguments = List.of(
                 "crash-subject",
                 "--name=" + options.name(),
                 "--fault=" + trial.fault(),
                 "--seed=" + (seed + trial.number()));
-        var command = new ArrayList<String>();
-        switch (trial.way()) {
-            case JVM -> {
-                command.add(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString());
-                command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-                command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
-                command.addAll(arguments);
-            }
-            case LAUNCHER -> {
-                command.add(cliContext.launcher().toString());
-                command.addAll(arguments);
-            }
-            case MAVEN -> {
-                command.addAll(maven());
-                command.addAll(List.of(
+        return switch (trial.way()) {
+            case JVM ->
+                OtherProcess.java(ManagementFactory.getRuntimeMXBean().getInputArguments(), Main.class, arguments);
+            case LAUNCHER -> Invocation.of(cliContext().launcher().toString()).and(arguments);
+            case MAVEN ->
+                maven().and(List.of(
                         "-Dit.test=CrashSubjectTestbed",
                         "-Dchaos.testbed=" + options.name(),
                         "-Dchaos.crash.fault=" + trial.fault(),
@@ -155,19 +131,17 @@ final class BenchCrashCommand implements Callable<Integer> {
                         "-Dspotless.check.skip",
                         "test-compile",
                         "failsafe:integration-test@testbed"));
-            }
-        }
-        return command;
+        };
     }
 
     /** The relocation modules have no parent that would make Failsafe skip them. */
-    private List<String> maven() {
-        return List.of(
+    private Invocation maven() {
+        return Invocation.of(
                 "mvn",
                 "-q",
                 "-B",
                 "-f",
-                cliContext.home().resolve("pom.xml").toString(),
+                cliContext().home().resolve("pom.xml").toString(),
                 "-Ptestbed",
                 "--projects",
                 ":aeterna-chaos-e2e",
@@ -175,8 +149,8 @@ final class BenchCrashCommand implements Callable<Integer> {
     }
 
     private void compileTests() {
-        try (var step = cliContext.progress().begin("compiling the tests", Duration.ofSeconds(30))) {
-            var compiled = cliContext.programs().capture(Invocation.of(maven()).and(List.of("test-compile")));
+        try (var step = cliContext().progress().begin("compiling the tests", Duration.ofSeconds(30))) {
+            var compiled = programs().capture(maven().and(List.of("test-compile")));
             if (!compiled.ok()) {
                 step.failed("see below");
                 throw new Problem(

@@ -4,8 +4,6 @@ import aeterna.chaos.bench.ExistingClusterBench;
 import aeterna.chaos.bench.FilledApiServer;
 import aeterna.chaos.bench.ManyNodes;
 import aeterna.chaos.cli.help.Example;
-import aeterna.chaos.cli.options.CliContext;
-import aeterna.chaos.cli.options.ExitCode;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.cluster.existing.Grant;
 import aeterna.chaos.custom.deploy.CustomManifests;
@@ -18,7 +16,7 @@ import aeterna.chaos.stackfile.StackFile;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.Callable;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -35,10 +33,8 @@ import picocli.CommandLine.Option;
             "Exit code: 0 the limits were met, 1 a limit was missed, 2 usage or environment error."
         })
 @Example(does = "Measure the default sizes")
-final class BenchExistingClusterCommand implements Callable<Integer> {
+final class BenchExistingClusterCommand extends Benchmark {
     private static final String CONTEXT = "bench";
-
-    private final CliContext cliContext;
 
     @Option(
             names = "--nodes",
@@ -48,16 +44,12 @@ final class BenchExistingClusterCommand implements Callable<Integer> {
             description = "The cluster sizes to measure, in nodes (default: ${DEFAULT-VALUE}).")
     private List<Integer> nodes;
 
-    BenchExistingClusterCommand(CliContext cliContext) {
-        this.cliContext = cliContext;
-    }
-
     @Override
     public Integer call() {
         if (nodes.stream().anyMatch(size -> size < 2 || size > 5_000)) {
             throw new Problem("--nodes is " + nodes, "Specify sizes from 2 to 5000 nodes.");
         }
-        var folder = cliContext.benchmarkDirectory().resolve("foreign-cluster");
+        var folder = results().resolve("foreign-cluster");
         var stack = FilledApiServer.write(folder.resolve("stack.yaml"), """
             stack: %s
             clients: {web: {http: "web:80/"}}
@@ -67,30 +59,23 @@ final class BenchExistingClusterCommand implements Callable<Integer> {
         var request = new CustomRequest(StackFile.read(stack), List.of())
                 .in(new CustomRequest.ClusterRequest(CONTEXT, "none"));
         var environment = Map.of("KUBECONFIG", kubeconfig.toString());
-        var cluster = new ExistingCluster(CONTEXT, environment, cliContext.clock());
-        var owner = new ExistingCluster("owner", environment, cliContext.clock());
-        var met = new ExistingClusterBench(
-                        there -> {
-                            FilledApiServer.write(kubeconfig, there.kubeconfig());
-                            try (var api = owner.connect()) {
-                                api.cluster().apply(new Grant(CONTEXT, ExistingCluster.scope(request)).manifest());
-                            }
-                            return cluster.find(request);
-                        },
-                        testbed -> aim(cluster, request, testbed),
-                        cliContext.clock(),
-                        cliContext.out())
-                .run(
-                        nodes,
-                        size -> new FilledApiServer(
-                                size, folder.resolve("server"), cliContext.programs(), cliContext.clock()),
-                        cliContext.benchmarkDirectory());
-        return met ? ExitCode.OK : ExitCode.MISSED;
+        var cluster = new ExistingCluster(CONTEXT, environment, clock());
+        var owner = new ExistingCluster("owner", environment, clock());
+        Function<ManyNodes, Testbed> connect = there -> {
+            FilledApiServer.write(kubeconfig, there.kubeconfig());
+            try (var api = owner.connect()) {
+                api.cluster().apply(new Grant(CONTEXT, ExistingCluster.scope(request)).manifest());
+            }
+            return cluster.find(request);
+        };
+        var bench = new ExistingClusterBench(connect, testbed -> aim(cluster, request, testbed), clock(), out());
+        return exitCode(bench.run(
+                nodes, size -> new FilledApiServer(size, folder.resolve("server"), programs(), clock()), results()));
     }
 
     /** One pod of a Deployment, and those of a node: as a run does before it hits them. */
     private void aim(ExistingCluster cluster, CustomRequest request, Testbed testbed) {
-        var stack = cluster.stack(request, testbed, cliContext.home(), cliContext.programs());
+        var stack = cluster.stack(request, testbed, cliContext().home(), programs());
         var first = "[" + stack.controllers().get(0) + "]";
         var names = List.of("kill-pod-abruptly" + first, "kill-pod-gracefully" + first, "evict-node");
         var faults = new CustomFaults(stack.file(), new CustomManifests(List.of()), true)

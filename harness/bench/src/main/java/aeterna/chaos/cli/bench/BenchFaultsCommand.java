@@ -3,12 +3,10 @@ package aeterna.chaos.cli.bench;
 import aeterna.chaos.aeterna.plan.AeternaFaults;
 import aeterna.chaos.bench.FaultBench;
 import aeterna.chaos.cli.help.Example;
-import aeterna.chaos.cli.options.CliContext;
 import aeterna.chaos.fault.Fault;
 import aeterna.chaos.fault.catalog.FaultCatalog;
 import aeterna.chaos.time.Timekeeper;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,9 +24,7 @@ import picocli.CommandLine.Parameters;
             "Exit code: 0 the target was met, 1 it was missed, 2 usage or environment error."
         })
 @Example(does = "Measure one fault", with = "freeze-zone --rounds 3")
-final class BenchFaultsCommand implements Callable<Integer> {
-    private final CliContext cliContext;
-
+final class BenchFaultsCommand extends Benchmark {
     @Parameters(
             arity = "0..*",
             paramLabel = "FAULT",
@@ -45,19 +41,15 @@ final class BenchFaultsCommand implements Callable<Integer> {
             description = "The number of measurements of each fault (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
-    BenchFaultsCommand(CliContext cliContext) {
-        this.cliContext = cliContext;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
         var kinds = faults.isEmpty() ? FaultBench.TIMED_FAULTS : FaultCatalog.named(String.join(",", faults));
         var time = Timekeeper.system();
-        return ground.measure(cliContext, time, rounds, (harness, testbed, journal, results) -> {
-            var stack = BenchStack.on(testbed, cliContext.home(), time);
+        return ground.measure(cliContext(), time, rounds, (harness, testbed, journal) -> {
+            var stack = BenchStack.on(testbed, cliContext().home(), time);
             Function<String, Fault> byName = name -> AeternaFaults.fault(name, stack);
-            return new FaultBench(testbed, journal, stack.everythingReady(), byName, time, cliContext.out())
-                    .run(rounds, kinds, results);
+            return new FaultBench(testbed, journal, stack.everythingReady(), byName, time, out())
+                    .run(rounds, kinds, results());
         });
     }
 }

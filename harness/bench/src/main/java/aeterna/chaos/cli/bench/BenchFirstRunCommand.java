@@ -2,7 +2,6 @@ package aeterna.chaos.cli.bench;
 
 import aeterna.chaos.bench.FirstRunBench;
 import aeterna.chaos.cli.help.Example;
-import aeterna.chaos.cli.options.CliContext;
 import aeterna.chaos.image.ImageMode;
 import aeterna.chaos.image.Recipe;
 import aeterna.chaos.model.Problem;
@@ -11,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -28,11 +26,9 @@ import picocli.CommandLine.Parameters;
             "Exit code: that of the run."
         })
 @Example(does = "Measure the smoke group", with = "smoke")
-final class BenchFirstRunCommand implements Callable<Integer> {
+final class BenchFirstRunCommand extends Benchmark {
     private static final String TESTBED = "first-run";
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
-
-    private final CliContext cliContext;
 
     @Parameters(
             arity = "0..1",
@@ -44,23 +40,17 @@ final class BenchFirstRunCommand implements Callable<Integer> {
     @Option(names = "--with-images", description = "Keep the existing images, and measure with them.")
     private boolean withImages;
 
-    BenchFirstRunCommand(CliContext cliContext) {
-        this.cliContext = cliContext;
-    }
-
     @Override
     public Integer call() {
-        var home = cliContext.home();
+        var home = cliContext().home();
         var caches = home.resolve(Path.of("target", "first-run"));
         if (!withImages) {
             removeImages();
         }
-        var chaos = inEmptyCaches(Invocation.of(cliContext.launcher().toString()), caches);
+        var chaos = inEmptyCaches(Invocation.of(cliContext().launcher().toString()), caches);
         try {
-            return new FirstRunBench(cliContext.programs(), cliContext.clock(), cliContext.out())
-                    .run(
-                            chaos.and(List.of("run", scenario, "--verbose", "--name", TESTBED)),
-                            cliContext.benchmarkDirectory());
+            return new FirstRunBench(programs(), clock(), out())
+                    .run(chaos.and(List.of("run", scenario, "--verbose", "--name", TESTBED)), results());
         } finally {
             must(chaos.and(List.of("down", "--name", TESTBED)), "the benchmark's testbed could not be removed");
             must(
@@ -78,7 +68,7 @@ final class BenchFirstRunCommand implements Callable<Integer> {
     }
 
     private void removeImages() {
-        var images = cliContext.images(ImageMode.OFFLINE);
+        var images = cliContext().images(ImageMode.OFFLINE);
         var recipes = images.recipes();
         var there = images.have(recipes.names());
         if (there.isEmpty()) {
@@ -92,7 +82,7 @@ final class BenchFirstRunCommand implements Callable<Integer> {
     }
 
     private void must(Invocation invocation, String otherwise) {
-        var answer = cliContext.programs().capture(invocation.atMost(TIMEOUT));
+        var answer = programs().capture(invocation.atMost(TIMEOUT));
         if (!answer.ok()) {
             throw new Problem(otherwise + ": " + answer.err().strip(), "Run `" + invocation + "` manually.");
         }

@@ -2,7 +2,6 @@ package aeterna.chaos.cli.bench;
 
 import aeterna.chaos.cli.help.Example;
 import aeterna.chaos.cli.options.BaselineOption;
-import aeterna.chaos.cli.options.CliContext;
 import aeterna.chaos.cli.options.ExitCode;
 import aeterna.chaos.gate.Baseline;
 import aeterna.chaos.junit.Catalogue;
@@ -11,7 +10,6 @@ import aeterna.chaos.mutation.GateSimulation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,14 +25,12 @@ import picocli.CommandLine.Option;
             "Exit code: 0 both targets are met, 1 one is missed, 2 invalid usage."
         })
 @Example(does = "Simulate gates that compare with a reference", with = "--paired")
-final class BenchGateCommand implements Callable<Integer> {
+final class BenchGateCommand extends Benchmark {
     private static final double LEAST_PASSED = 0.95;
     private static final double LEAST_STOPPED = 0.8;
 
     /** For an experiment that is not in the catalogue. */
     private static final Duration USUAL_TRIAL = Duration.ofSeconds(90);
-
-    private final CliContext cliContext;
 
     @Mixin
     private BaselineOption baseline;
@@ -56,16 +52,10 @@ final class BenchGateCommand implements Callable<Integer> {
     @Option(names = "--paired", description = "Simulate --against: both versions are measured in each run.")
     private boolean paired;
 
-    BenchGateCommand(CliContext cliContext) {
-        this.cliContext = cliContext;
-    }
-
     @Override
     public Integer call() {
-        if (runs < 1) {
-            throw new Problem("--runs is " + runs, "Specify at least 1.");
-        }
-        var file = baseline.file(cliContext.home());
+        requireAtLeast(1, "--runs", runs);
+        var file = baseline.file(cliContext().home());
         var measured = Baseline.read(file)
                 .filter(found -> !found.scenarios().isEmpty())
                 .orElseThrow(() -> new Problem(
@@ -76,7 +66,7 @@ final class BenchGateCommand implements Callable<Integer> {
                     "Add a run with ./chaos baseline --add.");
         }
         var usually = Catalogue.durations(Catalogue.onClassPath().chosen(List.of()));
-        cliContext.out().println("noise       exit 0   exit 1   exit 3   median      p99  change");
+        out().println("noise       exit 0   exit 1   exit 3   median      p99  change");
         var met = true;
         for (var noise : GateSimulation.NoiseModel.values()) {
             var simulation = new GateSimulation(measured, noise, name -> usually.getOrDefault(name, USUAL_TRIAL));
@@ -88,16 +78,14 @@ final class BenchGateCommand implements Callable<Integer> {
                 failovers.forEach(name -> row(simulation, List.of(name), 5, "+5 s in " + name));
             }
         }
-        return met ? ExitCode.OK : ExitCode.MISSED;
+        return exitCode(met);
     }
 
     private GateSimulation.SimulatedGates row(
             GateSimulation simulation, List<String> slower, int seconds, String change) {
         var by = Duration.ofSeconds(seconds);
         var gates = paired ? simulation.against(runs, seed, slower, by, 0) : simulation.run(runs, seed, slower, by);
-        cliContext
-                .out()
-                .printf(
+        out().printf(
                         Locale.ROOT,
                         "%-9s %6.1f %% %6.1f %% %6.1f %% %4d min %4d min  %s%n",
                         simulation.noise().name().toLowerCase(Locale.ROOT),

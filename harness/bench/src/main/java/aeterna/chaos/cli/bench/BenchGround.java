@@ -1,14 +1,12 @@
 package aeterna.chaos.cli.bench;
 
 import aeterna.chaos.cli.options.CliContext;
-import aeterna.chaos.cli.options.ExitCode;
 import aeterna.chaos.cli.options.TestbedOptions;
 import aeterna.chaos.cluster.Testbed;
 import aeterna.chaos.journal.Journal;
 import aeterna.chaos.model.Problem;
 import aeterna.chaos.session.Harness;
 import aeterna.chaos.time.Timekeeper;
-import java.nio.file.Path;
 import picocli.CommandLine.Mixin;
 
 /** The warm testbed for benches that break it: reserved, watched, healed of what earlier runs left; used as a picocli mixin. */
@@ -19,8 +17,8 @@ final class BenchGround {
     /** A measurement on the testbed. */
     @FunctionalInterface
     interface Bench {
-        /** Returns whether the target was met. The raw results go to {@code results}. */
-        boolean run(Harness harness, Testbed testbed, Journal journal, Path results) throws InterruptedException;
+        /** Returns whether the target was met. */
+        boolean run(Harness harness, Testbed testbed, Journal journal) throws InterruptedException;
     }
 
     /** The command's exit code. */
@@ -37,8 +35,7 @@ final class BenchGround {
             var journal = harness.journal(time, watcher);
             harness.leftovers(journal).undo(testbed, cliContext.out()::println);
             testbed.verifyIdentity();
-            var results = cliContext.benchmarkDirectory();
-            return bench.run(harness, testbed, journal, results) ? ExitCode.OK : ExitCode.MISSED;
+            return Benchmark.exitCode(bench.run(harness, testbed, journal));
         }
     }
 }

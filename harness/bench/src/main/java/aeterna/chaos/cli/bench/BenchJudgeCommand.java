@@ -2,7 +2,6 @@ package aeterna.chaos.cli.bench;
 
 import aeterna.chaos.cli.help.Example;
 import aeterna.chaos.cli.help.OptionGroup;
-import aeterna.chaos.cli.options.CliContext;
 import aeterna.chaos.cli.options.ExitCode;
 import aeterna.chaos.cli.options.NewTestbedOptions;
 import aeterna.chaos.cli.options.Prerequisites;
@@ -31,7 +30,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -57,10 +55,8 @@ import picocli.CommandLine.Spec;
 @OptionGroup(
         title = "Testbed, with --live",
         options = "--name --topology --timers --provider --images --no-install --flavor --image --operator")
-final class BenchJudgeCommand implements Callable<Integer> {
+final class BenchJudgeCommand extends Benchmark {
     private static final List<String> WORLD_OPTIONS = List.of("--worlds", "--seed", "--world");
-
-    private final CliContext cliContext;
 
     @Option(
             names = "--live",
@@ -99,32 +95,27 @@ final class BenchJudgeCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    BenchJudgeCommand(CliContext cliContext) {
-        this.cliContext = cliContext;
-    }
-
     @Override
     public Integer call() throws IOException {
         checkOptions();
-        var out = cliContext.out();
         if (world != null) {
             return explainWorld();
         }
-        var score = new MutationScore(out::println);
+        var score = new MutationScore(out()::println);
         var othersMet = true;
         if (live == null) {
             var runs = simulate(score);
             var ratio = JudgingCost.ratio(runs);
-            out.printf(Locale.ROOT, "Judging a history ten times as long takes %.1f times the CPU time.%n", ratio);
-            var generated = WorldScore.of(seed, worlds, out::println);
-            generated.failures().forEach(out::println);
-            out.println(generated);
+            out().printf(Locale.ROOT, "Judging a history ten times as long takes %.1f times the CPU time.%n", ratio);
+            var generated = WorldScore.of(seed, worlds, out()::println);
+            generated.failures().forEach(out()::println);
+            out().println(generated);
             othersMet = ratio <= JudgingCost.MOST && generated.met();
         } else {
             runLive(score);
         }
-        out.println(score);
-        return score.met() && othersMet ? ExitCode.OK : ExitCode.MISSED;
+        out().println(score);
+        return exitCode(score.met() && othersMet);
     }
 
     private void checkOptions() {
@@ -149,44 +140,42 @@ final class BenchJudgeCommand implements Callable<Integer> {
     }
 
     private int explainWorld() {
-        var out = cliContext.out();
         var judged = JudgedWorld.of(WorldGenerator.generate(world));
-        out.println(judged.world());
-        judged.reasons().forEach(out::println);
-        out.println("The world is " + judged.summary() + ".");
+        out().println(judged.world());
+        judged.reasons().forEach(out()::println);
+        out().println("The world is " + judged.summary() + ".");
         var worseHeld = judged.worsened().filter(worse -> worse.verdict() == Verdict.HELD);
-        worseHeld.ifPresent(worse -> out.println("A worse world is HELD. The test case:\n" + judged.asTestOf(worse)));
+        worseHeld.ifPresent(worse -> out().println("A worse world is HELD. The test case:\n" + judged.asTestOf(worse)));
         if (!judged.wrong()) {
-            return worseHeld.isEmpty() ? ExitCode.OK : ExitCode.MISSED;
+            return exitCode(worseHeld.isEmpty());
         }
-        out.println("This verdict is wrong. The shrunk test case:");
-        out.println(judged.shrunk().asTest());
+        out().println("This verdict is wrong. The shrunk test case:");
+        out().println(judged.shrunk().asTest());
         return ExitCode.MISSED;
     }
 
     private SimulatedRuns simulate(MutationScore score) throws IOException {
-        var runs = new SimulatedRuns(
-                Files.createDirectories(cliContext.benchmarkDirectory().resolve("judge")));
+        var runs = new SimulatedRuns(Files.createDirectories(results().resolve("judge")));
         Mutant.all().forEach(mutant -> score.add(mutant.name(), mutant.right(), mutant.underEveryNaming(runs)));
         return runs;
     }
 
     private void runLive(MutationScore score) {
         var cases = LiveMutant.named(live);
-        var home = cliContext.home();
+        var home = cliContext().home();
         var stack = StackRequest.own(
                 home.resolve(LiveMutant.STACK_FILE), List.of(), DurationText.parse(StackRequest.STEADY_WITHIN), false);
         var request = new RunRequest(
                 home,
-                testbed.request(cliContext, stack.profile()),
+                testbed.request(cliContext(), stack.profile()),
                 testbed.mode(),
                 stack,
                 new TrialRequest(OptionalLong.empty(), 1, true, Optional.empty(), false),
-                ReportRequest.of(new Reports(cliContext.benchmarkDirectory().resolve("judge-live")), "", ""),
+                ReportRequest.of(new Reports(results().resolve("judge-live")), "", ""),
                 List.of(),
                 Collections.nCopies(cases.size(), LiveMutant.USUALLY));
-        prerequisites.complete(cliContext);
-        var session = Session.open(request, cliContext.programs(), cliContext.environment());
+        prerequisites.complete(cliContext());
+        var session = Session.open(request, programs(), cliContext().environment());
         var rulings = new LinkedHashMap<LiveMutant, Ruling>();
         try {
             cases.forEach(mutant -> rulings.put(mutant, mutant.run(session)));

@@ -2,14 +2,10 @@ package aeterna.chaos.cli.bench;
 
 import aeterna.chaos.bench.LedgerBench;
 import aeterna.chaos.cli.help.Example;
-import aeterna.chaos.cli.options.CliContext;
-import aeterna.chaos.cli.options.ExitCode;
-import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Words;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -24,12 +20,10 @@ import picocli.CommandLine.Option;
             "Exit code: 0 all targets are met, 1 a target is missed, 2 usage or environment error."
         })
 @Example(does = "Simulate a run of 100 experiments", with = "--experiments 100")
-final class BenchLedgerCommand implements Callable<Integer> {
+final class BenchLedgerCommand extends Benchmark {
     private static final Duration LONGEST_CHECK = Duration.ofSeconds(5);
     private static final long MOST_GROWTH = 1024 * 1024;
     private static final int LEAST_EXPERIMENTS = 4;
-
-    private final CliContext cliContext;
 
     @Option(
             names = "--experiments",
@@ -38,20 +32,14 @@ final class BenchLedgerCommand implements Callable<Integer> {
             description = "The length of each run (default: ${DEFAULT-VALUE}).")
     private int experiments;
 
-    BenchLedgerCommand(CliContext cliContext) {
-        this.cliContext = cliContext;
-    }
-
     @Override
     public Integer call() throws IOException {
-        if (experiments < LEAST_EXPERIMENTS) {
-            throw new Problem("--experiments is " + experiments, "Specify at least " + LEAST_EXPERIMENTS + ".");
-        }
-        var directory = Files.createDirectories(cliContext.benchmarkDirectory().resolve("ledger"));
+        requireAtLeast(LEAST_EXPERIMENTS, "--experiments", experiments);
+        var directory = Files.createDirectories(results().resolve("ledger"));
         var met = true;
         for (var speed : LedgerBench.StoreSpeed.values()) {
-            var cost = new LedgerBench(speed, directory, cliContext.clock()).run(experiments);
-            cliContext.out().println(speed + ", " + experiments + " experiments, " + cost.keys() + " keys:");
+            var cost = new LedgerBench(speed, directory, clock()).run(experiments);
+            out().println(speed + ", " + experiments + " experiments, " + cost.keys() + " keys:");
             met &= target(
                     cost.longestCheck().compareTo(LONGEST_CHECK) <= 0,
                     "the longest check took " + Words.of(cost.longestCheck()) + "; the last one read " + cost.lastRead()
@@ -61,11 +49,6 @@ final class BenchLedgerCommand implements Callable<Integer> {
                     "the heap grew by " + cost.heapGrowth() / 1024 + " kB after the first quarter of the run");
             met &= target(cost.right(), "the sound experiments are HELD, and a planted loss is BROKEN once");
         }
-        return met ? ExitCode.OK : ExitCode.MISSED;
-    }
-
-    private boolean target(boolean met, String what) {
-        cliContext.out().println((met ? "met     " : "MISSED  ") + what);
-        return met;
+        return exitCode(met);
     }
 }

@@ -2,10 +2,7 @@ package aeterna.chaos.cli.bench;
 
 import aeterna.chaos.bench.ProbeBench;
 import aeterna.chaos.cli.help.Example;
-import aeterna.chaos.cli.options.CliContext;
-import aeterna.chaos.cli.options.ExitCode;
 import aeterna.chaos.model.Problem;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -21,9 +18,7 @@ import picocli.CommandLine.Option;
             "Exit code: 0 every target met, 1 one missed, 2 usage or environment error."
         })
 @Example(does = "Measure with five trials", with = "--trials 5")
-final class BenchProbeCommand implements Callable<Integer> {
-    private final CliContext cliContext;
-
+final class BenchProbeCommand extends Benchmark {
     @Option(
             names = "--trials",
             paramLabel = "N",
@@ -34,17 +29,12 @@ final class BenchProbeCommand implements Callable<Integer> {
     @Option(names = "--resume", description = "Resume the latest interrupted measurement.")
     private boolean resume;
 
-    BenchProbeCommand(CliContext cliContext) {
-        this.cliContext = cliContext;
-    }
-
     @Override
     public Integer call() {
         if (trials < 1) {
             throw new Problem("--trials is " + trials, "Measure each downtime at least once.");
         }
-        var met = new ProbeBench(cliContext.programs(), cliContext.clock(), cliContext.progress(), cliContext.out())
-                .run(trials, cliContext.benchmarkDirectory(), resume);
-        return met ? ExitCode.OK : ExitCode.MISSED;
+        var met = new ProbeBench(programs(), clock(), cliContext().progress(), out()).run(trials, results(), resume);
+        return exitCode(met);
     }
 }

@@ -1,14 +1,12 @@
 package aeterna.chaos.cli.bench;
 
 import aeterna.chaos.cli.help.Example;
-import aeterna.chaos.cli.options.CliContext;
 import aeterna.chaos.cli.options.ExitCode;
 import aeterna.chaos.format.TextLayout;
 import aeterna.chaos.history.HistoryFile;
 import aeterna.chaos.model.Entry;
 import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Op;
-import aeterna.chaos.model.Problem;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.mutation.SimulatedRuns;
 import aeterna.chaos.mutation.When;
@@ -21,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.concurrent.Callable;
 import org.apache.commons.io.FileUtils;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -36,9 +33,7 @@ import picocli.CommandLine.Option;
             "Exit code: 0 the report was written, 2 out of memory or invalid usage."
         })
 @Example(does = "Measure the default size")
-final class BenchReportCommand implements Callable<Integer> {
-    private final CliContext cliContext;
-
+final class BenchReportCommand extends Benchmark {
     @Option(
             names = "--runs",
             paramLabel = "N",
@@ -46,31 +41,23 @@ final class BenchReportCommand implements Callable<Integer> {
             description = "The number of histories (default: ${DEFAULT-VALUE}).")
     private int runs;
 
-    BenchReportCommand(CliContext cliContext) {
-        this.cliContext = cliContext;
-    }
-
     @Override
     public Integer call() throws IOException {
-        if (runs < 1) {
-            throw new Problem("--runs is " + runs, "Specify at least 1.");
-        }
+        requireAtLeast(1, "--runs", runs);
         var directory = Files.createTempDirectory("chaos-bench-report");
         try {
             var folder = new RunDirectory(directory.resolve("run"));
             var operations = store(directory, folder);
-            var began = cliContext.clock().nanos();
+            var began = clock().nanos();
             var report = Report.read(folder);
             var lines = new ArrayList<String>();
             new ConsoleResults(TextLayout.UNWRAPPED, true, lines::add).finish(report);
             Files.write(directory.resolve("console.txt"), lines);
             ReportFiles.write(report);
-            cliContext
-                    .out()
-                    .println(report.histories().size() + " histories of " + operations + " operations, "
-                            + Files.size(folder.history()) / 1_000_000 + " MB: reported in "
-                            + Words.of(cliContext.clock().since(began)) + " with a heap limit of "
-                            + (Runtime.getRuntime().maxMemory() >> 20) + " MiB");
+            out().println(report.histories().size() + " histories of " + operations + " operations, "
+                    + Files.size(folder.history()) / 1_000_000 + " MB: reported in "
+                    + Words.of(clock().since(began)) + " with a heap limit of "
+                    + (Runtime.getRuntime().maxMemory() >> 20) + " MiB");
             return ExitCode.OK;
         } finally {
             FileUtils.deleteDirectory(directory.toFile());

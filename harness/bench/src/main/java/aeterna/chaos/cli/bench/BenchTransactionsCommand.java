@@ -2,9 +2,6 @@ package aeterna.chaos.cli.bench;
 
 import aeterna.chaos.bench.TransactionBench;
 import aeterna.chaos.cli.help.Example;
-import aeterna.chaos.cli.options.CliContext;
-import aeterna.chaos.cli.options.ExitCode;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
 /** Measures the transaction checkers. */
@@ -17,18 +14,9 @@ import picocli.CommandLine.Command;
             "Exit code: 0 all targets are met, 1 a verdict is wrong or a target is missed, 2 invalid usage."
         })
 @Example(does = "Measure once")
-final class BenchTransactionsCommand implements Callable<Integer> {
-    private final CliContext cliContext;
-
-    BenchTransactionsCommand(CliContext cliContext) {
-        this.cliContext = cliContext;
-    }
-
+final class BenchTransactionsCommand extends Benchmark {
     @Override
     public Integer call() {
-        return new TransactionBench(cliContext.programs(), cliContext.clock(), cliContext.out())
-                        .run(cliContext.benchmarkDirectory())
-                ? ExitCode.OK
-                : ExitCode.MISSED;
+        return exitCode(new TransactionBench(programs(), clock(), out()).run(results()));
     }
 }

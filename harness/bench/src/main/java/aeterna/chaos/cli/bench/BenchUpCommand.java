@@ -3,7 +3,7 @@ package aeterna.chaos.cli.bench;
 import aeterna.chaos.bench.UpBench;
 import aeterna.chaos.cli.help.Example;
 import aeterna.chaos.cli.help.OptionGroup;
-import aeterna.chaos.cli.options.CliContext;
+import aeterna.chaos.cli.options.ExitCode;
 import aeterna.chaos.cli.options.NewTestbedOptions;
 import aeterna.chaos.cli.options.StackOptions;
 import aeterna.chaos.cluster.Testbed;
@@ -30,11 +30,9 @@ import picocli.CommandLine.Option;
 @OptionGroup(title = "Measurement", options = "--rounds --stack --beside")
 @OptionGroup(title = "Testbed", options = "--name --topology --timers --provider --images")
 @OptionGroup(title = "Built-in stack", options = "--profile --flavor --image --operator --steady-within --keep")
-final class BenchUpCommand implements Runnable {
+final class BenchUpCommand extends Benchmark {
     /** Finding a warm testbed is a matter of seconds; past this something hangs. */
     private static final Duration FIND = Duration.ofMinutes(2);
-
-    private final CliContext cliContext;
 
     @Mixin
     private NewTestbedOptions options;
@@ -61,18 +59,14 @@ final class BenchUpCommand implements Runnable {
     @Mixin
     private StackOptions stackOptions;
 
-    BenchUpCommand(CliContext cliContext) {
-        this.cliContext = cliContext;
-    }
-
     @Override
-    public void run() {
+    public Integer call() {
         if (rounds < 1) {
             throw new Problem("--rounds is " + rounds, "Measure at least one round.");
         }
-        var home = cliContext.home();
+        var home = cliContext().home();
         var stack = stackOptions.request(home, options.flavours(home));
-        var request = options.request(cliContext, stack.profile());
+        var request = options.request(cliContext(), stack.profile());
         var requests = new ArrayList<>(List.of(request));
         if (beside != null) {
             requests.add(request.by(TestbedDefaults.provider(beside)));
@@ -82,32 +76,34 @@ final class BenchUpCommand implements Runnable {
                         "Specify another provider with --beside.");
             }
         }
-        var harness = options.harness(cliContext);
+        var harness = options.harness(cliContext());
         // Before anything is measured.
-        requests.forEach(one -> harness.ensureImages(one.provider(), cliContext.progress()));
-        harness.metrics().ensureImage(cliContext.progress());
+        requests.forEach(
+                one -> harness.ensureImages(one.provider(), cliContext().progress()));
+        harness.metrics().ensureImage(cliContext().progress());
         new UpBench(
-                        harness.provider(cliContext.progress()),
+                        harness.provider(cliContext().progress()),
                         requests.stream()
                                 .map(one -> new UpBench.Way(one, () -> find(one)))
                                 .toList(),
-                        (testbed, progress) -> harness.metrics().ensureOn(testbed, progress, cliContext.clock()),
+                        (testbed, progress) -> harness.metrics().ensureOn(testbed, progress, clock()),
                         withStack ? Optional.of(deployment(request, stack)) : Optional.empty(),
-                        cliContext.clock(),
-                        cliContext.out())
-                .run(rounds, cliContext.benchmarkDirectory());
+                        clock(),
+                        out())
+                .run(rounds, results());
+        return ExitCode.OK;
     }
 
     /** The images are got before anything is measured. */
     private Consumer<Testbed> deployment(TestbedRequest request, StackRequest stack) {
-        var setup = options.setup(cliContext, request, stack);
+        var setup = options.setup(cliContext(), request, stack);
         setup.images();
         return setup::deployOn;
     }
 
     private void find(TestbedRequest request) {
-        var again = options.again(cliContext.launcher(), request, withStack ? stackOptions.again() : "--bare");
-        var output = cliContext.programs().capture(Invocation.of(again).atMost(FIND));
+        var again = options.again(cliContext().launcher(), request, withStack ? stackOptions.again() : "--bare");
+        var output = programs().capture(Invocation.of(again).atMost(FIND));
         if (!output.ok()) {
             throw new Problem("the running testbed could not be reused: " + output.err(), "Run `./chaos up` manually.");
         }

@@ -2,10 +2,8 @@ package aeterna.chaos.cli.bench;
 
 import aeterna.chaos.bench.ZoneBench;
 import aeterna.chaos.cli.help.Example;
-import aeterna.chaos.cli.options.CliContext;
 import aeterna.chaos.time.Timekeeper;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,9 +20,7 @@ import picocli.CommandLine.Option;
             "Exit code: 0 the target was met, 1 it was missed, 2 usage or environment error."
         })
 @Example(does = "Measure three rounds", with = "--rounds 3")
-final class BenchZoneCommand implements Callable<Integer> {
-    private final CliContext cliContext;
-
+final class BenchZoneCommand extends Benchmark {
     @Mixin
     private BenchGround ground;
 
@@ -35,17 +31,13 @@ final class BenchZoneCommand implements Callable<Integer> {
             description = "The number of measurements of each fault (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
-    BenchZoneCommand(CliContext cliContext) {
-        this.cliContext = cliContext;
-    }
-
     @Override
     public Integer call() throws InterruptedException {
         var time = Timekeeper.system();
-        return ground.measure(cliContext, time, rounds, (harness, testbed, journal, results) -> {
-            var busybox = harness.ensureImages(List.of("busybox"), cliContext.progress())
+        return ground.measure(cliContext(), time, rounds, (harness, testbed, journal) -> {
+            var busybox = harness.ensureImages(List.of("busybox"), cliContext().progress())
                     .get("busybox");
-            return new ZoneBench(testbed, journal, time, busybox.reference(), cliContext.out()).run(rounds, results);
+            return new ZoneBench(testbed, journal, time, busybox.reference(), out()).run(rounds, results());
         });
     }
 }

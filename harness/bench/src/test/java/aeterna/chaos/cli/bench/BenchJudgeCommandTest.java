@@ -9,7 +9,6 @@ import aeterna.chaos.fakes.FakePrograms;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,7 +44,7 @@ class BenchJudgeCommandTest {
                 new Console(stream, stream, false, 100),
                 usual.clock(),
                 new FakePrograms());
-        return new Main(context.console(), List.of(new BenchJudgeCommand(context)))
-                .run(("judge " + arguments).split(" "));
+        return new Main(context.console(), new BenchCommands().commands(context))
+                .run(("bench judge " + arguments).split(" "));
     }
 }
