@@ -10,6 +10,7 @@ import static aeterna.chaos.check.Promises.servedAgainWithin;
 import static aeterna.chaos.check.Promises.totalDowntimeAtMost;
 import static aeterna.chaos.mutation.Mutant.defect;
 import static aeterna.chaos.mutation.Ruling.broken;
+import static aeterna.chaos.mutation.Ruling.late;
 import static aeterna.chaos.mutation.Ruling.unproven;
 import static aeterna.chaos.mutation.When.after;
 import static aeterna.chaos.mutation.When.afterRemoval;
@@ -153,9 +154,7 @@ final class AvailabilityMutants {
                 defect(
                         "down from second 17 until the fault is removed",
                         late(Reason.ENDED_BY_HEALING),
-                        s -> s.hold(Hold.holdFor(ofSeconds(45)))
-                                .store()
-                                .refuses(after(17).and(untilRemoval()))),
+                        s -> s.holdFor(45).store().refuses(after(17).and(untilRemoval()))),
                 defect(
                         "never fails over, and returns with its node",
                         late(Reason.ENDED_BY_HEALING),
@@ -169,7 +168,7 @@ final class AvailabilityMutants {
                 defect(
                         "down until a fault shorter than the limit is removed",
                         unproven(Reason.ENDED_BY_HEALING),
-                        s -> s.hold(Hold.holdFor(ofSeconds(10))).store().refuses(untilRemoval())),
+                        s -> s.holdFor(10).store().refuses(untilRemoval())),
                 defect(
                         "the returning node causes a 40 s outage",
                         late(Reason.LATE),
@@ -179,7 +178,7 @@ final class AvailabilityMutants {
                 defect(
                         "flaps after the fault is removed",
                         broken("recoveryAfterHealing", Reason.RELAPSED),
-                        s -> s.hold(Hold.holdFor(ofSeconds(20)))
+                        s -> s.holdFor(20)
                                 .promise(servedAfterHealingWithin(ofSeconds(30)))
                                 .store()
                                 .refuses(untilRemoval().or(afterRemoval(0, 60).and(cycling(10, 4))))),
@@ -207,21 +206,21 @@ final class AvailabilityMutants {
                 defect(
                         "a 4 s outage, and then every 12th request fails until the fault is removed",
                         late(Reason.ENDED_BY_HEALING),
-                        s -> s.hold(Hold.holdFor(ofSeconds(45)))
+                        s -> s.holdFor(45)
                                 .store()
                                 .askedEvery(ofSeconds(1))
                                 .refuses(between(0, 4).or(untilRemoval().and(oneIn(12))))),
                 defect(
                         "a 20 s outage hides most of the errors of every 12th request",
                         unproven(Reason.NO_EVIDENCE),
-                        s -> s.hold(Hold.holdFor(ofSeconds(45)))
+                        s -> s.holdFor(45)
                                 .store()
                                 .askedEvery(ofSeconds(1))
                                 .refuses(between(0, 20).or(untilRemoval().and(oneIn(12))))),
                 defect(
                         "an outage until 20 s after the removal hides most of the errors of every 12th request",
                         unproven(Reason.NO_EVIDENCE),
-                        s -> s.hold(Hold.holdFor(ofSeconds(24)))
+                        s -> s.holdFor(24)
                                 .promise(servedAfterHealingWithin(ofSeconds(30)))
                                 .store()
                                 .askedEvery(ofSeconds(1))
@@ -231,7 +230,7 @@ final class AvailabilityMutants {
                 defect(
                         "every 12th request fails until the fault is removed, at one request a second",
                         late(Reason.ENDED_BY_HEALING),
-                        s -> s.hold(Hold.holdFor(ofSeconds(45)))
+                        s -> s.holdFor(45)
                                 .store()
                                 .askedEvery(ofSeconds(1))
                                 .refuses(untilRemoval().and(oneIn(12)))),
@@ -242,7 +241,7 @@ final class AvailabilityMutants {
                 defect(
                         "down from 25 s to 50 s after the fault is removed",
                         broken("recoveryAfterHealing", Reason.LATE),
-                        s -> s.hold(Hold.holdFor(ofSeconds(20)))
+                        s -> s.holdFor(20)
                                 .promise(servedAfterHealingWithin(ofSeconds(30)))
                                 .store()
                                 .refuses(afterRemoval(25, 50))),
@@ -257,7 +256,7 @@ final class AvailabilityMutants {
                 defect(
                         "a 0.2 s outage that the removal of the fault cuts short",
                         unproven(Reason.ENDED_BY_HEALING),
-                        s -> s.hold(Hold.holdFor(ofSeconds(45)))
+                        s -> s.holdFor(45)
                                 .store()
                                 .askedEvery(ofMillis(50))
                                 .refuses(after(44.8).and(untilRemoval()))),
@@ -296,9 +295,5 @@ final class AvailabilityMutants {
                         "Ready for 8 s of every 12",
                         broken("healthyAtEnd", Reason.UNHEALTHY),
                         s -> s.promise(servedAgainWithin(ofSeconds(30))).unhealthy(cycling(4, 8))));
-    }
-
-    private static Ruling late(Reason reason) {
-        return broken("recoveryTime", reason);
     }
 }

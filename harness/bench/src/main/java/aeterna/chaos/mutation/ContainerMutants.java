@@ -2,7 +2,9 @@ package aeterna.chaos.mutation;
 
 import static aeterna.chaos.mutation.Mutant.control;
 import static aeterna.chaos.mutation.Mutant.defect;
+import static aeterna.chaos.mutation.Ruling.LOST;
 import static aeterna.chaos.mutation.Ruling.broken;
+import static aeterna.chaos.mutation.Ruling.late;
 import static aeterna.chaos.mutation.Ruling.unproven;
 import static aeterna.chaos.mutation.When.after;
 import static aeterna.chaos.mutation.When.between;
@@ -48,11 +50,11 @@ final class ContainerMutants {
                         s -> s.store().lags(ofSeconds(3)).inContainer()),
                 defect(
                         "container client: blocks for 40 s, so it reports 20 failures at 100 requests a second",
-                        broken("recoveryTime", Reason.LATE),
+                        late(Reason.LATE),
                         s -> s.store().hangs(between(0, 40)).inContainer().rate(100)),
                 defect(
                         "container client: 40 s outage, and its clock is a minute behind",
-                        broken("recoveryTime", Reason.LATE),
+                        late(Reason.LATE),
                         s -> s.store().refuses(between(0, 40)).inContainer().clockAhead(-60)),
                 control(
                         "container client: the replica that is read back lags by 20 s",
@@ -68,18 +70,18 @@ final class ContainerMutants {
                         s -> s.store().takes(Duration.ofMillis(300), READS).inContainer()),
                 defect(
                         "container client: reads fail for 45 s, and writes succeed",
-                        broken("recoveryTime", Reason.LATE),
+                        late(Reason.LATE),
                         s -> s.store().refuses(between(0, 45).and(READS)).inContainer()),
                 defect(
                         "container client: writes that were acknowledged after their deadline are lost",
-                        broken("noDataLoss", Reason.DATA_LOST),
+                        LOST,
                         s -> s.store()
                                 .hangs(between(0, 10))
                                 .stores(0, between(10, 10.5))
                                 .inContainer()),
                 defect(
                         "container client: one write is lost",
-                        broken("noDataLoss", Reason.DATA_LOST),
+                        LOST,
                         s -> s.store().stores(0, once(1)).inContainer()),
                 defect(
                         "container client: one write is stored twice",
@@ -91,7 +93,7 @@ final class ContainerMutants {
                         s -> s.store().refuses(between(0, 5)).stores(1, once(1)).inContainer()),
                 defect(
                         "container client: a write is lost, and then the client exits",
-                        broken("noDataLoss", Reason.DATA_LOST),
+                        LOST,
                         s -> s.store().stores(0, once(1)).inContainer().exits(once(5))));
     }
 

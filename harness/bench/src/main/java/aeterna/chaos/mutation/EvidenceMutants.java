@@ -9,6 +9,7 @@ import static aeterna.chaos.check.Promises.servedAgainWithin;
 import static aeterna.chaos.check.Promises.writesMeetTheFault;
 import static aeterna.chaos.mutation.Mutant.defect;
 import static aeterna.chaos.mutation.Ruling.broken;
+import static aeterna.chaos.mutation.Ruling.late;
 import static aeterna.chaos.mutation.Ruling.unproven;
 import static aeterna.chaos.mutation.When.after;
 import static aeterna.chaos.mutation.When.beforeFault;
@@ -32,10 +33,7 @@ final class EvidenceMutants {
 
     /** The witness of the first attempt loses sight of the fault at second 40. */
     static Simulation witnessFailsOnce(Simulation simulation) {
-        simulation
-                .hold(Hold.holdFor(ofSeconds(45)))
-                .fault()
-                .seenAs(Observation.Extent.NOTHING, after(simulation.attempt() == 1 ? 40 : 999));
+        simulation.holdFor(45).fault().seenAs(Observation.Extent.NOTHING, after(simulation.attempt() == 1 ? 40 : 999));
         return simulation;
     }
 
@@ -43,30 +41,24 @@ final class EvidenceMutants {
         return List.of(
                 defect(
                         "spins on the CPU, and is down for 100 s",
-                        broken("recoveryTime", Reason.LATE),
+                        late(Reason.LATE),
                         s -> s.busy(0, 100, 1).store().refuses(between(0, 100))),
                 defect(
                         "40 s outage on a busy machine on which nothing waits",
-                        broken("recoveryTime", Reason.LATE),
+                        late(Reason.LATE),
                         s -> s.busy(0, 40, 0).store().refuses(between(0, 40))),
                 defect(
                         "40 s outage, and waiting for a CPU only afterwards",
-                        broken("recoveryTime", Reason.LATE),
+                        late(Reason.LATE),
                         s -> s.busy(41, 55, 1).store().refuses(between(0, 40))),
-                defect(
-                        "40 s outage on a starved machine, 35 s of it in a timer",
-                        broken("recoveryTime", Reason.LATE),
-                        s -> {
-                            s.fault().timer(ofSeconds(35));
-                            s.busy(0, 40, 1).store().refuses(between(0, 40));
-                        }),
+                defect("40 s outage on a starved machine, 35 s of it in a timer", late(Reason.LATE), s -> {
+                    s.fault().timer(ofSeconds(35));
+                    s.busy(0, 40, 1).store().refuses(between(0, 40));
+                }),
                 defect(
                         "spins, and never fails over",
-                        broken("recoveryTime", Reason.ENDED_BY_HEALING),
-                        s -> s.hold(Hold.holdFor(ofSeconds(40)))
-                                .busy(0, 40, 1)
-                                .store()
-                                .refuses(untilRemoval())),
+                        late(Reason.ENDED_BY_HEALING),
+                        s -> s.holdFor(40).busy(0, 40, 1).store().refuses(untilRemoval())),
                 defect(
                         "40 s outage, 20 s of it waiting for a CPU",
                         unproven(Reason.CPU_STARVED),
@@ -115,7 +107,7 @@ final class EvidenceMutants {
                 defect(
                         "an alert never fires on a starved machine",
                         broken("alertFires.Down", Reason.NEVER_HAPPENED),
-                        s -> s.hold(Hold.holdFor(ofSeconds(70)))
+                        s -> s.holdFor(70)
                                 .promise(alertFiresWithin("Down", ofSeconds(60)))
                                 .busy(0, 90, 1)
                                 .sees(-1, Entry.AlertsWatched::new)),
@@ -155,7 +147,7 @@ final class EvidenceMutants {
                 defect(
                         "no write fails on the full disk",
                         unproven(Reason.NO_EVIDENCE),
-                        s -> s.hold(Hold.holdFor(ofSeconds(20))).promise(writesMeetTheFault())),
+                        s -> s.holdFor(20).promise(writesMeetTheFault())),
                 defect(
                         "the pod watch loses events",
                         unproven(Reason.WATCH_GAP),

@@ -13,7 +13,6 @@ import aeterna.chaos.gate.Baseline;
 import aeterna.chaos.gate.GatePolicy;
 import aeterna.chaos.gate.GateScope;
 import aeterna.chaos.model.History;
-import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Observation;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.results.Series;
@@ -148,7 +147,7 @@ final class GateMutants {
     }
 
     private static void held(Simulation simulation, When down) {
-        simulation.hold(Hold.holdFor(ofSeconds(45))).store().refuses(down);
+        simulation.holdFor(45).store().refuses(down);
     }
 
     private static Mutant losing(String name, Ruling right, int before, int now) {

@@ -5,7 +5,9 @@ import static aeterna.chaos.check.Promises.neverFewerReady;
 import static aeterna.chaos.check.Promises.redundantAgainWithin;
 import static aeterna.chaos.check.Promises.servedAgainWithin;
 import static aeterna.chaos.mutation.Mutant.defect;
+import static aeterna.chaos.mutation.Ruling.LOST;
 import static aeterna.chaos.mutation.Ruling.broken;
+import static aeterna.chaos.mutation.Ruling.late;
 import static aeterna.chaos.mutation.Ruling.unproven;
 import static aeterna.chaos.mutation.When.after;
 import static aeterna.chaos.mutation.When.between;
@@ -14,7 +16,6 @@ import static aeterna.chaos.mutation.When.untilRemoval;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
-import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Reason;
 import java.util.List;
 
@@ -30,26 +31,23 @@ final class HostShortageMutants {
                         s -> s.starvedByHost(0, 65, 0.63).store().refuses(between(0, 65))),
                 defect(
                         "down for three times the limit on half a host",
-                        broken("recoveryTime", Reason.LATE),
+                        late(Reason.LATE),
                         s -> s.starvedByHost(0, 110, 0.5).store().refuses(between(0, 90))),
                 defect(
                         "goes down later, for three times the limit on half a host",
-                        broken("recoveryTime", Reason.LATE),
+                        late(Reason.LATE),
                         s -> s.starvedByHost(0, 115, 0.55).store().refuses(between(5, 95))),
-                defect(
-                        "40 s outage on a starved host, 35 s of it in a timer",
-                        broken("recoveryTime", Reason.LATE),
-                        s -> {
-                            s.fault().timer(ofSeconds(35));
-                            s.starvedByHost(0, 40, 1).store().refuses(between(0, 40));
-                        }),
+                defect("40 s outage on a starved host, 35 s of it in a timer", late(Reason.LATE), s -> {
+                    s.fault().timer(ofSeconds(35));
+                    s.starvedByHost(0, 40, 1).store().refuses(between(0, 40));
+                }),
                 defect(
                         "never recovers on a starved host",
-                        broken("recoveryTime", Reason.NEVER_RECOVERED),
+                        late(Reason.NEVER_RECOVERED),
                         s -> s.starvedByHost(0, 300, 0.9).store().refuses(after(0))),
                 defect(
                         "flaps for ever on a busy host",
-                        broken("recoveryTime", Reason.RELAPSED),
+                        late(Reason.RELAPSED),
                         s -> s.starvedByHost(0, 300, 0.4).store().refuses(cycling(3, 4))),
                 defect(
                         "recovers, and then fails until the end on an overloaded host",
@@ -60,14 +58,11 @@ final class HostShortageMutants {
                                 .hangs(between(0, 5).or(after(20)))),
                 defect(
                         "never fails over on a starved host",
-                        broken("recoveryTime", Reason.ENDED_BY_HEALING),
-                        s -> s.hold(Hold.holdFor(ofSeconds(40)))
-                                .starvedByHost(0, 70, 1)
-                                .store()
-                                .refuses(untilRemoval())),
+                        late(Reason.ENDED_BY_HEALING),
+                        s -> s.holdFor(40).starvedByHost(0, 70, 1).store().refuses(untilRemoval())),
                 defect(
                         "loses writes on a starved host",
-                        broken("noDataLoss", Reason.DATA_LOST),
+                        LOST,
                         s -> s.starvedByHost(0, 40, 1).store().stores(0, between(1, 2))),
                 defect(
                         "fails again while it waits for the host",
@@ -77,7 +72,7 @@ final class HostShortageMutants {
                                 .refuses(between(0, 25).or(between(35, 39)))),
                 defect(
                         "fails again while it hardly waits for the host",
-                        broken("recoveryTime", Reason.RELAPSED),
+                        late(Reason.RELAPSED),
                         s -> s.starvedByHost(35, 39, 0.3)
                                 .store()
                                 .refuses(between(0, 25).or(between(35, 39)))),

@@ -2,13 +2,13 @@ package aeterna.chaos.mutation;
 
 import static aeterna.chaos.mutation.Mutant.control;
 import static aeterna.chaos.mutation.Mutant.defect;
+import static aeterna.chaos.mutation.Ruling.LOST;
 import static aeterna.chaos.mutation.Ruling.broken;
+import static aeterna.chaos.mutation.Ruling.late;
 import static aeterna.chaos.mutation.Ruling.unproven;
 import static aeterna.chaos.mutation.When.ALWAYS;
-import static java.time.Duration.ofSeconds;
 
 import aeterna.chaos.check.Promises;
-import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Reason;
 import aeterna.chaos.mutation.SimulatedQueue.QueueQuirk;
 import java.util.List;
@@ -20,7 +20,6 @@ final class QueueMutants {
     private QueueMutants() {}
 
     static List<Mutant> all() {
-        var lost = broken("noDataLoss", Reason.DATA_LOST);
         var duplicated = broken("noDuplicateMessages.jobs", Reason.DUPLICATED);
         var reordered = broken("messageOrder.jobs", Reason.REORDERED);
         var unread = unproven(Reason.UNREADABLE);
@@ -45,19 +44,17 @@ final class QueueMutants {
                         s -> s.queue(true).with(QueueQuirk.DELIVERS_ONLY_IN_DRAIN, When.between(0, 5))),
                 defect(
                         "a consumer pauses beyond the limit",
-                        broken("recoveryTime", Reason.LATE),
-                        s -> s.hold(Hold.holdFor(ofSeconds(45)))
-                                .queue(true)
-                                .with(QueueQuirk.DELIVERS_ONLY_IN_DRAIN, When.between(0, 35))),
+                        late(Reason.LATE),
+                        s -> s.holdFor(45).queue(true).with(QueueQuirk.DELIVERS_ONLY_IN_DRAIN, When.between(0, 35))),
                 defect(
                         "a queue loses messages only from a backlog",
-                        lost,
+                        LOST,
                         s -> queue(s).with(QueueQuirk.DROPS_BACKLOG, FAILOVER)),
-                defect("a log loses delivered messages", lost, s -> log(s).with(QueueQuirk.DROPS_CONSUMED, FAILOVER)),
-                defect("a log never delivers stored messages", lost, s -> log(s).with(QueueQuirk.SKIPS, FAILOVER)),
+                defect("a log loses delivered messages", LOST, s -> log(s).with(QueueQuirk.DROPS_CONSUMED, FAILOVER)),
+                defect("a log never delivers stored messages", LOST, s -> log(s).with(QueueQuirk.SKIPS, FAILOVER)),
                 defect(
                         "a log loses messages, and cannot be drained",
-                        lost,
+                        LOST,
                         s -> log(s).with(QueueQuirk.DROPS_CONSUMED, FAILOVER).with(QueueQuirk.CANNOT_DRAIN, ALWAYS)),
                 defect(
                         "a queue duplicates messages",
@@ -80,7 +77,7 @@ final class QueueMutants {
                         s -> s.queue(true).with(QueueQuirk.DELIVERS_ONLY_IN_DRAIN, ALWAYS)),
                 defect(
                         "a consumer gets nothing after the fault",
-                        broken("recoveryTime", Reason.NEVER_RECOVERED),
+                        late(Reason.NEVER_RECOVERED),
                         s -> s.queue(false).with(QueueQuirk.DELIVERS_ONLY_IN_DRAIN, When.after(1))));
     }
 

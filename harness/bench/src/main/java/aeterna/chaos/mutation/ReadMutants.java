@@ -4,7 +4,9 @@ import static aeterna.chaos.check.Promises.lossWindowWithin;
 import static aeterna.chaos.check.Promises.totalDowntimeAtMost;
 import static aeterna.chaos.mutation.Mutant.control;
 import static aeterna.chaos.mutation.Mutant.defect;
+import static aeterna.chaos.mutation.Ruling.LOST;
 import static aeterna.chaos.mutation.Ruling.broken;
+import static aeterna.chaos.mutation.Ruling.late;
 import static aeterna.chaos.mutation.When.after;
 import static aeterna.chaos.mutation.When.between;
 import static aeterna.chaos.mutation.When.once;
@@ -29,7 +31,7 @@ final class ReadMutants {
         return List.of(
                 defect(
                         "no key is found for 40 s",
-                        broken("recoveryTime", Reason.LATE),
+                        late(Reason.LATE),
                         s -> s.store().hides(key -> true, between(0, 40))),
                 defect(
                         "no key is found for 20 s, with 18 s of downtime promised",
@@ -39,11 +41,11 @@ final class ReadMutants {
                                 .hides(key -> true, between(0, 20))),
                 defect(
                         "a third of the keys are not found for 40 s",
-                        broken("recoveryTime", Reason.ERRORS),
+                        late(Reason.ERRORS),
                         s -> s.store().hides(key -> key.hashCode() % 3 == 0, between(0, 40))),
                 defect(
                         "one of three replicas finds no key for 40 s",
-                        broken("recoveryTime", Reason.ERRORS),
+                        late(Reason.ERRORS),
                         s -> s.store().hides(key -> true, between(0, 40).and(oneIn(3)))),
                 defect(
                         "one read returns another key's record",
@@ -51,7 +53,7 @@ final class ReadMutants {
                         s -> s.store().confusesKeys(once(3).and(READS))),
                 defect(
                         "a store that comes back empty has a loss, and no outage",
-                        broken("noDataLoss", Reason.DATA_LOST),
+                        LOST,
                         s -> s.store().wiped().refuses(between(0, 3))),
                 defect(
                         "a third of the reads take 1.7 s from then on",

@@ -16,9 +16,15 @@ import java.util.stream.Collectors;
  */
 public record Ruling(Verdict verdict, String cause) {
     public static final Ruling HELD = new Ruling(Verdict.HELD, "");
+    public static final Ruling LOST = broken("noDataLoss", Reason.DATA_LOST);
 
     public static Ruling broken(String promise, Reason reason) {
         return new Ruling(Verdict.BROKEN, promise + ": " + reason.code());
+    }
+
+    /** The promise {@code recoveryTime} is BROKEN. */
+    public static Ruling late(Reason reason) {
+        return broken("recoveryTime", reason);
     }
 
     public static Ruling unproven(Reason reason) {

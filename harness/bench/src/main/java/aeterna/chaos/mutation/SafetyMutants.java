@@ -7,6 +7,7 @@ import static aeterna.chaos.check.Promises.restoredExactly;
 import static aeterna.chaos.check.Promises.servedAgainWithin;
 import static aeterna.chaos.mutation.Mutant.control;
 import static aeterna.chaos.mutation.Mutant.defect;
+import static aeterna.chaos.mutation.Ruling.LOST;
 import static aeterna.chaos.mutation.Ruling.broken;
 import static aeterna.chaos.mutation.Ruling.unproven;
 import static aeterna.chaos.mutation.When.after;
@@ -30,32 +31,29 @@ final class SafetyMutants {
         return List.of(
                 defect(
                         "one second of writes is lost",
-                        lost(),
+                        LOST,
                         s -> s.store().refuses(between(1, 5)).stores(0, between(0, 1))),
-                defect(
-                        "a single write is lost",
-                        lost(),
-                        s -> s.store().stores(0, once(2).and(over(Op.Connection.NEW)))),
-                defect("the first writes are lost", lost(), s -> s.store().stores(0, moment -> moment.number() < 6)),
+                defect("a single write is lost", LOST, s -> s.store().stores(0, once(2).and(over(Op.Connection.NEW)))),
+                defect("the first writes are lost", LOST, s -> s.store().stores(0, moment -> moment.number() < 6)),
                 defect(
                         "writes are lost, and nothing was promised about them",
-                        lost(),
+                        LOST,
                         s -> s.promise(servedAgainWithin(ofSeconds(30))).store().stores(0, between(0, 1))),
-                defect("writes are lost, and the witness loses the fault", lost(), s -> {
+                defect("writes are lost, and the witness loses the fault", LOST, s -> {
                     s.hold(Hold.untilServed()).fault().seenAs(Observation.Extent.NOTHING, after(8));
                     s.store().stores(0, between(0, 4));
                 }),
-                defect("writes are lost, and the fault is never seen", lost(), s -> {
+                defect("writes are lost, and the fault is never seen", LOST, s -> {
                     s.fault().seenAs(Observation.Extent.NOTHING, When.ALWAYS);
                     s.store().stores(0, between(0, 4));
                 }),
-                defect("one store loses writes, and another is unreadable", lost(), s -> {
+                defect("one store loses writes, and another is unreadable", LOST, s -> {
                     s.store().unreadable();
                     s.store("cache").stores(0, between(0, 1));
                 }),
                 defect(
                         "writes are lost behind a lagging replica",
-                        lost(),
+                        LOST,
                         s -> s.store().lags(ofSeconds(3)).stores(0, between(0, 1))),
                 defect(
                         "the store cannot be read back",
@@ -81,7 +79,7 @@ final class SafetyMutants {
                 control(
                         "the cache loses writes within its window, and the database none",
                         s -> cacheWithWindow(s).stores(0, between(0, 0.5))),
-                defect("the cache has a loss window, and the database loses writes", lost(), s -> {
+                defect("the cache has a loss window, and the database loses writes", LOST, s -> {
                     cacheWithWindow(s);
                     s.store().stores(0, between(0, 0.5));
                 }),
@@ -112,7 +110,7 @@ final class SafetyMutants {
                 defect(
                         "acknowledges while isolated from its standbys",
                         broken("noAckDuringFault", Reason.UNSAFE_ACK),
-                        s -> s.hold(Hold.holdFor(ofSeconds(30))).promise(nothingAcknowledgedDuringFault())),
+                        s -> s.holdFor(30).promise(nothingAcknowledgedDuringFault())),
                 defect(
                         "the old timeline acknowledges again",
                         broken("singlePrimary.db", Reason.SPLIT_BRAIN),
@@ -151,10 +149,6 @@ final class SafetyMutants {
     private static SimulatedStore twoFailovers(Simulation simulation) {
         simulation.fault().repeated(2, ofSeconds(40));
         return simulation.promise(lossWindowWithin(ofSeconds(1))).store();
-    }
-
-    private static Ruling lost() {
-        return broken("noDataLoss", Reason.DATA_LOST);
     }
 
     private static void restoresTooMuch(Simulation simulation) {

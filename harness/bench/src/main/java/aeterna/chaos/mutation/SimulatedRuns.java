@@ -82,7 +82,7 @@ public record SimulatedRuns(Path directory, Supplier<RunLedger> ledger, ClientNa
                 new SimulatedTestbed(fault),
                 experiment.inject((OneShotFault) fault),
                 time,
-                new Trial(1, 1, 1),
+                Trial.ONLY,
                 Expectation.held(),
                 HistoryFile.open(file));
     }

@@ -238,9 +238,7 @@ public final class SimulatedStore {
             throw new IOException(name + " does not answer");
         }
         var visible = new TreeMap<>(rows);
-        visible.keySet()
-                .removeIf(key ->
-                        !key.startsWith(prefix) || time.since(storedAt.get(key)).compareTo(lag) < 0);
+        visible.keySet().removeIf(key -> !key.startsWith(prefix) || copies(key) == 0);
         var found = new ArrayList<>(List.of(new Reader.Found(name, true, visible)));
         restorePoint.ifPresent(point -> found.add(new Reader.Found(point.copy(), false, visible)));
         return found;

@@ -93,6 +93,11 @@ public final class Simulation {
         return this;
     }
 
+    /** The fault is held for that many seconds. */
+    public Simulation holdFor(int seconds) {
+        return hold(Hold.holdFor(ofSeconds(seconds)));
+    }
+
     public Simulation promise(Promise... promises) {
         return with(usual -> usual.promise(promises));
     }

@@ -63,21 +63,14 @@ final class SoundControls {
                 control("one stray error in the baseline", s -> s.store().refuses(moment -> moment.number() == 50)),
                 control(
                         "random errors of 0.5 %, and a 10 s failover",
-                        s -> s.hold(Hold.holdFor(ofSeconds(45)))
-                                .store()
-                                .refuses(When.share(0.005).or(between(0, 10)))),
+                        s -> s.holdFor(45).store().refuses(When.share(0.005).or(between(0, 10)))),
                 control(
                         "two errors in the eighth minute",
-                        s -> s.hold(Hold.holdFor(ofSeconds(520)))
-                                .store()
-                                .refuses(between(0, 10).or(between(480, 480.2)))),
+                        s -> s.holdFor(520).store().refuses(between(0, 10).or(between(480, 480.2)))),
                 control("one stray error before a late failover", s -> s.store().refuses(once(1).or(between(28, 33)))),
                 control(
                         "a 0.2 s outage a second before the fault is removed",
-                        s -> s.hold(Hold.holdFor(ofSeconds(45)))
-                                .store()
-                                .askedEvery(ofMillis(50))
-                                .refuses(between(44, 44.2))),
+                        s -> s.holdFor(45).store().askedEvery(ofMillis(50)).refuses(between(44, 44.2))),
                 control(
                         "15 s of timeouts, at five requests a second that take 100 ms",
                         s -> s.store()
@@ -148,7 +141,7 @@ final class SoundControls {
                 }),
                 control(
                         "refuses writes while isolated",
-                        s -> s.hold(Hold.holdFor(ofSeconds(30)))
+                        s -> s.holdFor(30)
                                 .promise(
                                         nothingAcknowledgedDuringFault(),
                                         writesMeetTheFault(),

@@ -83,7 +83,7 @@ final class WorldExperiment {
         var runs = new SimulatedRuns(Path.of(""), () -> ledger);
         try {
             world.first(EarlierWrites.class).ifPresent(earlier -> {
-                runs.run(pods.testbed(), earlierExperiment(), time, new Trial(1, 1, 1), Expectation.held());
+                runs.run(pods.testbed(), earlierExperiment(), time, Trial.ONLY, Expectation.held());
                 service.data().loseAtFault(earlier.lost());
             });
             return runs.run(pods.testbed(), experiment(), time, trial, Expectation.held());
