@@ -6,9 +6,7 @@ import aeterna.chaos.consistency.RegisterSearch.Linearizability;
 import aeterna.chaos.consistency.StepBudget;
 import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Entry;
-import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.History;
-import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.KeyOp;
 import aeterna.chaos.model.KeyOp.KeyFunction;
@@ -16,23 +14,20 @@ import aeterna.chaos.model.KeyOp.KeyOutcome;
 import aeterna.chaos.model.KeyOp.KeyWorkload;
 import aeterna.chaos.model.Phase;
 import aeterna.chaos.model.Problem;
-import aeterna.chaos.model.Setting;
-import aeterna.chaos.model.Trial;
 import aeterna.chaos.model.Verdict;
 import aeterna.chaos.model.Words;
 import aeterna.chaos.process.Invocation;
 import aeterna.chaos.process.Programs;
+import aeterna.chaos.time.SimulatedTime;
 import aeterna.chaos.time.Timekeeper;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Compares the register search with Porcupine, and measures the check of stale reads. */
@@ -141,10 +136,8 @@ public record ConsistencyBench(Programs programs, Timekeeper time, PrintStream o
     /** Judges a writer and three readers. One reads from a replica that is 100 writes behind, so nearly all of its reads are stale. */
     private boolean staleReads(RawResults raw) {
         var rounds = OPERATIONS / 4;
-        var setting = new Setting(
-                "bench", "bench", Trial.ONLY, 1, "", "", "", new TreeMap<>(), Expectation.held(), List.of());
         var entries = new ArrayList<Entry>(List.of(
-                new Entry.Began(0, Instant.EPOCH, setting, "stale reads", "none", Hold.oneShot(), List.of()),
+                Trials.began(new SimulatedTime(), "stale reads"),
                 new Entry.InjectionDone(rounds / 2 * MILLI),
                 new Entry.Injecting(rounds / 2 * MILLI, new Injected(BlastRadius.none(), List.of()))));
         for (var round = 1; round <= rounds; round++) {

@@ -1,11 +1,11 @@
 package aeterna.chaos.bench;
 
 import aeterna.chaos.time.Clock;
-import java.io.BufferedInputStream;
+import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
@@ -173,7 +174,7 @@ final class OutageServer implements Closeable {
 
     private void serve(Socket connection) {
         try {
-            var in = new BufferedInputStream(connection.getInputStream());
+            var in = new BufferedReader(new InputStreamReader(connection.getInputStream(), StandardCharsets.US_ASCII));
             var open = true;
             while (open) {
                 open = answer(connection, key(in));
@@ -209,31 +210,20 @@ final class OutageServer implements Closeable {
     }
 
     /** The key that the next request on a connection writes. */
-    private static String key(InputStream in) throws IOException {
+    private static String key(BufferedReader in) throws IOException {
         var length = 0;
         for (var line = line(in); !line.isEmpty(); line = line(in)) {
             if (line.toLowerCase(Locale.ROOT).startsWith("content-length:")) {
                 length = Integer.parseInt(line.substring(line.indexOf(':') + 1).strip());
             }
         }
-        var body = in.readNBytes(length);
-        if (body.length < length) {
-            throw new EOFException("the request is truncated");
-        }
-        return JsonMapper.shared().readTree(body).path("slug").asString("");
+        var body = new char[length];
+        IOUtils.readFully(in, body);
+        return JsonMapper.shared().readTree(new String(body)).path("slug").asString("");
     }
 
-    private static String line(InputStream in) throws IOException {
-        var line = new StringBuilder();
-        for (var next = in.read(); next != '\n'; next = in.read()) {
-            if (next < 0) {
-                throw new EOFException("the client disconnected");
-            }
-            if (next != '\r') {
-                line.append((char) next);
-            }
-        }
-        return line.toString();
+    private static String line(BufferedReader in) throws IOException {
+        return Optional.ofNullable(in.readLine()).orElseThrow(() -> new EOFException("the client disconnected"));
     }
 
     private record Answered(String key, long at) {}

@@ -2,29 +2,24 @@ package aeterna.chaos.bench;
 
 import aeterna.chaos.model.BlastRadius;
 import aeterna.chaos.model.Entry;
-import aeterna.chaos.model.Expectation;
 import aeterna.chaos.model.History;
-import aeterna.chaos.model.Hold;
 import aeterna.chaos.model.Injected;
 import aeterna.chaos.model.IsolationLevel;
 import aeterna.chaos.model.MicroOp;
 import aeterna.chaos.model.Phase;
-import aeterna.chaos.model.Setting;
 import aeterna.chaos.model.Transaction;
 import aeterna.chaos.model.Transaction.TransactionRole;
 import aeterna.chaos.model.Transaction.TransactionWorkload;
-import aeterna.chaos.model.Trial;
 import aeterna.chaos.mutation.ModelDatabase;
+import aeterna.chaos.time.SimulatedTime;
 import aeterna.chaos.workload.transaction.ListAppendGenerator;
 import aeterna.chaos.workload.transaction.TransactionGenerator;
 import aeterna.chaos.workload.transaction.TransferGenerator;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -43,9 +38,7 @@ final class TransactionHistories {
     private TransactionHistories(TransactionWorkload workload, IsolationLevel provided) {
         this.workload = workload;
         this.provided = provided;
-        var setting = new Setting(
-                "bench", "bench", Trial.ONLY, 1, "", "", "", new TreeMap<>(), Expectation.held(), List.of());
-        entries.add(new Entry.Began(0, Instant.EPOCH, setting, "transactions", "none", Hold.oneShot(), List.of()));
+        entries.add(Trials.began(new SimulatedTime(), "transactions"));
     }
 
     /** A history with that many commits, besides the aborted transactions and the final reads. */

@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import tools.jackson.databind.json.JsonMapper;
@@ -76,7 +75,7 @@ public final class Trials implements AutoCloseable {
     }
 
     /** One downtime, as each client measured it. */
-    List<Measured> measure(BenchPart part) {
+    List<Measured> measure(BenchPart part) throws InterruptedException {
         var downtime = part.nominal().plus(jitter());
         var unused = order(OutageServers.FORGET);
         try (var recording = histories.begin(began(time, part.toString()))) {
@@ -106,10 +105,6 @@ public final class Trials implements AutoCloseable {
                 require(running::idle, "its clients never became idle");
             }
             return Measured.of(recording.history(), truth);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw (CancellationException)
-                    new CancellationException("the measurement was interrupted").initCause(interrupted);
         }
     }
 
@@ -156,24 +151,10 @@ public final class Trials implements AutoCloseable {
 
     /** The first entry of a history without a testbed. */
     public static Entry.Began began(Timekeeper time, String experiment) {
+        var setting = new Setting(
+                "bench", "probe", Trial.ONLY, 0, "none", "", "none", new TreeMap<>(), Expectation.held(), List.of());
         return new Entry.Began(
-                time.nanos(),
-                time.wallTime(),
-                new Setting(
-                        "bench",
-                        "probe",
-                        Trial.ONLY,
-                        0,
-                        "none",
-                        "",
-                        "none",
-                        new TreeMap<>(),
-                        Expectation.held(),
-                        List.of()),
-                experiment,
-                "a server goes down",
-                Hold.oneShot(),
-                List.of());
+                time.nanos(), time.wallTime(), setting, experiment, "a server goes down", Hold.oneShot(), List.of());
     }
 
     @Override

@@ -46,11 +46,10 @@ public final class ServerContainer implements AutoCloseable {
     /** The client's settings. Whatever host the server advertises, it is this container. */
     public EndpointSpec endpoint(ClientSpec client) {
         var published = new HashMap<Integer, Integer>();
-        server.ports()
-                .forEach(port -> published.put(
-                        port,
-                        Integer.valueOf(
-                                docker(List.of("port", name, port + "/tcp")).replaceFirst(".*:", ""))));
+        for (var port : server.ports()) {
+            var binding = docker(List.of("port", name, port + "/tcp"));
+            published.put(port, Integer.valueOf(binding.replaceFirst(".*:", "")));
+        }
         var address = HOST + ":" + published.get(server.ports().get(0));
         return new ClientSecrets(
                         (namespace, secret) -> Map.of("username", "bench", "password", password), "default", client)

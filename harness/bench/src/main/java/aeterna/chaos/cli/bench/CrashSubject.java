@@ -48,27 +48,13 @@ import java.util.TreeMap;
 /**
  * Injects a fault on the running testbed so that the benchmark can kill this process meanwhile. It uses the real runner, journal and
  * watcher, with an idle client and no promise.
+ *
+ * @param home the project's directory
+ * @param testbed must be there, with the stack on it
+ * @param out where it says how far it is
  */
-public final class CrashSubject {
-    private final Path home;
-    private final String testbed;
-    private final Programs programs;
-    private final Map<String, String> environment;
-    private final PrintStream out;
-
-    /**
-     * @param home the project's directory
-     * @param testbed must be there, with the stack on it
-     * @param out where it says how far it is
-     */
-    public CrashSubject(
-            Path home, String testbed, Programs programs, Map<String, String> environment, PrintStream out) {
-        this.home = home;
-        this.testbed = testbed;
-        this.programs = programs;
-        this.environment = environment;
-        this.out = out;
-    }
+public record CrashSubject(
+        Path home, String testbed, Programs programs, Map<String, String> environment, PrintStream out) {
 
     /** The names of the faults that the testbed can do, as {@link #run} takes them. */
     public List<String> faults() {
