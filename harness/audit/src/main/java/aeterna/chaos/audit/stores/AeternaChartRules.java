@@ -2,6 +2,7 @@ package aeterna.chaos.audit.stores;
 
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
+import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.yaml.Yaml;
@@ -22,7 +23,7 @@ public final class AeternaChartRules {
             "If other pods could serve instead, probe the endpoint that checks dependencies. Use a short timeout, because it can hang.",
             "https://github.com/kikokikok/aeterna/blob/main/cli/src/server/health.rs",
             "PostgresPrimaryLossScenario",
-            AeternaChartRules::staticReadiness);
+            Rule.forEach(Manifests::podControllers, AeternaChartRules::staticReadiness));
 
     /** By a part of the image's name. */
     private static final Map<String, Set<String>> STATIC = Map.of(
@@ -30,15 +31,13 @@ public final class AeternaChartRules {
             "qdrant/qdrant:", Set.of("/", "/healthz", "/livez"),
             "/opal-server:", Set.of("/"));
 
-    private static void staticReadiness(Manifests manifests, Findings findings) {
-        for (var pods : manifests.podControllers()) {
-            for (var container : pods.containers()) {
-                container
-                        .at("readinessProbe", "httpGet", "path")
-                        .filter(path -> isStatic(container, path.textAt().orElse("")))
-                        .ifPresent(path -> findings.at(
-                                path, pods.id(), path.text() + " succeeds regardless of the pod's dependencies"));
-            }
+    private static void staticReadiness(PodController pods, Manifests manifests, Findings findings) {
+        for (var container : pods.containers()) {
+            container
+                    .at("readinessProbe", "httpGet", "path")
+                    .filter(path -> isStatic(container, path.textAt().orElse("")))
+                    .ifPresent(path -> findings.at(
+                            path, pods.id(), path.text() + " succeeds regardless of the pod's dependencies"));
         }
     }
 
@@ -58,18 +57,16 @@ public final class AeternaChartRules {
             "Add an init container that waits until the database responds.",
             "https://github.com/kikokikok/aeterna/blob/main/cli/src/server/bootstrap.rs",
             "PostgresPrimaryLossScenario",
-            AeternaChartRules::startupWithoutDatabaseWait);
+            Rule.forEach(Manifests::podControllers, AeternaChartRules::startupWithoutDatabaseWait));
 
-    private static void startupWithoutDatabaseWait(Manifests manifests, Findings findings) {
-        for (var pods : manifests.podControllers()) {
-            pods.containers().stream()
-                    .filter(container -> pods.kind().equals("Deployment")
-                            && pods.pod().listAt("initContainers").isEmpty()
-                            && container.textAt("image").orElse("").contains("/aeterna:"))
-                    .findFirst()
-                    .ifPresent(container -> findings.at(
-                            container, pods.id(), "the container exits if PostgreSQL does not respond at startup"));
-        }
+    private static void startupWithoutDatabaseWait(PodController pods, Manifests manifests, Findings findings) {
+        pods.containers().stream()
+                .filter(container -> pods.kind().equals("Deployment")
+                        && pods.pod().listAt("initContainers").isEmpty()
+                        && container.textAt("image").orElse("").contains("/aeterna:"))
+                .findFirst()
+                .ifPresent(container -> findings.at(
+                        container, pods.id(), "the container exits if PostgreSQL does not respond at startup"));
     }
 
     /** Helm values under a key that Aeterna's chart does not read. */

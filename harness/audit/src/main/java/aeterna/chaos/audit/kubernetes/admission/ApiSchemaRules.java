@@ -22,23 +22,21 @@ public final class ApiSchemaRules {
             "The setting has no effect. Without strict validation, nothing reports this.",
             "Use the field name and location from the API reference.",
             "https://kubernetes.io/docs/reference/kubernetes-api/",
-            ApiSchemaRules::unknownApiField);
+            Rule.forEach(Manifests::objects, ApiSchemaRules::unknownApiField));
 
     /** Parts of the paths of the settings that decide availability, and of their usual misspellings. */
     private static final Pattern AVAILABILITY = Pattern.compile(
             "(?i)affinity|spread|replica|probe|strategy|toleration|lifecycle|graceperiod|available|selector|priority"
                     + "|volumemount|volumeclaim|synchronous|instances|backup");
 
-    private static void unknownApiField(Manifests manifests, Findings findings) {
-        for (var object : manifests.objects()) {
-            manifests
-                    .fields()
-                    .unknownKeys(object)
-                    .forEach((path, key) -> findings.atMost(
-                                    Severity.WARNING,
-                                    !AVAILABILITY.matcher(path).find())
-                            .at(key, KubeObjects.id(object) + " " + path, "the API has no such field"));
-        }
+    private static void unknownApiField(Yaml object, Manifests manifests, Findings findings) {
+        manifests
+                .fields()
+                .unknownKeys(object)
+                .forEach((path, key) -> findings.atMost(
+                                Severity.WARNING,
+                                !AVAILABILITY.matcher(path).find())
+                        .at(key, KubeObjects.id(object) + " " + path, "the API has no such field"));
     }
 
     /** An apiVersion that Kubernetes has removed. */
@@ -48,7 +46,7 @@ public final class ApiSchemaRules {
             "The API server refuses the object, so it is neither created nor updated.",
             "Use the apiVersion that replaced it. For a Helm chart, render with the --kube-version and --api-versions of your cluster.",
             "https://kubernetes.io/docs/reference/using-api/deprecation-guide/",
-            ApiSchemaRules::removedVersion);
+            Rule.forEach(Manifests::objects, ApiSchemaRules::removedVersion));
 
     /** Replacements by version and kind. A key without a kind means that the whole version was removed. */
     private static final Map<String, String> REPLACED = Map.ofEntries(
@@ -78,21 +76,19 @@ public final class ApiSchemaRules {
                         .anyMatch(label -> object.is("Helm", "metadata", "labels", label));
     }
 
-    private static void removedVersion(Manifests manifests, Findings findings) {
-        for (var object : manifests.objects()) {
-            var version = object.textAt("apiVersion").orElse("");
-            Stream.of(version, version + " " + KubeObjects.kind(object))
-                    .flatMap(written -> Optional.ofNullable(REPLACED.get(written)).stream())
-                    .findFirst()
-                    .ifPresent(successor -> findings.unless(
-                                    Optional.of("a chart often chooses the version by the cluster's APIs")
-                                            .filter(doubt -> isFromChart(object)))
-                            .at(
-                                    object.atOrSelf("apiVersion"),
-                                    KubeObjects.id(object),
-                                    KubeObjects.kind(object).equals("PodSecurityPolicy")
-                                            ? "PodSecurityPolicy was removed; use Pod Security Admission"
-                                            : version + " was removed; use " + successor));
-        }
+    private static void removedVersion(Yaml object, Manifests manifests, Findings findings) {
+        var version = object.textAt("apiVersion").orElse("");
+        Stream.of(version, version + " " + KubeObjects.kind(object))
+                .flatMap(written -> Optional.ofNullable(REPLACED.get(written)).stream())
+                .findFirst()
+                .ifPresent(successor -> findings.unless(
+                                Optional.of("a chart often chooses the version by the cluster's APIs")
+                                        .filter(doubt -> isFromChart(object)))
+                        .at(
+                                object.atOrSelf("apiVersion"),
+                                KubeObjects.id(object),
+                                KubeObjects.kind(object).equals("PodSecurityPolicy")
+                                        ? "PodSecurityPolicy was removed; use Pod Security Admission"
+                                        : version + " was removed; use " + successor));
     }
 }

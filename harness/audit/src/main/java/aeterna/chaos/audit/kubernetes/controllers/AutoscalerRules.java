@@ -27,30 +27,28 @@ public final class AutoscalerRules {
             "Use one autoscaler per workload. Keep maxReplicas within the nodes or zones that the required anti-affinity leaves.",
             "https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/",
             "HpaUnderLoadScenario",
-            AutoscalerRules::unreachableMaxReplicas);
+            Rule.forEach(Manifests::podControllers, AutoscalerRules::unreachableMaxReplicas));
 
-    private static void unreachableMaxReplicas(Manifests manifests, Findings findings) {
-        for (var pods : manifests.podControllers()) {
-            var places = pods.maxSchedulable(manifests.topology());
-            var autoscalers = pods.autoscalers();
-            if (autoscalers.size() > 1) {
-                findings.at(
-                        autoscalers.get(1),
-                        pods.name(),
-                        autoscalers.stream().map(KubeObjects::displayName).collect(Collectors.joining(" and "))
-                                + " both scale this workload, so Kubernetes disables both");
-            }
-            for (var autoscaler : autoscalers) {
-                autoscaler
-                        .numberAt("spec", "maxReplicas")
-                        .filter(most -> most > places)
-                        .ifPresent(most -> findings.onTopology(true)
-                                .at(
-                                        autoscaler.atOrSelf("spec", "maxReplicas"),
-                                        pods.name(),
-                                        KubeObjects.id(autoscaler) + " can scale to " + most
-                                                + " pods, and the required anti-affinity allows " + places));
-            }
+    private static void unreachableMaxReplicas(PodController pods, Manifests manifests, Findings findings) {
+        var places = pods.maxSchedulable(manifests.topology());
+        var autoscalers = pods.autoscalers();
+        if (autoscalers.size() > 1) {
+            findings.at(
+                    autoscalers.get(1),
+                    pods.name(),
+                    autoscalers.stream().map(KubeObjects::displayName).collect(Collectors.joining(" and "))
+                            + " both scale this workload, so Kubernetes disables both");
+        }
+        for (var autoscaler : autoscalers) {
+            autoscaler
+                    .numberAt("spec", "maxReplicas")
+                    .filter(most -> most > places)
+                    .ifPresent(most -> findings.onTopology(true)
+                            .at(
+                                    autoscaler.atOrSelf("spec", "maxReplicas"),
+                                    pods.name(),
+                                    KubeObjects.id(autoscaler) + " can scale to " + most
+                                            + " pods, and the required anti-affinity allows " + places));
         }
     }
 
@@ -132,26 +130,24 @@ public final class AutoscalerRules {
             "https://kubernetes.io/docs/concepts/workloads/autoscaling/horizontal-pod-autoscale/"
                     + "#how-does-a-horizontalpodautoscaler-work",
             "HpaUnderLoadScenario",
-            AutoscalerRules::missingScaleTarget);
+            Rule.forKind("HorizontalPodAutoscaler", AutoscalerRules::missingScaleTarget));
 
     private static final Set<String> SCALABLE_KINDS = Set.of("Deployment", "StatefulSet", "ReplicaSet");
 
-    private static void missingScaleTarget(Manifests manifests, Findings findings) {
-        for (var autoscaler : manifests.ofKind("HorizontalPodAutoscaler")) {
-            var kind = autoscaler.textAt("spec", "scaleTargetRef", "kind").orElse("");
-            var name = autoscaler.textAt("spec", "scaleTargetRef", "name").orElse("");
-            // Without any workload in the namespace, the workloads are in other files.
-            if (SCALABLE_KINDS.contains(kind)
-                    && manifests
-                            .podControllersNamed(name, KubeObjects.namespace(autoscaler))
-                            .noneMatch(pods -> pods.kind().equals(kind))
-                    && manifests.podControllersInNamespaceOf(autoscaler).anyMatch(PodController::isLongRunning)) {
-                findings.unless(manifests.unknownController(autoscaler))
-                        .at(
-                                autoscaler.atOrSelf("spec", "scaleTargetRef"),
-                                KubeObjects.id(autoscaler),
-                                "there is no " + kind + " " + name);
-            }
+    private static void missingScaleTarget(Yaml autoscaler, Manifests manifests, Findings findings) {
+        var kind = autoscaler.textAt("spec", "scaleTargetRef", "kind").orElse("");
+        var name = autoscaler.textAt("spec", "scaleTargetRef", "name").orElse("");
+        // Without any workload in the namespace, the workloads are in other files.
+        if (SCALABLE_KINDS.contains(kind)
+                && manifests
+                        .podControllersNamed(name, KubeObjects.namespace(autoscaler))
+                        .noneMatch(pods -> pods.kind().equals(kind))
+                && manifests.podControllersInNamespaceOf(autoscaler).anyMatch(PodController::isLongRunning)) {
+            findings.unless(manifests.unknownController(autoscaler))
+                    .at(
+                            autoscaler.atOrSelf("spec", "scaleTargetRef"),
+                            KubeObjects.id(autoscaler),
+                            "there is no " + kind + " " + name);
         }
     }
 

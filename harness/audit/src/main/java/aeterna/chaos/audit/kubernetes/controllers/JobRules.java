@@ -5,6 +5,7 @@ import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.manifest.KubeObjects;
+import aeterna.chaos.yaml.Yaml;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -20,21 +21,19 @@ public final class JobRules {
             "Set spec.jobTemplate.spec.activeDeadlineSeconds above the duration of the longest run.",
             "https://kubernetes.io/docs/concepts/workloads/controllers/job/#job-termination-and-cleanup",
             "BackupRestoreScenario",
-            JobRules::cronJobWithoutDeadline);
+            Rule.forKind("CronJob", JobRules::cronJobWithoutDeadline));
 
-    private static void cronJobWithoutDeadline(Manifests manifests, Findings findings) {
-        for (var job : manifests.ofKind("CronJob")) {
-            var policy = job.textAt("spec", "concurrencyPolicy").orElse("Allow");
-            if (!policy.equals("Replace")
-                    && !job.has("spec", "jobTemplate", "spec", "activeDeadlineSeconds")
-                    && !job.has("spec", "jobTemplate", "spec", "template", "spec", "activeDeadlineSeconds")) {
-                findings.at(
-                        job.atOrSelf("spec", "jobTemplate"),
-                        KubeObjects.id(job),
-                        policy.equals("Forbid")
-                                ? "a run has no time limit, and no later run starts while it hangs"
-                                : "a run has no time limit, so runs that hang pile up");
-            }
+    private static void cronJobWithoutDeadline(Yaml job, Manifests manifests, Findings findings) {
+        var policy = job.textAt("spec", "concurrencyPolicy").orElse("Allow");
+        if (!policy.equals("Replace")
+                && !job.has("spec", "jobTemplate", "spec", "activeDeadlineSeconds")
+                && !job.has("spec", "jobTemplate", "spec", "template", "spec", "activeDeadlineSeconds")) {
+            findings.at(
+                    job.atOrSelf("spec", "jobTemplate"),
+                    KubeObjects.id(job),
+                    policy.equals("Forbid")
+                            ? "a run has no time limit, and no later run starts while it hangs"
+                            : "a run has no time limit, so runs that hang pile up");
         }
     }
 
@@ -46,18 +45,16 @@ public final class JobRules {
             "Set startingDeadlineSeconds to 60 or more.",
             "https://kubernetes.io/docs/concepts/workloads/controllers/cron-jobs/#job-creation",
             "BackupRestoreScenario",
-            JobRules::shortStartingDeadline);
+            Rule.forKind("CronJob", JobRules::shortStartingDeadline));
 
-    private static void shortStartingDeadline(Manifests manifests, Findings findings) {
-        for (var job : manifests.ofKind("CronJob")) {
-            job.numberAt("spec", "startingDeadlineSeconds")
-                    .filter(seconds -> seconds < 10)
-                    .ifPresent(seconds -> findings.at(
-                            job.at("spec", "startingDeadlineSeconds").orElseThrow(),
-                            KubeObjects.id(job),
-                            "a run must start within " + seconds + " s, and the CronJob controller can take 10 s",
-                            "spec: {startingDeadlineSeconds: 300}"));
-        }
+    private static void shortStartingDeadline(Yaml job, Manifests manifests, Findings findings) {
+        job.numberAt("spec", "startingDeadlineSeconds")
+                .filter(seconds -> seconds < 10)
+                .ifPresent(seconds -> findings.at(
+                        job.at("spec", "startingDeadlineSeconds").orElseThrow(),
+                        KubeObjects.id(job),
+                        "a run must start within " + seconds + " s, and the CronJob controller can take 10 s",
+                        "spec: {startingDeadlineSeconds: 300}"));
     }
 
     /** A Job with backoffLimit: 0 and no pod failure policy. */

@@ -29,26 +29,24 @@ public final class RolloutRules {
             "Set spec.strategy.rollingUpdate to maxUnavailable: 1 and maxSurge: 0.",
             "https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#rolling-update-deployment",
             "RollingUpdateScenario",
-            RolloutRules::unschedulableSurgePod);
+            Rule.forEach(Manifests::podControllers, RolloutRules::unschedulableSurgePod));
 
-    private static void unschedulableSurgePod(Manifests manifests, Findings findings) {
-        for (var pods : manifests.podControllers()) {
-            var places = pods.maxSchedulable(manifests.topology());
-            if (pods.kind().equals("Deployment")
-                    && pods.replicas() == places
-                    && UpdateStrategy.mostAway(pods) == 0
-                    // With matchLabelKeys, the old pods do not repel the new ones.
-                    && pods.terms("podAntiAffinity", PodController.REQUIRED)
-                            .anyMatch(term -> !term.textListAt("matchLabelKeys").contains("pod-template-hash"))) {
-                findings.counting(pods)
-                        .onTopology(true)
-                        .at(
-                                pods.object(),
-                                pods.name(),
-                                "a rollout needs " + (places + 1)
-                                        + " pods at once, and the required anti-affinity allows " + places,
-                                "spec: {strategy: {rollingUpdate: {maxUnavailable: 1, maxSurge: 0}}}");
-            }
+    private static void unschedulableSurgePod(PodController pods, Manifests manifests, Findings findings) {
+        var places = pods.maxSchedulable(manifests.topology());
+        if (pods.kind().equals("Deployment")
+                && pods.replicas() == places
+                && UpdateStrategy.mostAway(pods) == 0
+                // With matchLabelKeys, the old pods do not repel the new ones.
+                && pods.terms("podAntiAffinity", PodController.REQUIRED)
+                        .anyMatch(term -> !term.textListAt("matchLabelKeys").contains("pod-template-hash"))) {
+            findings.counting(pods)
+                    .onTopology(true)
+                    .at(
+                            pods.object(),
+                            pods.name(),
+                            "a rollout needs " + (places + 1)
+                                    + " pods at once, and the required anti-affinity allows " + places,
+                            "spec: {strategy: {rollingUpdate: {maxUnavailable: 1, maxSurge: 0}}}");
         }
     }
 
@@ -60,32 +58,30 @@ public final class RolloutRules {
             "Set maxUnavailable below the number of pods. In a Deployment, use maxUnavailable: 0 with maxSurge: 1.",
             "https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#rolling-update-deployment",
             "RollingUpdateScenario",
-            RolloutRules::rolloutStopsAllPods);
+            Rule.forEach(Manifests::podControllers, RolloutRules::rolloutStopsAllPods));
 
     private static final List<String> STRATEGY_FIELDS = List.of("strategy", "updateStrategy");
 
-    private static void rolloutStopsAllPods(Manifests manifests, Findings findings) {
-        for (var pods : manifests.podControllers()) {
-            for (var strategy : STRATEGY_FIELDS) {
-                PodCount.at(pods.object(), "spec", strategy, "rollingUpdate", "maxUnavailable")
-                        .filter(most -> pods.replicas() > 0
-                                && unavailablePods(most, pods) >= pods.replicas()
-                                && !Backends.services(manifests, pods).isEmpty()
-                                && !mustStopFirst(pods, manifests))
-                        .ifPresent(most -> findings.counting(pods)
-                                .at(
-                                        pods.object()
-                                                .at("spec", strategy, "rollingUpdate", "maxUnavailable")
-                                                .orElseThrow(),
-                                        pods.id(),
-                                        "maxUnavailable is " + most + ", so a rollout can stop "
-                                                + (pods.replicas() == 1 ? "the only pod" : "all pods at once"),
-                                        Optional.of(
-                                                        "spec: {strategy: {rollingUpdate: {maxUnavailable: 0, maxSurge: 1}}}")
-                                                .filter(patch -> pods.kind().equals("Deployment")
-                                                        && !StorePods.areStateful(pods)
-                                                        && UpdateStrategy.canSurge(pods, manifests))));
-            }
+    private static void rolloutStopsAllPods(PodController pods, Manifests manifests, Findings findings) {
+        for (var strategy : STRATEGY_FIELDS) {
+            PodCount.at(pods.object(), "spec", strategy, "rollingUpdate", "maxUnavailable")
+                    .filter(most -> pods.replicas() > 0
+                            && unavailablePods(most, pods) >= pods.replicas()
+                            && !Backends.services(manifests, pods).isEmpty()
+                            && !mustStopFirst(pods, manifests))
+                    .ifPresent(most -> findings.counting(pods)
+                            .at(
+                                    pods.object()
+                                            .at("spec", strategy, "rollingUpdate", "maxUnavailable")
+                                            .orElseThrow(),
+                                    pods.id(),
+                                    "maxUnavailable is " + most + ", so a rollout can stop "
+                                            + (pods.replicas() == 1 ? "the only pod" : "all pods at once"),
+                                    Optional.of(
+                                                    "spec: {strategy: {rollingUpdate: {maxUnavailable: 0, maxSurge: 1}}}")
+                                            .filter(patch -> pods.kind().equals("Deployment")
+                                                    && !StorePods.areStateful(pods)
+                                                    && UpdateStrategy.canSurge(pods, manifests))));
         }
     }
 

@@ -148,15 +148,13 @@ public final class SinglePodRules {
             "https://kubernetes.io/docs/concepts/configuration/overview/"
                     + "#naked-pods-vs-replicasets-deployments-and-jobs",
             "NodeDrainScenario",
-            SinglePodRules::barePod);
+            Rule.forKind("Pod", SinglePodRules::barePod));
 
-    private static void barePod(Manifests manifests, Findings findings) {
-        for (var pod : manifests.ofKind("Pod")) {
-            // A pod that runs to completion, such as a Helm test, needs no replacement.
-            if (pod.textAt("spec", "restartPolicy").orElse("Always").equals("Always")
-                    && pod.listAt("metadata", "ownerReferences").isEmpty()) {
-                findings.at(pod, KubeObjects.id(pod), "no controller recreates this pod");
-            }
+    private static void barePod(Yaml pod, Manifests manifests, Findings findings) {
+        // A pod that runs to completion, such as a Helm test, needs no replacement.
+        if (pod.textAt("spec", "restartPolicy").orElse("Always").equals("Always")
+                && pod.listAt("metadata", "ownerReferences").isEmpty()) {
+            findings.at(pod, KubeObjects.id(pod), "no controller recreates this pod");
         }
     }
 }

@@ -23,21 +23,19 @@ public final class BudgetLimitRules {
             "Allow one eviction: set maxUnavailable: 1, or set minAvailable below the number of pods that can be scheduled.",
             "https://kubernetes.io/docs/tasks/run-application/configure-pdb/",
             "NodeDrainScenario",
-            BudgetLimitRules::budgetBlocksEvictions);
+            Rule.forEach(EvictionBudget::all, BudgetLimitRules::budgetBlocksEvictions));
 
-    private static void budgetBlocksEvictions(Manifests manifests, Findings findings) {
-        for (var budget : EvictionBudget.all(manifests)) {
-            var there = budget.places(manifests.topology());
-            if (budget.staying() >= there && !blocksByRounding(budget, there)) {
-                budget.blocking(findings)
-                        .onTopology(budget.staying() < budget.pods())
-                        .at(
-                                budget.place(),
-                                KubeObjects.displayName(budget.object()),
-                                "the PDB requires " + budget.staying() + " available, and " + budget.names() + " has "
-                                        + there + (there < budget.pods() ? " schedulable" : "")
-                                        + (there == 1 ? " pod" : " pods"));
-            }
+    private static void budgetBlocksEvictions(EvictionBudget budget, Manifests manifests, Findings findings) {
+        var there = budget.places(manifests.topology());
+        if (budget.staying() >= there && !blocksByRounding(budget, there)) {
+            budget.blocking(findings)
+                    .onTopology(budget.staying() < budget.pods())
+                    .at(
+                            budget.place(),
+                            KubeObjects.displayName(budget.object()),
+                            "the PDB requires " + budget.staying() + " available, and " + budget.names() + " has "
+                                    + there + (there < budget.pods() ? " schedulable" : "")
+                                    + (there == 1 ? " pod" : " pods"));
         }
     }
 
@@ -49,20 +47,18 @@ public final class BudgetLimitRules {
             "Set maxUnavailable: 1, which works for any number of pods.",
             "https://kubernetes.io/docs/tasks/run-application/configure-pdb/#rounding-logic-when-specifying-percentages",
             "NodeDrainScenario",
-            BudgetLimitRules::budgetRoundsUp);
+            Rule.forEach(EvictionBudget::all, BudgetLimitRules::budgetRoundsUp));
 
-    private static void budgetRoundsUp(Manifests manifests, Findings findings) {
-        for (var budget : EvictionBudget.all(manifests)) {
-            if (blocksByRounding(budget, budget.places(manifests.topology()))) {
-                budget.blocking(findings)
-                        .onTopology(budget.staying() < budget.pods())
-                        .at(
-                                budget.place(),
-                                KubeObjects.id(budget.object()),
-                                budget.least().orElseThrow() + " of " + budget.pods() + " is rounded up to "
-                                        + budget.staying(),
-                                budget.allowingOne());
-            }
+    private static void budgetRoundsUp(EvictionBudget budget, Manifests manifests, Findings findings) {
+        if (blocksByRounding(budget, budget.places(manifests.topology()))) {
+            budget.blocking(findings)
+                    .onTopology(budget.staying() < budget.pods())
+                    .at(
+                            budget.place(),
+                            KubeObjects.id(budget.object()),
+                            budget.least().orElseThrow() + " of " + budget.pods() + " is rounded up to "
+                                    + budget.staying(),
+                            budget.allowingOne());
         }
     }
 
@@ -82,20 +78,18 @@ public final class BudgetLimitRules {
             "Set maxUnavailable: 1.",
             "https://kubernetes.io/docs/tasks/run-application/configure-pdb/#rounding-logic-when-specifying-percentages",
             "ZoneDrainScenario",
-            BudgetLimitRules::budgetAllowsAllEvictions);
+            Rule.forEach(EvictionBudget::all, BudgetLimitRules::budgetAllowsAllEvictions));
 
-    private static void budgetAllowsAllEvictions(Manifests manifests, Findings findings) {
-        for (var budget : EvictionBudget.all(manifests)) {
-            if (budget.pods() > 1 && budget.staying() <= 0) {
-                budget.counted(findings)
-                        .at(
-                                budget.place(),
-                                KubeObjects.id(budget.object()),
-                                "all " + budget.pods() + " pods of " + budget.names() + " can be evicted at once",
-                                budget.allowingOne()
-                                        .filter(patch ->
-                                                podsWithoutZone(budget, manifests.topology()) >= budget.pods() - 1));
-            }
+    private static void budgetAllowsAllEvictions(EvictionBudget budget, Manifests manifests, Findings findings) {
+        if (budget.pods() > 1 && budget.staying() <= 0) {
+            budget.counted(findings)
+                    .at(
+                            budget.place(),
+                            KubeObjects.id(budget.object()),
+                            "all " + budget.pods() + " pods of " + budget.names() + " can be evicted at once",
+                            budget.allowingOne()
+                                    .filter(patch ->
+                                            podsWithoutZone(budget, manifests.topology()) >= budget.pods() - 1));
         }
     }
 
@@ -107,21 +101,19 @@ public final class BudgetLimitRules {
             "Set unhealthyPodEvictionPolicy: AlwaysAllow.",
             "https://kubernetes.io/docs/reference/kubernetes-api/policy-resources/pod-disruption-budget-v1",
             "NodeDrainScenario",
-            BudgetLimitRules::unhealthyBlocksDrain);
+            Rule.forEach(EvictionBudget::all, BudgetLimitRules::unhealthyBlocksDrain));
 
-    private static void unhealthyBlocksDrain(Manifests manifests, Findings findings) {
-        for (var budget : EvictionBudget.all(manifests)) {
-            // A store's pod that is not ready may be the one that is copying data just now.
-            if (budget.over().stream().allMatch(pods -> pods.kind().equals("Deployment"))
-                    && manifests.isDeclared(budget.object())
-                    && !budget.object().is("AlwaysAllow", "spec", "unhealthyPodEvictionPolicy")) {
-                findings.of(budget.over().get(0))
-                        .at(
-                                budget.object(),
-                                KubeObjects.id(budget.object()),
-                                "the PDB also protects pods of " + budget.names() + " that are not ready",
-                                "spec: {unhealthyPodEvictionPolicy: AlwaysAllow}");
-            }
+    private static void unhealthyBlocksDrain(EvictionBudget budget, Manifests manifests, Findings findings) {
+        // A store's pod that is not ready may be the one that is copying data just now.
+        if (budget.over().stream().allMatch(pods -> pods.kind().equals("Deployment"))
+                && manifests.isDeclared(budget.object())
+                && !budget.object().is("AlwaysAllow", "spec", "unhealthyPodEvictionPolicy")) {
+            findings.of(budget.over().get(0))
+                    .at(
+                            budget.object(),
+                            KubeObjects.id(budget.object()),
+                            "the PDB also protects pods of " + budget.names() + " that are not ready",
+                            "spec: {unhealthyPodEvictionPolicy: AlwaysAllow}");
         }
     }
 

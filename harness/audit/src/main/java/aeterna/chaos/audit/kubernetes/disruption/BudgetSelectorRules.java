@@ -27,20 +27,18 @@ public final class BudgetSelectorRules {
             "Add a PodDisruptionBudget with maxUnavailable: 1 that selects these pods.",
             "https://kubernetes.io/docs/concepts/workloads/pods/disruptions/",
             "ZoneDrainScenario",
-            BudgetSelectorRules::noBudget);
+            Rule.forEach(Manifests::podControllers, BudgetSelectorRules::noBudget));
 
-    private static void noBudget(Manifests manifests, Findings findings) {
-        for (var pods : manifests.podControllers()) {
-            if (pods.isLongRunning()
-                    && pods.replicas() > 1
-                    && !pods.isInstrument()
-                    && manifests.selecting("PodDisruptionBudget", pods).isEmpty()) {
-                findings.counting(pods)
-                        .advising(
-                                "Run three voters, then add a PodDisruptionBudget with maxUnavailable: 1.",
-                                QuorumRules.electsLeader(pods) && pods.voters() == 2)
-                        .at(pods.object(), pods.name(), "all " + pods.replicas() + " pods can be evicted at once");
-            }
+    private static void noBudget(PodController pods, Manifests manifests, Findings findings) {
+        if (pods.isLongRunning()
+                && pods.replicas() > 1
+                && !pods.isInstrument()
+                && manifests.selecting("PodDisruptionBudget", pods).isEmpty()) {
+            findings.counting(pods)
+                    .advising(
+                            "Run three voters, then add a PodDisruptionBudget with maxUnavailable: 1.",
+                            QuorumRules.electsLeader(pods) && pods.voters() == 2)
+                    .at(pods.object(), pods.name(), "all " + pods.replicas() + " pods can be evicted at once");
         }
     }
 
@@ -52,37 +50,35 @@ public final class BudgetSelectorRules {
             "Keep one PDB for these pods, or make the selectors mutually exclusive.",
             "https://kubernetes.io/docs/tasks/run-application/configure-pdb/",
             "NodeDrainScenario",
-            BudgetSelectorRules::budgetsOverlap);
+            Rule.forEach(Manifests::podControllers, BudgetSelectorRules::budgetsOverlap));
 
-    private static void budgetsOverlap(Manifests manifests, Findings findings) {
-        for (var pods : manifests.podControllers()) {
-            // A drain does not evict the pods of a DaemonSet.
-            if (pods.kind().equals("DaemonSet") || HelmHooks.isOutsideService(pods.object())) {
-                continue;
-            }
-            var all = manifests.selecting("PodDisruptionBudget", pods);
-            var budgets = all.stream()
-                    .filter(one -> all.stream().anyMatch(other -> overlap(one, other)))
-                    .toList();
-            if (budgets.size() > 1) {
-                var optional = pods.labels().containsKey("strimzi.io/cluster")
-                        && pods.object().isGenerated()
-                        && budgets.size() == 2;
-                findings.of(pods)
-                        .atMost(Severity.WARNING, !pods.isLongRunning())
-                        .unless(Optional.of("Strimzi can be configured to create no PDB")
-                                .filter(doubt -> optional))
-                        .at(
-                                budgets.get(1),
-                                pods.name(),
-                                "its pods are selected by the PDBs "
-                                        + budgets.stream()
-                                                .map(budget -> KubeObjects.displayName(budget)
-                                                        + (manifests.isDeclared(budget)
-                                                                ? ""
-                                                                : " (created by the operator)"))
-                                                .collect(Collectors.joining(" and ")));
-            }
+    private static void budgetsOverlap(PodController pods, Manifests manifests, Findings findings) {
+        // A drain does not evict the pods of a DaemonSet.
+        if (pods.kind().equals("DaemonSet") || HelmHooks.isOutsideService(pods.object())) {
+            return;
+        }
+        var all = manifests.selecting("PodDisruptionBudget", pods);
+        var budgets = all.stream()
+                .filter(one -> all.stream().anyMatch(other -> overlap(one, other)))
+                .toList();
+        if (budgets.size() > 1) {
+            var optional = pods.labels().containsKey("strimzi.io/cluster")
+                    && pods.object().isGenerated()
+                    && budgets.size() == 2;
+            findings.of(pods)
+                    .atMost(Severity.WARNING, !pods.isLongRunning())
+                    .unless(Optional.of("Strimzi can be configured to create no PDB")
+                            .filter(doubt -> optional))
+                    .at(
+                            budgets.get(1),
+                            pods.name(),
+                            "its pods are selected by the PDBs "
+                                    + budgets.stream()
+                                            .map(budget -> KubeObjects.displayName(budget)
+                                                    + (manifests.isDeclared(budget)
+                                                            ? ""
+                                                            : " (created by the operator)"))
+                                            .collect(Collectors.joining(" and ")));
         }
     }
 
@@ -101,29 +97,27 @@ public final class BudgetSelectorRules {
             "Give these pods their own labels, or add a label to the PDB's selector that only the long-running pods have.",
             "https://kubernetes.io/docs/tasks/run-application/configure-pdb/#arbitrary-controllers-and-selectors",
             "NodeDrainScenario",
-            BudgetSelectorRules::budgetSelectsJobs);
+            Rule.forKind("PodDisruptionBudget", BudgetSelectorRules::budgetSelectsJobs));
 
-    private static void budgetSelectsJobs(Manifests manifests, Findings findings) {
-        for (var budget : manifests.ofKind("PodDisruptionBudget")) {
-            var selected = manifests.selected(budget);
-            var needsScale = budget.has("spec", "maxUnavailable")
-                    || PodCount.at(budget, "spec", "minAvailable")
-                            .filter(PodCount::isShare)
-                            .isPresent();
-            if (selected.stream().anyMatch(PodController::isLongRunning)) {
-                selected.stream()
-                        .filter(pods -> (pods.isJob() || pods.kind().equals("DaemonSet"))
-                                && !HelmHooks.isOutsideService(pods.object()))
-                        .min(Comparator.comparing(BudgetSelectorRules::isCleanedUp))
-                        .ifPresent(pods -> findings.atMost(Severity.WARNING, !needsScale || isCleanedUp(pods))
-                                .at(
-                                        budget.atOrSelf("spec", "selector"),
-                                        KubeObjects.id(budget),
-                                        "the selector also matches the pods of " + pods.id()
-                                                + (needsScale
-                                                        ? ", so the PDB allows no eviction while one of them exists"
-                                                        : ", which count towards minAvailable while they run")));
-            }
+    private static void budgetSelectsJobs(Yaml budget, Manifests manifests, Findings findings) {
+        var selected = manifests.selected(budget);
+        var needsScale = budget.has("spec", "maxUnavailable")
+                || PodCount.at(budget, "spec", "minAvailable")
+                        .filter(PodCount::isShare)
+                        .isPresent();
+        if (selected.stream().anyMatch(PodController::isLongRunning)) {
+            selected.stream()
+                    .filter(pods -> (pods.isJob() || pods.kind().equals("DaemonSet"))
+                            && !HelmHooks.isOutsideService(pods.object()))
+                    .min(Comparator.comparing(BudgetSelectorRules::isCleanedUp))
+                    .ifPresent(pods -> findings.atMost(Severity.WARNING, !needsScale || isCleanedUp(pods))
+                            .at(
+                                    budget.atOrSelf("spec", "selector"),
+                                    KubeObjects.id(budget),
+                                    "the selector also matches the pods of " + pods.id()
+                                            + (needsScale
+                                                    ? ", so the PDB allows no eviction while one of them exists"
+                                                    : ", which count towards minAvailable while they run")));
         }
     }
 
@@ -147,20 +141,18 @@ public final class BudgetSelectorRules {
             "Give each workload its own PodDisruptionBudget.",
             "https://kubernetes.io/docs/tasks/run-application/configure-pdb/",
             "ZoneDrainScenario",
-            BudgetSelectorRules::budgetSpansWorkloads);
+            Rule.forEach(EvictionBudget::all, BudgetSelectorRules::budgetSpansWorkloads));
 
-    private static void budgetSpansWorkloads(Manifests manifests, Findings findings) {
-        for (var budget : EvictionBudget.all(manifests)) {
-            var mayGo = budget.pods() - budget.staying();
-            budget.over().stream()
-                    .filter(pods -> budget.over().size() > 1 && pods.replicas() > 1 && pods.replicas() <= mayGo)
-                    .findFirst()
-                    .ifPresent(pods -> budget.counted(findings)
-                            .at(
-                                    budget.object().atOrSelf("spec", "selector"),
-                                    KubeObjects.id(budget.object()),
-                                    "the PDB counts " + budget.names() + " together, so all " + pods.replicas()
-                                            + " pods of " + pods.name() + " can be evicted"));
-        }
+    private static void budgetSpansWorkloads(EvictionBudget budget, Manifests manifests, Findings findings) {
+        var mayGo = budget.pods() - budget.staying();
+        budget.over().stream()
+                .filter(pods -> budget.over().size() > 1 && pods.replicas() > 1 && pods.replicas() <= mayGo)
+                .findFirst()
+                .ifPresent(pods -> budget.counted(findings)
+                        .at(
+                                budget.object().atOrSelf("spec", "selector"),
+                                KubeObjects.id(budget.object()),
+                                "the PDB counts " + budget.names() + " together, so all " + pods.replicas()
+                                        + " pods of " + pods.name() + " can be evicted"));
     }
 }

@@ -89,25 +89,23 @@ public final class QuorumRules {
                     + " application's own procedure.",
             "https://kubernetes.io/docs/tasks/run-application/configure-pdb/#think-about-how-your-application-reacts-to-disruptions",
             "QdrantPeerLossScenario",
-            QuorumRules::evenVoters);
+            Rule.forEach(Manifests::podControllers, QuorumRules::evenVoters));
 
-    private static void evenVoters(Manifests manifests, Findings findings) {
-        for (var pods : manifests.podControllers()) {
-            var voters = pods.voters();
-            // Of the workloads of one quorum, the one with most voters gets the finding.
-            if (electsLeader(pods)
-                    && voters > 0
-                    && voters % 2 == 0
-                    && 2 * pods.replicas() >= voters
-                    && pods.containers().stream().noneMatch(DataStore::isArbiter)) {
-                findings.counting(pods)
-                        .at(
-                                pods.object().atOrSelf("spec", "replicas"),
-                                pods.id(),
-                                pods.quorum().orElseThrow().name() + " has " + voters
-                                        + " voters, and tolerates the loss of "
-                                        + (voters == 2 ? "none" : "only " + (voters / 2 - 1)));
-            }
+    private static void evenVoters(PodController pods, Manifests manifests, Findings findings) {
+        var voters = pods.voters();
+        // Of the workloads of one quorum, the one with most voters gets the finding.
+        if (electsLeader(pods)
+                && voters > 0
+                && voters % 2 == 0
+                && 2 * pods.replicas() >= voters
+                && pods.containers().stream().noneMatch(DataStore::isArbiter)) {
+            findings.counting(pods)
+                    .at(
+                            pods.object().atOrSelf("spec", "replicas"),
+                            pods.id(),
+                            pods.quorum().orElseThrow().name() + " has " + voters
+                                    + " voters, and tolerates the loss of "
+                                    + (voters == 2 ? "none" : "only " + (voters / 2 - 1)));
         }
     }
 

@@ -1,5 +1,6 @@
 package aeterna.chaos.audit.kubernetes.disruption;
 
+import aeterna.chaos.audit.Command;
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
 import aeterna.chaos.audit.PodController;
@@ -19,25 +20,23 @@ public final class RunbookRules {
             "Select the pod by its labels: kubectl delete $(kubectl get pod -l LABELS -o name | head -1).",
             "https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#pod-identity",
             "AeternaPodLossScenario",
-            RunbookRules::noSuchPod);
+            Rule.forEach(Manifests::commands, RunbookRules::noSuchPod));
 
     private static final Pattern NUMBERED = Pattern.compile("(.+)-(\\d{1,4})");
 
-    private static void noSuchPod(Manifests manifests, Findings findings) {
-        for (var command : manifests.commands()) {
-            for (var pod : command.deletedPods()) {
-                var numbered = NUMBERED.matcher(pod);
-                if (numbered.matches()) {
-                    var named = manifests
-                            .podControllersNamed(numbered.group(1), "")
-                            .limit(2)
-                            .toList();
-                    named.stream()
-                            .filter(pods -> named.size() == 1
-                                    && !hasOrdinal(pods, Integer.parseInt(numbered.group(2)), manifests))
-                            .forEach(pods ->
-                                    findings.at(command.place(), pods.id(), "the workload has no pod named " + pod));
-                }
+    private static void noSuchPod(Command command, Manifests manifests, Findings findings) {
+        for (var pod : command.deletedPods()) {
+            var numbered = NUMBERED.matcher(pod);
+            if (numbered.matches()) {
+                var named = manifests
+                        .podControllersNamed(numbered.group(1), "")
+                        .limit(2)
+                        .toList();
+                named.stream()
+                        .filter(pods -> named.size() == 1
+                                && !hasOrdinal(pods, Integer.parseInt(numbered.group(2)), manifests))
+                        .forEach(pods ->
+                                findings.at(command.place(), pods.id(), "the workload has no pod named " + pod));
             }
         }
     }
@@ -111,17 +110,15 @@ public final class RunbookRules {
             "Add kubectl uncordon for the node at the end of the procedure.",
             "https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/",
             "NodeDrainScenario",
-            RunbookRules::drainWithoutUncordon);
+            Rule.forEach(Manifests::commands, RunbookRules::drainWithoutUncordon));
 
-    private static void drainWithoutUncordon(Manifests manifests, Findings findings) {
-        for (var drain : manifests.commands()) {
-            if (drain.is("kubectl", "drain")
-                    && manifests.commands().stream()
-                            .noneMatch(later -> later.is("kubectl", "uncordon")
-                                    && later.place().file().equals(drain.place().file())
-                                    && later.place().line() > drain.place().line())) {
-                findings.at(drain.place(), drain.toString(), "no kubectl uncordon follows on this page");
-            }
+    private static void drainWithoutUncordon(Command drain, Manifests manifests, Findings findings) {
+        if (drain.is("kubectl", "drain")
+                && manifests.commands().stream()
+                        .noneMatch(later -> later.is("kubectl", "uncordon")
+                                && later.place().file().equals(drain.place().file())
+                                && later.place().line() > drain.place().line())) {
+            findings.at(drain.place(), drain.toString(), "no kubectl uncordon follows on this page");
         }
     }
 }

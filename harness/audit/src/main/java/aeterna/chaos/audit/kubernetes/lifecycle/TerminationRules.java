@@ -79,7 +79,7 @@ public final class TerminationRules {
             "Use lifecycle.preStop.sleep, which needs no program in the image (Kubernetes 1.30 or later).",
             "https://kubernetes.io/docs/concepts/containers/container-lifecycle-hooks/#hook-handler-implementations",
             "RollingUpdateScenario",
-            TerminationRules::preStopNeedsShell);
+            Rule.forEach(Manifests::podControllers, TerminationRules::preStopNeedsShell));
 
     private static final Set<String> PROGRAMS = Set.of("sh", "bash", "ash", "dash", "sleep");
 
@@ -104,20 +104,18 @@ public final class TerminationRules {
 
     private static final Pattern ONLY_SLEEPS = Pattern.compile("(?:\\S*sh -c )?\\S*sleep (\\d{1,6})s?");
 
-    private static void preStopNeedsShell(Manifests manifests, Findings findings) {
-        for (var pods : manifests.podControllers()) {
-            for (var container : pods.containers()) {
-                var command = container.textListAt("lifecycle", "preStop", "exec", "command");
-                if (!command.isEmpty() && isMissingProgram(command.get(0), container)) {
-                    findings.of(pods)
-                            .at(
-                                    container.get("lifecycle").get("preStop"),
-                                    pods.id(),
-                                    "the preStop hook of container " + Backends.name(container) + " runs "
-                                            + command.get(0) + ", which "
-                                            + container.textAt("image").orElse("") + " does not contain",
-                                    sleepPatch(command, container, pods));
-                }
+    private static void preStopNeedsShell(PodController pods, Manifests manifests, Findings findings) {
+        for (var container : pods.containers()) {
+            var command = container.textListAt("lifecycle", "preStop", "exec", "command");
+            if (!command.isEmpty() && isMissingProgram(command.get(0), container)) {
+                findings.of(pods)
+                        .at(
+                                container.get("lifecycle").get("preStop"),
+                                pods.id(),
+                                "the preStop hook of container " + Backends.name(container) + " runs "
+                                        + command.get(0) + ", which "
+                                        + container.textAt("image").orElse("") + " does not contain",
+                                sleepPatch(command, container, pods));
             }
         }
     }

@@ -27,49 +27,47 @@ public final class NetworkPolicyRules {
             "Allow the pods' containerPort, not the port of their Service. Remove ports that are not used.",
             "https://kubernetes.io/docs/concepts/services-networking/network-policies/",
             "NetworkPolicyHoldsScenario",
-            NetworkPolicyRules::closedPort);
+            Rule.forKind("NetworkPolicy", NetworkPolicyRules::closedPort));
 
-    private static void closedPort(Manifests manifests, Findings findings) {
-        for (var policy : manifests.ofKind("NetworkPolicy")) {
-            var selected = manifests.selected(policy);
-            var used = selected.stream()
-                    .flatMap(pods -> usedPorts(pods, manifests))
-                    .collect(Collectors.toCollection(TreeSet::new));
-            var unused = policy.listAt("spec", "ingress").stream()
-                    .flatMap(rule -> rule.listAt("ports").stream())
-                    .filter(port -> !port.has("endPort"))
-                    .flatMap(port -> port.scalarAt("port").stream())
-                    .filter(port -> !used.contains(port.text()))
-                    .toList();
-            // Pods that declare no port can listen on any.
-            if (unused.isEmpty()
-                    || selected.stream().allMatch(pods -> pods.ports().isEmpty())) {
-                continue;
-            }
-            var cut = selected.stream()
-                    .filter(pods -> Backends.services(manifests, pods).stream()
-                            .anyMatch(service -> isUnreachable(service, pods, manifests)))
-                    .findFirst();
-            // The audit knows only the main ports of an operator's pods.
-            if (cut.isEmpty() && !selected.stream().allMatch(pods -> manifests.isDeclared(pods.object()))) {
-                continue;
-            }
-            var opensUsed = policy.listAt("spec", "ingress").stream()
-                    .anyMatch(rule -> PolicyPorts.opens(rule, "TCP", used) || PolicyPorts.opens(rule, "UDP", used));
-            findings.of(cut.orElse(selected.get(0)))
-                    .atMost(opensUsed ? Severity.INFO : Severity.WARNING, cut.isEmpty())
-                    .at(
-                            unused.get(0),
-                            KubeObjects.displayName(policy),
-                            "the policy allows port "
-                                    + unused.stream().map(Yaml::text).distinct().collect(Collectors.joining(", "))
-                                    + ", and the pods of "
-                                    + selected.stream().map(PodController::name).collect(Collectors.joining(", "))
-                                    + " use "
-                                    + used.stream()
-                                            .filter(port -> port.matches("\\d+"))
-                                            .collect(Collectors.joining(", ")));
+    private static void closedPort(Yaml policy, Manifests manifests, Findings findings) {
+        var selected = manifests.selected(policy);
+        var used = selected.stream()
+                .flatMap(pods -> usedPorts(pods, manifests))
+                .collect(Collectors.toCollection(TreeSet::new));
+        var unused = policy.listAt("spec", "ingress").stream()
+                .flatMap(rule -> rule.listAt("ports").stream())
+                .filter(port -> !port.has("endPort"))
+                .flatMap(port -> port.scalarAt("port").stream())
+                .filter(port -> !used.contains(port.text()))
+                .toList();
+        // Pods that declare no port can listen on any.
+        if (unused.isEmpty()
+                || selected.stream().allMatch(pods -> pods.ports().isEmpty())) {
+            return;
         }
+        var cut = selected.stream()
+                .filter(pods -> Backends.services(manifests, pods).stream()
+                        .anyMatch(service -> isUnreachable(service, pods, manifests)))
+                .findFirst();
+        // The audit knows only the main ports of an operator's pods.
+        if (cut.isEmpty() && !selected.stream().allMatch(pods -> manifests.isDeclared(pods.object()))) {
+            return;
+        }
+        var opensUsed = policy.listAt("spec", "ingress").stream()
+                .anyMatch(rule -> PolicyPorts.opens(rule, "TCP", used) || PolicyPorts.opens(rule, "UDP", used));
+        findings.of(cut.orElse(selected.get(0)))
+                .atMost(opensUsed ? Severity.INFO : Severity.WARNING, cut.isEmpty())
+                .at(
+                        unused.get(0),
+                        KubeObjects.displayName(policy),
+                        "the policy allows port "
+                                + unused.stream().map(Yaml::text).distinct().collect(Collectors.joining(", "))
+                                + ", and the pods of "
+                                + selected.stream().map(PodController::name).collect(Collectors.joining(", "))
+                                + " use "
+                                + used.stream()
+                                        .filter(port -> port.matches("\\d+"))
+                                        .collect(Collectors.joining(", ")));
     }
 
     private static Stream<String> usedPorts(PodController pods, Manifests manifests) {
@@ -89,41 +87,39 @@ public final class NetworkPolicyRules {
             "Allow ingress to the pods' port from the clients that need it.",
             "https://kubernetes.io/docs/concepts/services-networking/network-policies/",
             "NetworkPolicyHoldsScenario",
-            NetworkPolicyRules::policyBlocksServicePort);
+            Rule.forKind("Service", NetworkPolicyRules::policyBlocksServicePort));
 
-    private static void policyBlocksServicePort(Manifests manifests, Findings findings) {
-        for (var service : manifests.ofKind("Service")) {
-            for (var pods : Backends.hasPods(service) ? manifests.selected(service) : List.<PodController>of()) {
-                var blocked = blocked(service.listAt("spec", "ports"), pods, manifests);
-                if (!blocked.isEmpty() && !pods.isJob()) {
-                    var policies = PolicyPorts.closing(manifests, pods, "Ingress");
-                    // A default-deny policy is usually complemented by policies in other files.
-                    var deniesAll = policies.stream()
-                            .allMatch(policy -> policy.listAt("spec", "ingress").isEmpty());
-                    findings.of(pods)
-                            .atMost(
-                                    Severity.WARNING,
-                                    deniesAll
-                                            || !Backends.servesClients(service)
-                                            || !isUnreachable(service, pods, manifests))
-                            .atMost(
-                                    Severity.INFO,
-                                    Backends.clientPorts(service)
-                                            .noneMatch(port -> blocked.stream()
-                                                    .anyMatch(one ->
-                                                            Backends.target(one).equals(Backends.target(port)))))
-                            .at(
-                                    blocked.get(0),
-                                    KubeObjects.id(service),
-                                    "port "
-                                            + blocked.stream()
-                                                    .map(Backends::target)
-                                                    .collect(Collectors.joining(", ")) + " of " + pods.name()
-                                            + " is not allowed by the NetworkPolicy "
-                                            + policies.stream()
-                                                    .map(KubeObjects::displayName)
-                                                    .collect(Collectors.joining(" or ")));
-                }
+    private static void policyBlocksServicePort(Yaml service, Manifests manifests, Findings findings) {
+        for (var pods : Backends.hasPods(service) ? manifests.selected(service) : List.<PodController>of()) {
+            var blocked = blocked(service.listAt("spec", "ports"), pods, manifests);
+            if (!blocked.isEmpty() && !pods.isJob()) {
+                var policies = PolicyPorts.closing(manifests, pods, "Ingress");
+                // A default-deny policy is usually complemented by policies in other files.
+                var deniesAll = policies.stream()
+                        .allMatch(policy -> policy.listAt("spec", "ingress").isEmpty());
+                findings.of(pods)
+                        .atMost(
+                                Severity.WARNING,
+                                deniesAll
+                                        || !Backends.servesClients(service)
+                                        || !isUnreachable(service, pods, manifests))
+                        .atMost(
+                                Severity.INFO,
+                                Backends.clientPorts(service)
+                                        .noneMatch(port -> blocked.stream()
+                                                .anyMatch(one ->
+                                                        Backends.target(one).equals(Backends.target(port)))))
+                        .at(
+                                blocked.get(0),
+                                KubeObjects.id(service),
+                                "port "
+                                        + blocked.stream()
+                                                .map(Backends::target)
+                                                .collect(Collectors.joining(", ")) + " of " + pods.name()
+                                        + " is not allowed by the NetworkPolicy "
+                                        + policies.stream()
+                                                .map(KubeObjects::displayName)
+                                                .collect(Collectors.joining(" or ")));
             }
         }
     }

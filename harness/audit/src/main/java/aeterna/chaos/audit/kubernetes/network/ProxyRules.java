@@ -28,7 +28,7 @@ public final class ProxyRules {
                     + " resolver and a variable or the resolve parameter, in HAProxy with resolvers.",
             "https://nginx.org/en/docs/http/ngx_http_upstream_module.html#resolve",
             "RollingUpdateScenario",
-            ProxyRules::proxyCachesAddresses);
+            Rule.forEach(Manifests::podControllers, ProxyRules::proxyCachesAddresses));
 
     private static final Pattern NGINX = Pattern.compile("nginx|openresty|tengine");
     private static final Pattern COMMENT = Pattern.compile("#[^\\n]*");
@@ -44,36 +44,34 @@ public final class ProxyRules {
             "(?m)^[ \\t]*server(?:-template[ \\t]+\\S+)?[ \\t]+\\S+[ \\t]+([\\w.-]++)(?![^\\n]*\\bresolvers\\b)");
     private static final Pattern HAPROXY_RESOLVES = Pattern.compile("\\bdefault-server\\b[^\\n]{0,500}\\bresolvers\\b");
 
-    private static void proxyCachesAddresses(Manifests manifests, Findings findings) {
-        for (var pods : manifests.podControllers()) {
-            var images = pods.containers().stream().map(Containers::imageName).collect(Collectors.joining(" "));
-            var nginx = NGINX.matcher(images).find();
-            if (!nginx && !images.contains("haproxy")) {
-                continue;
-            }
-            var upstreams = pods.config().texts().stream()
-                    .flatMap(text -> found(UPSTREAM, text))
-                    .collect(Collectors.toSet());
-            for (var text : pods.config().texts()) {
-                var hosts = nginx
-                        ? Stream.concat(
-                                found(NGINX_PASS, text).filter(host -> !upstreams.contains(host)),
-                                found(NGINX_SERVER, text))
-                        : found(HAPROXY_SERVER, text)
-                                .filter(host -> !pods.config().contains(HAPROXY_RESOLVES));
-                var services = hosts.distinct()
-                        .flatMap(host -> headless(host, pods, manifests).stream())
-                        .map(KubeObjects::displayName)
-                        .distinct()
-                        .toList();
-                if (!services.isEmpty()) {
-                    findings.of(pods)
-                            .at(
-                                    text,
-                                    pods.id(),
-                                    (nginx ? "nginx" : "HAProxy") + " resolves the headless Service "
-                                            + String.join(", ", services) + " only at startup");
-                }
+    private static void proxyCachesAddresses(PodController pods, Manifests manifests, Findings findings) {
+        var images = pods.containers().stream().map(Containers::imageName).collect(Collectors.joining(" "));
+        var nginx = NGINX.matcher(images).find();
+        if (!nginx && !images.contains("haproxy")) {
+            return;
+        }
+        var upstreams = pods.config().texts().stream()
+                .flatMap(text -> found(UPSTREAM, text))
+                .collect(Collectors.toSet());
+        for (var text : pods.config().texts()) {
+            var hosts = nginx
+                    ? Stream.concat(
+                            found(NGINX_PASS, text).filter(host -> !upstreams.contains(host)),
+                            found(NGINX_SERVER, text))
+                    : found(HAPROXY_SERVER, text)
+                            .filter(host -> !pods.config().contains(HAPROXY_RESOLVES));
+            var services = hosts.distinct()
+                    .flatMap(host -> headless(host, pods, manifests).stream())
+                    .map(KubeObjects::displayName)
+                    .distinct()
+                    .toList();
+            if (!services.isEmpty()) {
+                findings.of(pods)
+                        .at(
+                                text,
+                                pods.id(),
+                                (nginx ? "nginx" : "HAProxy") + " resolves the headless Service "
+                                        + String.join(", ", services) + " only at startup");
             }
         }
     }

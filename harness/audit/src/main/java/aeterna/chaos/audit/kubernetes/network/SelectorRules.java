@@ -103,34 +103,32 @@ public final class SelectorRules {
             "Give the Job's pods their own labels, or add a label to the Service's selector that they do not have.",
             "https://kubernetes.io/docs/concepts/services-networking/service/#defining-a-service",
             "RollingUpdateScenario",
-            SelectorRules::serviceSelectsJobs);
+            Rule.forKind("Service", SelectorRules::serviceSelectsJobs));
 
-    private static void serviceSelectsJobs(Manifests manifests, Findings findings) {
-        for (var service : manifests.ofKind("Service")) {
-            // A pod without the named target port gets no traffic.
-            var numbers = service.listAt("spec", "ports").stream()
-                    .map(Backends::target)
-                    .filter(target -> target.matches("\\d+"))
-                    .collect(Collectors.toSet());
-            if (!Backends.hasPods(service) || numbers.isEmpty()) {
-                continue;
-            }
-            var selected = manifests.selected(service);
-            selected.stream()
-                    .filter(pods -> pods.isJob()
-                            && !HelmHooks.isOutsideService(pods.object())
-                            && ContainerProbe.all(pods, "readinessProbe")
-                                    .findAny()
-                                    .isEmpty()
-                            && Backends.ports(pods).stream().noneMatch(port -> Backends.isOneOf(port, numbers))
-                            && selected.stream().anyMatch(PodController::isLongRunning))
-                    .findFirst()
-                    .ifPresent(job -> findings.atMost(
-                                    Severity.WARNING, Backends.isHeadless(service) || !Backends.servesClients(service))
-                            .at(
-                                    service.atOrSelf("spec", "selector"),
-                                    KubeObjects.id(service),
-                                    "the selector also matches the pods of " + job.id()));
+    private static void serviceSelectsJobs(Yaml service, Manifests manifests, Findings findings) {
+        // A pod without the named target port gets no traffic.
+        var numbers = service.listAt("spec", "ports").stream()
+                .map(Backends::target)
+                .filter(target -> target.matches("\\d+"))
+                .collect(Collectors.toSet());
+        if (!Backends.hasPods(service) || numbers.isEmpty()) {
+            return;
         }
+        var selected = manifests.selected(service);
+        selected.stream()
+                .filter(pods -> pods.isJob()
+                        && !HelmHooks.isOutsideService(pods.object())
+                        && ContainerProbe.all(pods, "readinessProbe")
+                                .findAny()
+                                .isEmpty()
+                        && Backends.ports(pods).stream().noneMatch(port -> Backends.isOneOf(port, numbers))
+                        && selected.stream().anyMatch(PodController::isLongRunning))
+                .findFirst()
+                .ifPresent(job -> findings.atMost(
+                                Severity.WARNING, Backends.isHeadless(service) || !Backends.servesClients(service))
+                        .at(
+                                service.atOrSelf("spec", "selector"),
+                                KubeObjects.id(service),
+                                "the selector also matches the pods of " + job.id()));
     }
 }

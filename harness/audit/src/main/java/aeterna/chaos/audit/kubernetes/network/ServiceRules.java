@@ -27,35 +27,33 @@ public final class ServiceRules {
             "Connections to this port of the Service are refused.",
             "Set targetPort to the number or name of a container port.",
             "https://kubernetes.io/docs/concepts/services-networking/service/#defining-a-service",
-            ServiceRules::noSuchPort);
+            Rule.forKind("Service", ServiceRules::noSuchPort));
 
-    private static void noSuchPort(Manifests manifests, Findings findings) {
-        for (var service : manifests.ofKind("Service")) {
-            var selected = Backends.hasPods(service) ? manifests.selected(service) : List.<PodController>of();
-            var missing = service.listAt("spec", "ports").stream()
-                    .filter(port -> !selected.isEmpty()
-                            && selected.stream().noneMatch(pods -> mayListenOn(pods, Backends.target(port))))
-                    .toList();
-            if (missing.isEmpty()) {
-                continue;
-            }
-            var targets = missing.stream().map(Backends::target).toList();
-            var clients = Backends.clientPorts(service).map(Backends::target).toList();
-            // A named port must be declared. A process can listen on a number that it does not declare.
-            var named = targets.stream().noneMatch(target -> target.matches("\\d+"));
-            var unreachable = !clients.isEmpty() && targets.containsAll(clients) && !Backends.isHeadless(service);
-            findings.of(selected.get(0))
-                    .atMost(Severity.WARNING, !named || !unreachable)
-                    .atMost(
-                            Severity.INFO,
-                            !unreachable && (!named || clients.stream().noneMatch(targets::contains)))
-                    .at(
-                            missing.get(0).at("targetPort").orElse(missing.get(0)),
-                            KubeObjects.id(service),
-                            "no container of "
-                                    + selected.stream().map(PodController::name).collect(Collectors.joining(" or "))
-                                    + " declares port " + String.join(", ", targets));
+    private static void noSuchPort(Yaml service, Manifests manifests, Findings findings) {
+        var selected = Backends.hasPods(service) ? manifests.selected(service) : List.<PodController>of();
+        var missing = service.listAt("spec", "ports").stream()
+                .filter(port -> !selected.isEmpty()
+                        && selected.stream().noneMatch(pods -> mayListenOn(pods, Backends.target(port))))
+                .toList();
+        if (missing.isEmpty()) {
+            return;
         }
+        var targets = missing.stream().map(Backends::target).toList();
+        var clients = Backends.clientPorts(service).map(Backends::target).toList();
+        // A named port must be declared. A process can listen on a number that it does not declare.
+        var named = targets.stream().noneMatch(target -> target.matches("\\d+"));
+        var unreachable = !clients.isEmpty() && targets.containsAll(clients) && !Backends.isHeadless(service);
+        findings.of(selected.get(0))
+                .atMost(Severity.WARNING, !named || !unreachable)
+                .atMost(
+                        Severity.INFO,
+                        !unreachable && (!named || clients.stream().noneMatch(targets::contains)))
+                .at(
+                        missing.get(0).at("targetPort").orElse(missing.get(0)),
+                        KubeObjects.id(service),
+                        "no container of "
+                                + selected.stream().map(PodController::name).collect(Collectors.joining(" or "))
+                                + " declares port " + String.join(", ", targets));
     }
 
     /** Operators and other controllers add ports that the manifests do not show. */
@@ -75,22 +73,20 @@ public final class ServiceRules {
             "Use the traffic policy Cluster, or run the pods as a DaemonSet.",
             "https://kubernetes.io/docs/reference/networking/virtual-ips/#traffic-policies",
             "AeternaPodLossScenario",
-            ServiceRules::localTrafficPolicy);
+            Rule.forKind("Service", ServiceRules::localTrafficPolicy));
 
-    private static void localTrafficPolicy(Manifests manifests, Findings findings) {
-        for (var service : manifests.ofKind("Service")) {
-            var selected = manifests.selected(service);
-            if (Backends.hasPods(service)
-                    && !selected.isEmpty()
-                    && selected.stream()
-                            .noneMatch(pods -> pods.kind().equals("DaemonSet") || Placement.isBesideTheStack(pods))) {
-                localPolicy(service)
-                        .ifPresent(policy -> findings.at(
-                                policy,
-                                KubeObjects.id(service),
-                                "traffic is dropped on nodes without a pod of "
-                                        + selected.get(0).name()));
-            }
+    private static void localTrafficPolicy(Yaml service, Manifests manifests, Findings findings) {
+        var selected = manifests.selected(service);
+        if (Backends.hasPods(service)
+                && !selected.isEmpty()
+                && selected.stream()
+                        .noneMatch(pods -> pods.kind().equals("DaemonSet") || Placement.isBesideTheStack(pods))) {
+            localPolicy(service)
+                    .ifPresent(policy -> findings.at(
+                            policy,
+                            KubeObjects.id(service),
+                            "traffic is dropped on nodes without a pod of "
+                                    + selected.get(0).name()));
         }
     }
 
@@ -109,25 +105,23 @@ public final class ServiceRules {
             "Use publishNotReadyAddresses only on a headless Service for peer discovery, and give clients another Service.",
             "https://kubernetes.io/docs/concepts/services-networking/dns-pod-service/#pod-s-hostname-and-subdomain-fields",
             "AeternaPodLossScenario",
-            ServiceRules::publishesNotReadyAddresses);
+            Rule.forKind("Service", ServiceRules::publishesNotReadyAddresses));
 
-    private static void publishesNotReadyAddresses(Manifests manifests, Findings findings) {
-        for (var service : manifests.ofKind("Service")) {
-            service.at("spec", "publishNotReadyAddresses")
-                    .filter(Yaml::isTrue)
-                    .filter(unready -> !Backends.isHeadless(service)
-                            && !Backends.isForOnePod(service)
-                            // A selector on a role label already picks the right pods.
-                            && !manifests.selected(service).isEmpty())
-                    .ifPresent(unready -> findings.at(
-                            unready,
-                            KubeObjects.id(service),
-                            "the Service ignores the readiness of its pods",
-                            Optional.of("spec: {publishNotReadyAddresses: null}")
-                                    // Voters may need this Service to find each other before they are ready.
-                                    .filter(patch -> manifests.selected(service).stream()
-                                            .allMatch(pods -> pods.quorum().isEmpty()))));
-        }
+    private static void publishesNotReadyAddresses(Yaml service, Manifests manifests, Findings findings) {
+        service.at("spec", "publishNotReadyAddresses")
+                .filter(Yaml::isTrue)
+                .filter(unready -> !Backends.isHeadless(service)
+                        && !Backends.isForOnePod(service)
+                        // A selector on a role label already picks the right pods.
+                        && !manifests.selected(service).isEmpty())
+                .ifPresent(unready -> findings.at(
+                        unready,
+                        KubeObjects.id(service),
+                        "the Service ignores the readiness of its pods",
+                        Optional.of("spec: {publishNotReadyAddresses: null}")
+                                // Voters may need this Service to find each other before they are ready.
+                                .filter(patch -> manifests.selected(service).stream()
+                                        .allMatch(pods -> pods.quorum().isEmpty()))));
     }
 
     /** A StatefulSet whose serviceName is not a headless Service. */
@@ -161,29 +155,27 @@ public final class ServiceRules {
             "Every request for this path gets an error page.",
             "Use the name of an existing Service and one of its ports.",
             "https://kubernetes.io/docs/concepts/services-networking/ingress/#ingress-rules",
-            ServiceRules::missingIngressBackend);
+            Rule.forKind("Ingress", ServiceRules::missingIngressBackend));
 
     /** The AWS Load Balancer Controller's marker for a backend that is not a Service. */
     private static final String BY_ANNOTATION = "use-annotation";
 
-    private static void missingIngressBackend(Manifests manifests, Findings findings) {
-        for (var ingress : manifests.ofKind("Ingress")) {
-            // Without any Service in the namespace, the Services are in other files.
-            if (manifests.hasKind("Service", KubeObjects.namespace(ingress))) {
-                backends(ingress)
-                        .filter(backend -> service(backend, ingress, manifests)
-                                .filter(service -> hasPort(backend, service))
-                                .isEmpty())
-                        .forEach(backend -> findings.unless(manifests
-                                        .unknownController(ingress)
-                                        .filter(doubt -> service(backend, ingress, manifests)
-                                                .isEmpty()))
-                                .at(
-                                        backend,
-                                        KubeObjects.id(ingress),
-                                        "there is no Service "
-                                                + backend.textAt("name").orElse("") + " with port " + port(backend)));
-            }
+    private static void missingIngressBackend(Yaml ingress, Manifests manifests, Findings findings) {
+        // Without any Service in the namespace, the Services are in other files.
+        if (manifests.hasKind("Service", KubeObjects.namespace(ingress))) {
+            backends(ingress)
+                    .filter(backend -> service(backend, ingress, manifests)
+                            .filter(service -> hasPort(backend, service))
+                            .isEmpty())
+                    .forEach(backend -> findings.unless(manifests
+                                    .unknownController(ingress)
+                                    .filter(doubt -> service(backend, ingress, manifests)
+                                            .isEmpty()))
+                            .at(
+                                    backend,
+                                    KubeObjects.id(ingress),
+                                    "there is no Service "
+                                            + backend.textAt("name").orElse("") + " with port " + port(backend)));
         }
     }
 

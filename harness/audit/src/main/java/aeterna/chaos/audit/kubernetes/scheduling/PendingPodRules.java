@@ -27,19 +27,17 @@ public final class PendingPodRules {
             "Run no more pods than there are nodes or zones, or spread them with topologySpreadConstraints instead.",
             "https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#inter-pod-affinity-and-anti-affinity",
             "ZoneOutageScenario",
-            PendingPodRules::unschedulableReplicas);
+            Rule.forEach(Manifests::podControllers, PendingPodRules::unschedulableReplicas));
 
-    private static void unschedulableReplicas(Manifests manifests, Findings findings) {
-        for (var pods : manifests.podControllers()) {
-            var places = pods.maxSchedulable(manifests.topology());
-            if (pods.replicas() > places) {
-                findings.counting(pods)
-                        .onTopology(true)
-                        .at(
-                                pods.object().atOrSelf("spec", "replicas"),
-                                pods.name(),
-                                "the required anti-affinity allows " + places + " of " + pods.replicas() + " pods");
-            }
+    private static void unschedulableReplicas(PodController pods, Manifests manifests, Findings findings) {
+        var places = pods.maxSchedulable(manifests.topology());
+        if (pods.replicas() > places) {
+            findings.counting(pods)
+                    .onTopology(true)
+                    .at(
+                            pods.object().atOrSelf("spec", "replicas"),
+                            pods.name(),
+                            "the required anti-affinity allows " + places + " of " + pods.replicas() + " pods");
         }
     }
 
@@ -83,27 +81,25 @@ public final class PendingPodRules {
             "Give these pods labels that the other workload's podAntiAffinity does not select.",
             "https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#inter-pod-affinity-and-anti-affinity",
             "RollingUpdateScenario",
-            PendingPodRules::excludedByAntiAffinity);
+            Rule.forEach(Manifests::podControllers, PendingPodRules::excludedByAntiAffinity));
 
-    private static void excludedByAntiAffinity(Manifests manifests, Findings findings) {
-        for (var holder : manifests.podControllers()) {
-            holder.terms("podAntiAffinity", PodController.REQUIRED)
-                    .filter(term -> isEverywhere(holder, term, manifests))
-                    .findFirst()
-                    .ifPresent(term -> keptOut(holder, term, manifests)
-                            .forEach(other -> findings.counting(holder)
-                                    .of(other)
-                                    .onTopology(!holder.kind().equals("DaemonSet"))
-                                    .atMost(
-                                            Severity.WARNING,
-                                            holder.pod().has("nodeSelector")
-                                                    || holder.pod().has("affinity", "nodeAffinity"))
-                                    .at(
-                                            other.object(),
-                                            other.id(),
-                                            "the anti-affinity of " + holder.name()
-                                                    + " excludes these pods from every node")));
-        }
+    private static void excludedByAntiAffinity(PodController holder, Manifests manifests, Findings findings) {
+        holder.terms("podAntiAffinity", PodController.REQUIRED)
+                .filter(term -> isEverywhere(holder, term, manifests))
+                .findFirst()
+                .ifPresent(term -> keptOut(holder, term, manifests)
+                        .forEach(other -> findings.counting(holder)
+                                .of(other)
+                                .onTopology(!holder.kind().equals("DaemonSet"))
+                                .atMost(
+                                        Severity.WARNING,
+                                        holder.pod().has("nodeSelector")
+                                                || holder.pod().has("affinity", "nodeAffinity"))
+                                .at(
+                                        other.object(),
+                                        other.id(),
+                                        "the anti-affinity of " + holder.name()
+                                                + " excludes these pods from every node")));
     }
 
     /** Whether the pods take every node or zone, one each. */

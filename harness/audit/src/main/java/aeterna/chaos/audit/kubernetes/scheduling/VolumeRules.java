@@ -12,6 +12,7 @@ import aeterna.chaos.audit.kubernetes.pods.UpdateStrategy;
 import aeterna.chaos.audit.kubernetes.pods.WorkloadCheck;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.OperatorKind;
+import aeterna.chaos.yaml.Yaml;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -107,7 +108,7 @@ public final class VolumeRules {
             "A volume can be created in a zone where its pod cannot run. The pod then stays Pending.",
             "Set volumeBindingMode: WaitForFirstConsumer. The field is immutable, so recreate the StorageClass.",
             "https://kubernetes.io/docs/concepts/storage/storage-classes/#volume-binding-mode",
-            VolumeRules::immediateVolumeBinding);
+            Rule.forKind("StorageClass", VolumeRules::immediateVolumeBinding));
 
     /** Provisioners of zonal or node-local volumes. */
     private static final Set<String> ZONAL_PROVISIONERS = Set.of(
@@ -121,19 +122,17 @@ public final class VolumeRules {
             "pd.csi.storage.gke.io",
             "rancher.io/local-path");
 
-    private static void immediateVolumeBinding(Manifests manifests, Findings findings) {
-        for (var storageClass : manifests.ofKind("StorageClass")) {
-            if (storageClass
-                            .textAt("provisioner")
-                            .filter(ZONAL_PROVISIONERS::contains)
-                            .isPresent()
-                    && !storageClass.is("WaitForFirstConsumer", "volumeBindingMode")) {
-                findings.at(
-                        storageClass.atOrSelf("volumeBindingMode"),
-                        KubeObjects.id(storageClass),
-                        "volumes are bound before their pods are scheduled",
-                        "volumeBindingMode: WaitForFirstConsumer");
-            }
+    private static void immediateVolumeBinding(Yaml storageClass, Manifests manifests, Findings findings) {
+        if (storageClass
+                        .textAt("provisioner")
+                        .filter(ZONAL_PROVISIONERS::contains)
+                        .isPresent()
+                && !storageClass.is("WaitForFirstConsumer", "volumeBindingMode")) {
+            findings.at(
+                    storageClass.atOrSelf("volumeBindingMode"),
+                    KubeObjects.id(storageClass),
+                    "volumes are bound before their pods are scheduled",
+                    "volumeBindingMode: WaitForFirstConsumer");
         }
     }
 

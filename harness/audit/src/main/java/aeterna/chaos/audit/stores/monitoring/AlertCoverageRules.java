@@ -33,25 +33,23 @@ public final class AlertCoverageRules {
             "Set for to 30s or less, or lower the alert's severity to warning.",
             "https://prometheus.io/docs/prometheus/latest/configuration/alerting_rules/",
             "AlertsFireScenario",
-            AlertCoverageRules::longAlertDelay);
+            Rule.forEach(AlertingRule::of, AlertCoverageRules::longAlertDelay));
 
     private static final Set<String> URGENT = Set.of("", "critical", "page", "error");
     private static final Pattern AVAILABILITY = Pattern.compile("_replicas_(available|ready)$|^up$|_up$|_in_recovery$");
 
-    private static void longAlertDelay(Manifests manifests, Findings findings) {
-        for (var rule : AlertingRule.of(manifests)) {
-            var waits = rule.written().textAt("for").orElse("0s");
-            var urgent =
-                    URGENT.contains(rule.written().textAt("labels", "severity").orElse(""));
-            if (urgent
-                    && rule.metrics().stream().anyMatch(AVAILABILITY.asPredicate())
-                    && TimeSetting.seconds(waits, 1).orElse(0) > PostgresCluster.PROMISED) {
-                findings.at(
-                        rule.written().get("for"),
-                        rule.name(),
-                        "the alert fires " + waits + " after the failure begins, and the recovery target is "
-                                + PostgresCluster.PROMISED + " s");
-            }
+    private static void longAlertDelay(AlertingRule rule, Manifests manifests, Findings findings) {
+        var waits = rule.written().textAt("for").orElse("0s");
+        var urgent =
+                URGENT.contains(rule.written().textAt("labels", "severity").orElse(""));
+        if (urgent
+                && rule.metrics().stream().anyMatch(AVAILABILITY.asPredicate())
+                && TimeSetting.seconds(waits, 1).orElse(0) > PostgresCluster.PROMISED) {
+            findings.at(
+                    rule.written().get("for"),
+                    rule.name(),
+                    "the alert fires " + waits + " after the failure begins, and the recovery target is "
+                            + PostgresCluster.PROMISED + " s");
         }
     }
 
@@ -63,19 +61,17 @@ public final class AlertCoverageRules {
             "Set global.scrape_interval to 15s or less.",
             "https://prometheus.io/docs/prometheus/latest/configuration/configuration/",
             "AlertsFireScenario",
-            AlertCoverageRules::longScrapeInterval);
+            Rule.forEach(ConfigTexts::of, AlertCoverageRules::longScrapeInterval));
 
-    private static void longScrapeInterval(Manifests manifests, Findings findings) {
-        for (var text : ConfigTexts.of(manifests)) {
-            for (var file : ConfigTexts.documents(text, "scrape_configs:")) {
-                var interval = file.textAt("global", "scrape_interval").orElse("1m");
-                if (TimeSetting.seconds(interval, 1).orElse(0) > PostgresCluster.PROMISED) {
-                    findings.at(
-                            text,
-                            "Prometheus",
-                            "the scrape interval is " + interval + ", and a failover can be over in "
-                                    + PostgresCluster.PROMISED + " s");
-                }
+    private static void longScrapeInterval(Yaml text, Manifests manifests, Findings findings) {
+        for (var file : ConfigTexts.documents(text, "scrape_configs:")) {
+            var interval = file.textAt("global", "scrape_interval").orElse("1m");
+            if (TimeSetting.seconds(interval, 1).orElse(0) > PostgresCluster.PROMISED) {
+                findings.at(
+                        text,
+                        "Prometheus",
+                        "the scrape interval is " + interval + ", and a failover can be over in "
+                                + PostgresCluster.PROMISED + " s");
             }
         }
     }

@@ -41,21 +41,19 @@ public final class AlertDeliveryRules {
             "Add the receiver, or correct its name.",
             "https://prometheus.io/docs/alerting/latest/configuration/",
             "AlertsFireScenario",
-            AlertDeliveryRules::receiverMissing);
+            Rule.forEach(ConfigTexts::of, AlertDeliveryRules::receiverMissing));
 
-    private static void receiverMissing(Manifests manifests, Findings findings) {
-        for (var text : ConfigTexts.of(manifests)) {
-            for (var file : ConfigTexts.ofAlertmanager(text)) {
-                var there = file.listAt("receivers").stream()
-                        .flatMap(receiver -> receiver.textAt("name").stream())
-                        .toList();
-                file.at("route").stream()
-                        .flatMap(AlertDeliveryRules::receivers)
-                        .filter(name -> !there.contains(name))
-                        .distinct()
-                        .forEach(name ->
-                                findings.at(text, "Alertmanager", "a route uses the undefined receiver " + name));
-            }
+    private static void receiverMissing(Yaml text, Manifests manifests, Findings findings) {
+        for (var file : ConfigTexts.ofAlertmanager(text)) {
+            var there = file.listAt("receivers").stream()
+                    .flatMap(receiver -> receiver.textAt("name").stream())
+                    .toList();
+            file.at("route").stream()
+                    .flatMap(AlertDeliveryRules::receivers)
+                    .filter(name -> !there.contains(name))
+                    .distinct()
+                    .forEach(name ->
+                            findings.at(text, "Alertmanager", "a route uses the undefined receiver " + name));
         }
     }
 
@@ -72,18 +70,16 @@ public final class AlertDeliveryRules {
             "Alerts fire, but no person is notified.",
             "Add an integration to a receiver, such as email_configs, webhook_configs or pagerduty_configs.",
             "https://prometheus.io/docs/alerting/latest/configuration/#receiver",
-            AlertDeliveryRules::alertmanagerWithoutNotifications);
+            Rule.forEach(ConfigTexts::of, AlertDeliveryRules::alertmanagerWithoutNotifications));
 
-    private static void alertmanagerWithoutNotifications(Manifests manifests, Findings findings) {
-        for (var text : ConfigTexts.of(manifests)) {
-            ConfigTexts.ofAlertmanager(text).stream()
-                    .map(file -> file.listAt("receivers"))
-                    .filter(receivers -> receivers.stream()
-                            .noneMatch(receiver -> receiver.isMapping()
-                                    && receiver.map().keySet().stream().anyMatch(key -> key.endsWith("_configs"))))
-                    .forEach(receivers -> findings.at(
-                            text, "Alertmanager", "none of the " + receivers.size() + " receivers has an integration"));
-        }
+    private static void alertmanagerWithoutNotifications(Yaml text, Manifests manifests, Findings findings) {
+        ConfigTexts.ofAlertmanager(text).stream()
+                .map(file -> file.listAt("receivers"))
+                .filter(receivers -> receivers.stream()
+                        .noneMatch(receiver -> receiver.isMapping()
+                                && receiver.map().keySet().stream().anyMatch(key -> key.endsWith("_configs"))))
+                .forEach(receivers -> findings.at(
+                        text, "Alertmanager", "none of the " + receivers.size() + " receivers has an integration"));
     }
 
     /** A Prometheus configuration with rule files but without an Alertmanager. */
@@ -94,15 +90,13 @@ public final class AlertDeliveryRules {
             "Add the Alertmanager under alerting.alertmanagers.",
             "https://prometheus.io/docs/prometheus/latest/configuration/configuration/#alertmanager_config",
             "AlertsFireScenario",
-            AlertDeliveryRules::prometheusWithoutAlertmanager);
+            Rule.forEach(ConfigTexts::of, AlertDeliveryRules::prometheusWithoutAlertmanager));
 
-    private static void prometheusWithoutAlertmanager(Manifests manifests, Findings findings) {
-        for (var text : ConfigTexts.of(manifests)) {
-            ConfigTexts.documents(text, "scrape_configs:").stream()
-                    .filter(file -> !file.listAt("rule_files").isEmpty())
-                    .filter(file -> file.listAt("alerting", "alertmanagers").isEmpty())
-                    .forEach(file ->
-                            findings.at(text, "Prometheus", "rule_files is set, and no Alertmanager is configured"));
-        }
+    private static void prometheusWithoutAlertmanager(Yaml text, Manifests manifests, Findings findings) {
+        ConfigTexts.documents(text, "scrape_configs:").stream()
+                .filter(file -> !file.listAt("rule_files").isEmpty())
+                .filter(file -> file.listAt("alerting", "alertmanagers").isEmpty())
+                .forEach(file ->
+                        findings.at(text, "Prometheus", "rule_files is set, and no Alertmanager is configured"));
     }
 }

@@ -71,18 +71,16 @@ public final class AlertExpressionRules {
             "Count the peers that respond, with sum(up{job=\"qdrant\"}) < 3, or alert on collection_dead_replicas > 0.",
             "https://qdrant.tech/documentation/guides/monitoring/",
             "QdrantPeerLossScenario",
-            AlertExpressionRules::alertOnQdrantPeerCount);
+            Rule.forEach(AlertingRule::of, AlertExpressionRules::alertOnQdrantPeerCount));
 
     private static final Pattern LOW_PEER_COUNT = Pattern.compile("\\w*cluster_peers_total\\b(\\{[^}]*})?[\\s)]*<");
 
-    private static void alertOnQdrantPeerCount(Manifests manifests, Findings findings) {
-        for (var rule : AlertingRule.of(manifests)) {
-            if (LOW_PEER_COUNT.matcher(rule.line()).find()) {
-                findings.at(
-                        rule.place(),
-                        rule.name(),
-                        "cluster_peers_total counts all members, including those that are down");
-            }
+    private static void alertOnQdrantPeerCount(AlertingRule rule, Manifests manifests, Findings findings) {
+        if (LOW_PEER_COUNT.matcher(rule.line()).find()) {
+            findings.at(
+                    rule.place(),
+                    rule.name(),
+                    "cluster_peers_total counts all members, including those that are down");
         }
     }
 
@@ -94,21 +92,19 @@ public final class AlertExpressionRules {
             "Compare the gauge itself, or use deriv() or predict_linear(). Use rate() only for counters.",
             "https://prometheus.io/docs/prometheus/latest/querying/functions/#rate",
             "AlertsFireScenario",
-            AlertExpressionRules::alertOnGaugeRate);
+            Rule.forEach(AlertingRule::of, AlertExpressionRules::alertOnGaugeRate));
 
     /** Only a less-than comparison matches the zero rate of an idle gauge. */
     private static final Pattern RATE =
             Pattern.compile("\\b(rate|irate|increase)\\s*\\(\\s*(\\w+)\\s*(?:\\{[^}]*})?\\s*\\[[^]]*]\\s*\\)\\s*<");
 
-    private static void alertOnGaugeRate(Manifests manifests, Findings findings) {
-        for (var rule : AlertingRule.of(manifests)) {
-            var rate = RATE.matcher(rule.line());
-            if (rate.find() && ExportedMetrics.isGauge(rate.group(2))) {
-                findings.at(
-                        rule.place(),
-                        rule.name(),
-                        rate.group(2) + " is a gauge, so its " + rate.group(1) + "() is 0 while it does not change");
-            }
+    private static void alertOnGaugeRate(AlertingRule rule, Manifests manifests, Findings findings) {
+        var rate = RATE.matcher(rule.line());
+        if (rate.find() && ExportedMetrics.isGauge(rate.group(2))) {
+            findings.at(
+                    rule.place(),
+                    rule.name(),
+                    rate.group(2) + " is a gauge, so its " + rate.group(1) + "() is 0 while it does not change");
         }
     }
 

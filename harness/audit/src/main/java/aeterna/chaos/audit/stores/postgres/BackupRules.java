@@ -22,13 +22,11 @@ public final class BackupRules {
             "Backups run every hour, minute or second instead of at the intended time, which costs I/O and storage.",
             "Start the schedule with a field for seconds: 0 0 2 * * * is 02:00 every day.",
             PostgresCluster.DOCS + "backup/#scheduled-backups",
-            BackupRules::fiveFieldBackupSchedule);
+            Rule.forKind(OperatorKind.CNPG_SCHEDULED_BACKUP, BackupRules::fiveFieldBackupSchedule));
 
-    private static void fiveFieldBackupSchedule(Manifests manifests, Findings findings) {
-        for (var backup : manifests.ofKind(OperatorKind.CNPG_SCHEDULED_BACKUP)) {
-            backup.at("spec", "schedule")
-                    .ifPresent(schedule -> checkSchedule(findings, schedule, KubeObjects.id(backup)));
-        }
+    private static void fiveFieldBackupSchedule(Yaml backup, Manifests manifests, Findings findings) {
+        backup.at("spec", "schedule")
+                .ifPresent(schedule -> checkSchedule(findings, schedule, KubeObjects.id(backup)));
     }
 
     private static void checkSchedule(Findings findings, Yaml schedule, String id) {
@@ -93,19 +91,17 @@ public final class BackupRules {
             "Add a ScheduledBackup for the cluster.",
             PostgresCluster.DOCS + "backup/#scheduled-backups",
             "BackupRestoreScenario",
-            BackupRules::archiveWithoutBackup);
+            Rule.forEach(PostgresCluster::of, BackupRules::archiveWithoutBackup));
 
-    private static void archiveWithoutBackup(Manifests manifests, Findings findings) {
-        for (var cluster : PostgresCluster.of(manifests)) {
-            var backups = cluster.users(manifests, "ScheduledBackup");
-            archive(cluster)
-                    .filter(archive -> backups.findAny().isEmpty())
-                    .ifPresent(archive -> findings.at(
-                            archive,
-                            cluster.id(),
-                            "WAL is archived, but no ScheduledBackup refers to this cluster",
-                            archive.textAt("name").map(plugin -> scheduledBackup(cluster, plugin))));
-        }
+    private static void archiveWithoutBackup(PostgresCluster cluster, Manifests manifests, Findings findings) {
+        var backups = cluster.users(manifests, "ScheduledBackup");
+        archive(cluster)
+                .filter(archive -> backups.findAny().isEmpty())
+                .ifPresent(archive -> findings.at(
+                        archive,
+                        cluster.id(),
+                        "WAL is archived, but no ScheduledBackup refers to this cluster",
+                        archive.textAt("name").map(plugin -> scheduledBackup(cluster, plugin))));
     }
 
     private static String scheduledBackup(PostgresCluster cluster, String plugin) {

@@ -22,25 +22,23 @@ public final class FailoverRules {
                     + " default timers, 16s with the shortest.",
             "https://www.postgresql.org/docs/current/runtime-config-replication.html#GUC-WAL-RECEIVER-TIMEOUT",
             "PostgresPrimaryHungScenario",
-            FailoverRules::shortWalReceiverTimeout);
+            Rule.forEach(PostgresCluster::of, FailoverRules::shortWalReceiverTimeout));
 
     /** A standby notices up to half of wal_sender_timeout early, and the Service changes a second late. */
     private static final double MIN_RECEIVER_TIMEOUT = PostgresCluster.SILENT_NODE_NOTICED + 3.5;
 
-    private static void shortWalReceiverTimeout(Manifests manifests, Findings findings) {
-        for (var cluster : PostgresCluster.of(manifests)) {
-            // The operator's default.
-            var timeout = cluster.parameter("wal_receiver_timeout").orElse("5s");
-            var seconds = TimeSetting.seconds(timeout, 0.001);
-            if (cluster.confirming() > 0 && seconds.isPresent() && seconds.getAsDouble() < MIN_RECEIVER_TIMEOUT) {
-                findings.at(
-                        cluster.place("postgresql", "parameters", "wal_receiver_timeout"),
-                        cluster.id(),
-                        "standbys reconnect to the -rw Service after " + timeout
-                                + " (wal_receiver_timeout), and it routes to a frozen primary for at least "
-                                + PostgresCluster.SILENT_NODE_NOTICED + " s",
-                        "spec: {postgresql: {parameters: {wal_receiver_timeout: 60s}}}");
-            }
+    private static void shortWalReceiverTimeout(PostgresCluster cluster, Manifests manifests, Findings findings) {
+        // The operator's default.
+        var timeout = cluster.parameter("wal_receiver_timeout").orElse("5s");
+        var seconds = TimeSetting.seconds(timeout, 0.001);
+        if (cluster.confirming() > 0 && seconds.isPresent() && seconds.getAsDouble() < MIN_RECEIVER_TIMEOUT) {
+            findings.at(
+                    cluster.place("postgresql", "parameters", "wal_receiver_timeout"),
+                    cluster.id(),
+                    "standbys reconnect to the -rw Service after " + timeout
+                            + " (wal_receiver_timeout), and it routes to a frozen primary for at least "
+                            + PostgresCluster.SILENT_NODE_NOTICED + " s",
+                    "spec: {postgresql: {parameters: {wal_receiver_timeout: 60s}}}");
         }
     }
 
@@ -53,21 +51,19 @@ public final class FailoverRules {
                     + " API write per second.",
             PostgresCluster.DOCS + "failover/#tuning-the-primary-lease",
             "PostgresPrimaryNodeLossScenario",
-            FailoverRules::longPrimaryLease);
+            Rule.forEach(PostgresCluster::of, FailoverRules::longPrimaryLease));
 
-    private static void longPrimaryLease(Manifests manifests, Findings findings) {
-        for (var cluster : PostgresCluster.of(manifests)) {
-            var lease = cluster.lease();
-            var whole = PostgresCluster.SILENT_NODE_NOTICED + lease + PostgresCluster.WORK;
-            if (cluster.instances() > 1 && whole > PostgresCluster.PROMISED) {
-                findings.at(
-                        cluster.place("primaryLease"),
-                        cluster.id(),
-                        "a standby waits " + lease
-                                + " s for the lease of a failed primary, so a failover takes at least " + whole + " s",
-                        "spec: {primaryLease: {leaseDurationSeconds: 6, renewDeadlineSeconds: 4, retryPeriodSeconds:"
-                                + " 1}}");
-            }
+    private static void longPrimaryLease(PostgresCluster cluster, Manifests manifests, Findings findings) {
+        var lease = cluster.lease();
+        var whole = PostgresCluster.SILENT_NODE_NOTICED + lease + PostgresCluster.WORK;
+        if (cluster.instances() > 1 && whole > PostgresCluster.PROMISED) {
+            findings.at(
+                    cluster.place("primaryLease"),
+                    cluster.id(),
+                    "a standby waits " + lease
+                            + " s for the lease of a failed primary, so a failover takes at least " + whole + " s",
+                    "spec: {primaryLease: {leaseDurationSeconds: 6, renewDeadlineSeconds: 4, retryPeriodSeconds:"
+                            + " 1}}");
         }
     }
 
@@ -79,23 +75,21 @@ public final class FailoverRules {
             "Probe more often: set probes.readiness to periodSeconds: 2, timeoutSeconds: 2 and failureThreshold: 3.",
             PostgresCluster.DOCS + "instance_manager/#readiness-probe",
             "PostgresPrimaryHungScenario",
-            FailoverRules::slowPrimaryReadinessProbe);
+            Rule.forEach(PostgresCluster::of, FailoverRules::slowPrimaryReadinessProbe));
 
-    private static void slowPrimaryReadinessProbe(Manifests manifests, Findings findings) {
-        for (var cluster : PostgresCluster.of(manifests)) {
-            var timeout = cluster.seconds(5, "probes", "readiness", "timeoutSeconds");
-            var period = Math.max(timeout, cluster.seconds(10, "probes", "readiness", "periodSeconds"));
-            var noticed = period * (cluster.seconds(3, "probes", "readiness", "failureThreshold") - 1) + timeout;
-            // Another rule reports a longer lease.
-            var whole = noticed + Math.min(cluster.lease(), PostgresCluster.SILENT_NODE_NOTICED) + PostgresCluster.WORK;
-            if (cluster.instances() > 1 && whole > PostgresCluster.PROMISED) {
-                findings.at(
-                        cluster.place("probes", "readiness"),
-                        cluster.id(),
-                        "a hung primary is detected after " + noticed + " s, so a failover takes at least " + whole
-                                + " s",
-                        "spec: {probes: {readiness: {periodSeconds: 2, timeoutSeconds: 2, failureThreshold: 3}}}");
-            }
+    private static void slowPrimaryReadinessProbe(PostgresCluster cluster, Manifests manifests, Findings findings) {
+        var timeout = cluster.seconds(5, "probes", "readiness", "timeoutSeconds");
+        var period = Math.max(timeout, cluster.seconds(10, "probes", "readiness", "periodSeconds"));
+        var noticed = period * (cluster.seconds(3, "probes", "readiness", "failureThreshold") - 1) + timeout;
+        // Another rule reports a longer lease.
+        var whole = noticed + Math.min(cluster.lease(), PostgresCluster.SILENT_NODE_NOTICED) + PostgresCluster.WORK;
+        if (cluster.instances() > 1 && whole > PostgresCluster.PROMISED) {
+            findings.at(
+                    cluster.place("probes", "readiness"),
+                    cluster.id(),
+                    "a hung primary is detected after " + noticed + " s, so a failover takes at least " + whole
+                            + " s",
+                    "spec: {probes: {readiness: {periodSeconds: 2, timeoutSeconds: 2, failureThreshold: 3}}}");
         }
     }
 
@@ -109,23 +103,21 @@ public final class FailoverRules {
                     + " recovery, and some WAL may not be archived.",
             PostgresCluster.DOCS + "instance_manager/#shutdown-control",
             "PostgresPrimaryHungScenario",
-            FailoverRules::longStopDelay);
+            Rule.forEach(PostgresCluster::of, FailoverRules::longStopDelay));
 
     /** Seconds. */
     private static final int MAX_STOP_DELAY = 300;
 
-    private static void longStopDelay(Manifests manifests, Findings findings) {
-        for (var cluster : PostgresCluster.of(manifests)) {
-            var stop = cluster.seconds(1800, "stopDelay");
-            var switchover = cluster.seconds(3600, "switchoverDelay");
-            if (cluster.instances() > 1 && Math.max(stop, switchover) > MAX_STOP_DELAY) {
-                findings.at(
-                        stop > MAX_STOP_DELAY ? cluster.place("stopDelay") : cluster.place("switchoverDelay"),
-                        cluster.id(),
-                        "a shutdown can take " + stop + " s (stopDelay), and a switchover " + switchover
-                                + " s (switchoverDelay)",
-                        "spec: {stopDelay: 30, switchoverDelay: 30}");
-            }
+    private static void longStopDelay(PostgresCluster cluster, Manifests manifests, Findings findings) {
+        var stop = cluster.seconds(1800, "stopDelay");
+        var switchover = cluster.seconds(3600, "switchoverDelay");
+        if (cluster.instances() > 1 && Math.max(stop, switchover) > MAX_STOP_DELAY) {
+            findings.at(
+                    stop > MAX_STOP_DELAY ? cluster.place("stopDelay") : cluster.place("switchoverDelay"),
+                    cluster.id(),
+                    "a shutdown can take " + stop + " s (stopDelay), and a switchover " + switchover
+                            + " s (switchoverDelay)",
+                    "spec: {stopDelay: 30, switchoverDelay: 30}");
         }
     }
 
@@ -137,19 +129,17 @@ public final class FailoverRules {
             "Keep probes.liveness.isolationCheck on. It stops a primary that reaches neither the API server nor another instance.",
             PostgresCluster.DOCS + "instance_manager/#primary-isolation",
             "PostgresPartitionedScenario",
-            FailoverRules::isolationCheckOff);
+            Rule.forEach(PostgresCluster::of, FailoverRules::isolationCheckOff));
 
-    private static void isolationCheckOff(Manifests manifests, Findings findings) {
-        for (var cluster : PostgresCluster.of(manifests)) {
-            cluster.spec()
-                    .at("probes", "liveness", "isolationCheck", "enabled")
-                    .filter(Yaml::isFalse)
-                    .ifPresent(off -> findings.at(
-                            off,
-                            cluster.id(),
-                            "an isolated primary keeps serving",
-                            "spec: {probes: {liveness: {isolationCheck: {enabled: true}}}}"));
-        }
+    private static void isolationCheckOff(PostgresCluster cluster, Manifests manifests, Findings findings) {
+        cluster.spec()
+                .at("probes", "liveness", "isolationCheck", "enabled")
+                .filter(Yaml::isFalse)
+                .ifPresent(off -> findings.at(
+                        off,
+                        cluster.id(),
+                        "an isolated primary keeps serving",
+                        "spec: {probes: {liveness: {isolationCheck: {enabled: true}}}}"));
     }
 
     /** A CloudNativePG cluster with a failoverDelay above one second. */
@@ -160,21 +150,19 @@ public final class FailoverRules {
             "Set failoverDelay to 0 or 1, unless short network interruptions are more frequent than real failures.",
             PostgresCluster.DOCS + "failover/#delayed-failover",
             "PostgresPrimaryLossScenario",
-            FailoverRules::failoverDelayed);
+            Rule.forEach(PostgresCluster::of, FailoverRules::failoverDelayed));
 
     /** In seconds. A short delay is useful: it avoids a failover when the kubelet restarts the primary. */
     private static final int MAX_FAILOVER_DELAY = 1;
 
-    private static void failoverDelayed(Manifests manifests, Findings findings) {
-        for (var cluster : PostgresCluster.of(manifests)) {
-            var delay = cluster.seconds(0, "failoverDelay");
-            if (delay > MAX_FAILOVER_DELAY) {
-                findings.at(
-                        cluster.place("failoverDelay"),
-                        cluster.id(),
-                        "each failover starts " + delay + " s late",
-                        "spec: {failoverDelay: 0}");
-            }
+    private static void failoverDelayed(PostgresCluster cluster, Manifests manifests, Findings findings) {
+        var delay = cluster.seconds(0, "failoverDelay");
+        if (delay > MAX_FAILOVER_DELAY) {
+            findings.at(
+                    cluster.place("failoverDelay"),
+                    cluster.id(),
+                    "each failover starts " + delay + " s late",
+                    "spec: {failoverDelay: 0}");
         }
     }
 }

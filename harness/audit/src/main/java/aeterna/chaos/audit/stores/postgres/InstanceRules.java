@@ -23,16 +23,14 @@ public final class InstanceRules {
             "Run three instances in three zones, with synchronous replication to one standby.",
             PostgresCluster.DOCS + "architecture/",
             "PostgresPrimaryLossScenario",
-            InstanceRules::singleInstance);
+            Rule.forEach(PostgresCluster::of, InstanceRules::singleInstance));
 
-    private static void singleInstance(Manifests manifests, Findings findings) {
-        for (var cluster : PostgresCluster.of(manifests)) {
-            if (cluster.instances() < 2
-                    && cluster.pods(manifests)
-                            .flatMap(PodController::replicasDoubt)
-                            .isEmpty()) {
-                findings.at(cluster.place("instances"), cluster.id(), "there is one instance and no standby");
-            }
+    private static void singleInstance(PostgresCluster cluster, Manifests manifests, Findings findings) {
+        if (cluster.instances() < 2
+                && cluster.pods(manifests)
+                        .flatMap(PodController::replicasDoubt)
+                        .isEmpty()) {
+            findings.at(cluster.place("instances"), cluster.id(), "there is one instance and no standby");
         }
     }
 
@@ -44,21 +42,19 @@ public final class InstanceRules {
             "Keep enablePodAntiAffinity on, or spread the instances with topologySpreadConstraints.",
             PostgresCluster.DOCS + "scheduling/#pod-affinity-and-anti-affinity",
             "PostgresPrimaryNodeLossScenario",
-            InstanceRules::instancesShareNode);
+            Rule.forEach(PostgresCluster::of, InstanceRules::instancesShareNode));
 
-    private static void instancesShareNode(Manifests manifests, Findings findings) {
-        for (var cluster : PostgresCluster.of(manifests)) {
-            var off = cluster.spec().at("affinity", "enablePodAntiAffinity").filter(Yaml::isFalse);
-            if (off.isPresent()
-                    && cluster.instances() > 1
-                    && !cluster.spec().has("affinity", "additionalPodAntiAffinity")
-                    && cluster.spec().listAt("topologySpreadConstraints").isEmpty()) {
-                findings.at(
-                        off.get(),
-                        cluster.id(),
-                        "all " + cluster.instances() + " instances can be scheduled on one node",
-                        "spec: {affinity: {enablePodAntiAffinity: true}}");
-            }
+    private static void instancesShareNode(PostgresCluster cluster, Manifests manifests, Findings findings) {
+        var off = cluster.spec().at("affinity", "enablePodAntiAffinity").filter(Yaml::isFalse);
+        if (off.isPresent()
+                && cluster.instances() > 1
+                && !cluster.spec().has("affinity", "additionalPodAntiAffinity")
+                && cluster.spec().listAt("topologySpreadConstraints").isEmpty()) {
+            findings.at(
+                    off.get(),
+                    cluster.id(),
+                    "all " + cluster.instances() + " instances can be scheduled on one node",
+                    "spec: {affinity: {enablePodAntiAffinity: true}}");
         }
     }
 
@@ -69,25 +65,23 @@ public final class InstanceRules {
             "An instance can stay Pending permanently, because its volume was created in a zone where the instance cannot run.",
             "Select by labels that both instances and Jobs have: cnpg.io/cluster and app.kubernetes.io/component: database.",
             PostgresCluster.DOCS + "labels_annotations/",
-            InstanceRules::joinJobIgnoresSpread);
+            Rule.forEach(PostgresCluster::of, InstanceRules::joinJobIgnoresSpread));
 
     private static final Set<String> NOT_ON_JOBS = Set.of("cnpg.io/podRole", "cnpg.io/instanceRole", "role");
 
-    private static void joinJobIgnoresSpread(Manifests manifests, Findings findings) {
-        for (var cluster : PostgresCluster.of(manifests)) {
-            for (var constraint : cluster.spec().listAt("topologySpreadConstraints")) {
-                constraint.textsAt("labelSelector", "matchLabels").keySet().stream()
-                        .filter(NOT_ON_JOBS::contains)
-                        .filter(label -> !constraint.is("ScheduleAnyway", "whenUnsatisfiable"))
-                        .forEach(label -> findings.at(
-                                constraint
-                                        .get("labelSelector")
-                                        .get("matchLabels")
-                                        .get(label),
-                                cluster.id(),
-                                "the Jobs that create the instances' volumes have no label " + label
-                                        + ", so they can choose a zone that is already used"));
-            }
+    private static void joinJobIgnoresSpread(PostgresCluster cluster, Manifests manifests, Findings findings) {
+        for (var constraint : cluster.spec().listAt("topologySpreadConstraints")) {
+            constraint.textsAt("labelSelector", "matchLabels").keySet().stream()
+                    .filter(NOT_ON_JOBS::contains)
+                    .filter(label -> !constraint.is("ScheduleAnyway", "whenUnsatisfiable"))
+                    .forEach(label -> findings.at(
+                            constraint
+                                    .get("labelSelector")
+                                    .get("matchLabels")
+                                    .get(label),
+                            cluster.id(),
+                            "the Jobs that create the instances' volumes have no label " + label
+                                    + ", so they can choose a zone that is already used"));
         }
     }
 
@@ -99,19 +93,17 @@ public final class InstanceRules {
             "Set nodeMaintenanceWindow.inProgress: false when the maintenance is finished.",
             PostgresCluster.DOCS + "kubernetes_upgrade/",
             "ZoneDrainScenario",
-            InstanceRules::maintenanceWindowInProgress);
+            Rule.forEach(PostgresCluster::of, InstanceRules::maintenanceWindowInProgress));
 
-    private static void maintenanceWindowInProgress(Manifests manifests, Findings findings) {
-        for (var cluster : PostgresCluster.of(manifests)) {
-            cluster.spec()
-                    .at("nodeMaintenanceWindow", "inProgress")
-                    .filter(Yaml::isTrue)
-                    .ifPresent(open -> findings.at(
-                            open,
-                            cluster.id(),
-                            "the maintenance window is open, so no PDB protects the instances",
-                            "spec: {nodeMaintenanceWindow: {inProgress: false}}"));
-        }
+    private static void maintenanceWindowInProgress(PostgresCluster cluster, Manifests manifests, Findings findings) {
+        cluster.spec()
+                .at("nodeMaintenanceWindow", "inProgress")
+                .filter(Yaml::isTrue)
+                .ifPresent(open -> findings.at(
+                        open,
+                        cluster.id(),
+                        "the maintenance window is open, so no PDB protects the instances",
+                        "spec: {nodeMaintenanceWindow: {inProgress: false}}"));
     }
 
     /** A CloudNativePG cluster with fenced or hibernated instances. */
@@ -121,25 +113,23 @@ public final class InstanceRules {
             "Fenced and hibernated instances neither serve nor take over.",
             "Remove the annotation when the maintenance is finished.",
             PostgresCluster.DOCS + "fencing/",
-            InstanceRules::fencedInstances);
+            Rule.forEach(PostgresCluster::of, InstanceRules::fencedInstances));
 
     /** Annotations that stop instances, and their values that do not. */
     private static final Map<String, Set<String>> STOPPING =
             Map.of("cnpg.io/fencedInstances", Set.of("", "[]"), "cnpg.io/hibernation", Set.of("", "off"));
 
-    private static void fencedInstances(Manifests manifests, Findings findings) {
-        for (var cluster : PostgresCluster.of(manifests)) {
-            var annotations = cluster.object().textsAt("metadata", "annotations");
-            STOPPING.forEach((name, harmless) -> {
-                if (!harmless.contains(annotations.getOrDefault(name, "").strip())) {
-                    findings.at(
-                            cluster.object().get("metadata").get("annotations").get(name),
-                            cluster.id(),
-                            name + " keeps instances stopped: " + annotations.get(name),
-                            "metadata: {annotations: {" + name + ": null}}");
-                }
-            });
-        }
+    private static void fencedInstances(PostgresCluster cluster, Manifests manifests, Findings findings) {
+        var annotations = cluster.object().textsAt("metadata", "annotations");
+        STOPPING.forEach((name, harmless) -> {
+            if (!harmless.contains(annotations.getOrDefault(name, "").strip())) {
+                findings.at(
+                        cluster.object().get("metadata").get("annotations").get(name),
+                        cluster.id(),
+                        name + " keeps instances stopped: " + annotations.get(name),
+                        "metadata: {annotations: {" + name + ": null}}");
+            }
+        });
     }
 
     /** A CloudNativePG cluster with enablePDB: false and no PodDisruptionBudget of its own. */
@@ -150,24 +140,22 @@ public final class InstanceRules {
             "Keep enablePDB on. The operator's PDBs allow the primary's eviction only after a switchover.",
             PostgresCluster.DOCS + "kubernetes_upgrade/#pod-disruption-budgets",
             "ZoneDrainScenario",
-            InstanceRules::postgresBudgetsDisabled);
+            Rule.forEach(PostgresCluster::of, InstanceRules::postgresBudgetsDisabled));
 
-    private static void postgresBudgetsDisabled(Manifests manifests, Findings findings) {
-        for (var cluster : PostgresCluster.of(manifests)) {
-            var off = cluster.spec().at("enablePDB").filter(Yaml::isFalse);
-            var own = cluster.pods(manifests)
-                    .filter(pods ->
-                            !manifests.selecting("PodDisruptionBudget", pods).isEmpty())
-                    .isPresent();
-            if (off.isPresent() && cluster.instances() > 1 && !own) {
-                findings.at(
-                        off.get(),
-                        cluster.id(),
-                        "no PDB protects the " + cluster.instances() + " instances",
-                        Optional.of("spec: {enablePDB: true}")
-                                // With two zones, the operator's PDBs can block the drain of a zone.
-                                .filter(patch -> manifests.topology().zones().size() != 2));
-            }
+    private static void postgresBudgetsDisabled(PostgresCluster cluster, Manifests manifests, Findings findings) {
+        var off = cluster.spec().at("enablePDB").filter(Yaml::isFalse);
+        var own = cluster.pods(manifests)
+                .filter(pods ->
+                        !manifests.selecting("PodDisruptionBudget", pods).isEmpty())
+                .isPresent();
+        if (off.isPresent() && cluster.instances() > 1 && !own) {
+            findings.at(
+                    off.get(),
+                    cluster.id(),
+                    "no PDB protects the " + cluster.instances() + " instances",
+                    Optional.of("spec: {enablePDB: true}")
+                            // With two zones, the operator's PDBs can block the drain of a zone.
+                            .filter(patch -> manifests.topology().zones().size() != 2));
         }
     }
 }

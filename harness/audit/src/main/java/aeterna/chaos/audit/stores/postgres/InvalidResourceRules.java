@@ -21,7 +21,7 @@ public final class InvalidResourceRules {
             "The operator rejects the Cluster, so it is neither created nor updated.",
             "Remove the parameter. Most of them have a field in the Cluster resource.",
             PostgresCluster.DOCS + "postgresql_conf/#fixed-parameters",
-            InvalidResourceRules::operatorManagedParameter);
+            Rule.forEach(PostgresCluster::of, InvalidResourceRules::operatorManagedParameter));
 
     /** As of 1.30; {@link StandbyRules#MANUAL_STANDBY_NAMES} has the one that is missing here. */
     private static final Set<String> FIXED = Set.of("""
@@ -39,22 +39,20 @@ public final class InvalidResourceRules {
         unix_socket_permissions
         """.strip().split("\\s+", -1));
 
-    private static void operatorManagedParameter(Manifests manifests, Findings findings) {
-        for (var cluster : PostgresCluster.of(manifests)) {
-            cluster.spec()
-                    .at("postgresql", "parameters")
-                    // The operator adds these parameters to the live object.
-                    .filter(parameters -> parameters.isMapping() && !Manifests.isLive(cluster.object()))
-                    .ifPresent(parameters -> parameters.map().forEach((name, value) -> {
-                        if (FIXED.contains(name)) {
-                            findings.at(
-                                    value,
-                                    cluster.id(),
-                                    "CloudNativePG sets " + name + " itself and rejects it here",
-                                    "spec: {postgresql: {parameters: {" + name + ": null}}}");
-                        }
-                    }));
-        }
+    private static void operatorManagedParameter(PostgresCluster cluster, Manifests manifests, Findings findings) {
+        cluster.spec()
+                .at("postgresql", "parameters")
+                // The operator adds these parameters to the live object.
+                .filter(parameters -> parameters.isMapping() && !Manifests.isLive(cluster.object()))
+                .ifPresent(parameters -> parameters.map().forEach((name, value) -> {
+                    if (FIXED.contains(name)) {
+                        findings.at(
+                                value,
+                                cluster.id(),
+                                "CloudNativePG sets " + name + " itself and rejects it here",
+                                "spec: {postgresql: {parameters: {" + name + ": null}}}");
+                    }
+                }));
     }
 
     /** A Pooler or backup that refers to a CloudNativePG cluster which does not exist. */

@@ -11,6 +11,7 @@ import aeterna.chaos.audit.stores.settings.PostgresCluster;
 import aeterna.chaos.manifest.KubeObjects;
 import aeterna.chaos.manifest.OperatorKind;
 import aeterna.chaos.manifest.PodTemplates;
+import aeterna.chaos.yaml.Yaml;
 import java.util.regex.Pattern;
 
 /** The rules for CloudNativePG's Poolers. */
@@ -60,16 +61,14 @@ public final class PoolerRules {
             "Run at least two instances on different nodes, and add a PodDisruptionBudget for them.",
             PostgresCluster.DOCS + "connection_pooling/",
             "PoolerLossScenario",
-            PoolerRules::singlePooler);
+            Rule.forKind(OperatorKind.CNPG_POOLER, PoolerRules::singlePooler));
 
-    private static void singlePooler(Manifests manifests, Findings findings) {
-        for (var pooler : manifests.ofKind(OperatorKind.CNPG_POOLER)) {
-            if (pooler.numberAt("spec", "instances").orElse(1) < 2) {
-                findings.at(
-                        pooler.atOrSelf("spec", "instances"),
-                        KubeObjects.id(pooler),
-                        "all clients connect through one pod");
-            }
+    private static void singlePooler(Yaml pooler, Manifests manifests, Findings findings) {
+        if (pooler.numberAt("spec", "instances").orElse(1) < 2) {
+            findings.at(
+                    pooler.atOrSelf("spec", "instances"),
+                    KubeObjects.id(pooler),
+                    "all clients connect through one pod");
         }
     }
 
@@ -81,23 +80,21 @@ public final class PoolerRules {
             "Set smartShutdownTimeout: 0. The pooler keeps its client connections, so clients only see a short pause.",
             PostgresCluster.DOCS + "instance_manager/#shutdown-control",
             "NodeDrainScenario",
-            PoolerRules::shutdownWaitsForPooler);
+            Rule.forEach(PostgresCluster::of, PoolerRules::shutdownWaitsForPooler));
 
     /** In seconds; short enough not to delay a failover much. */
     private static final int MAX_SMART_SHUTDOWN = 10;
 
-    private static void shutdownWaitsForPooler(Manifests manifests, Findings findings) {
-        for (var cluster : PostgresCluster.of(manifests)) {
-            var waits = cluster.seconds(180, "smartShutdownTimeout");
-            var poolers = cluster.users(manifests, "Pooler");
-            if (waits > MAX_SMART_SHUTDOWN && poolers.findAny().isPresent()) {
-                findings.at(
-                        cluster.place("smartShutdownTimeout"),
-                        cluster.id(),
-                        "the primary waits " + waits
-                                + " s for clients to disconnect, and the pooler keeps its connections open",
-                        "spec: {smartShutdownTimeout: 0}");
-            }
+    private static void shutdownWaitsForPooler(PostgresCluster cluster, Manifests manifests, Findings findings) {
+        var waits = cluster.seconds(180, "smartShutdownTimeout");
+        var poolers = cluster.users(manifests, "Pooler");
+        if (waits > MAX_SMART_SHUTDOWN && poolers.findAny().isPresent()) {
+            findings.at(
+                    cluster.place("smartShutdownTimeout"),
+                    cluster.id(),
+                    "the primary waits " + waits
+                            + " s for clients to disconnect, and the pooler keeps its connections open",
+                    "spec: {smartShutdownTimeout: 0}");
         }
     }
 
@@ -109,24 +106,22 @@ public final class PoolerRules {
             "Set server_login_retry to 1 and server_connect_timeout to 3 or 4 seconds.",
             "https://www.pgbouncer.org/config.html#server_login_retry",
             "PostgresPrimaryLossScenario",
-            PoolerRules::longPoolerLoginRetry);
+            Rule.forKind(OperatorKind.CNPG_POOLER, PoolerRules::longPoolerLoginRetry));
 
     /** Seconds. */
     private static final int MAX_LOGIN_RETRY = 5;
 
-    private static void longPoolerLoginRetry(Manifests manifests, Findings findings) {
-        for (var pooler : manifests.ofKind(OperatorKind.CNPG_POOLER)) {
-            // PgBouncer's default.
-            var pause = pooler.numberAt("spec", "pgbouncer", "parameters", "server_login_retry")
-                    .orElse(15);
-            if (pause > MAX_LOGIN_RETRY) {
-                findings.at(
-                        pooler.atOrSelf("spec", "pgbouncer", "parameters", "server_login_retry"),
-                        KubeObjects.id(pooler),
-                        "PgBouncer waits " + pause
-                                + " s after a failed login before it tries the new primary (server_login_retry)",
-                        "spec: {pgbouncer: {parameters: {server_login_retry: \"1\", server_connect_timeout: \"4\"}}}");
-            }
+    private static void longPoolerLoginRetry(Yaml pooler, Manifests manifests, Findings findings) {
+        // PgBouncer's default.
+        var pause = pooler.numberAt("spec", "pgbouncer", "parameters", "server_login_retry")
+                .orElse(15);
+        if (pause > MAX_LOGIN_RETRY) {
+            findings.at(
+                    pooler.atOrSelf("spec", "pgbouncer", "parameters", "server_login_retry"),
+                    KubeObjects.id(pooler),
+                    "PgBouncer waits " + pause
+                            + " s after a failed login before it tries the new primary (server_login_retry)",
+                    "spec: {pgbouncer: {parameters: {server_login_retry: \"1\", server_connect_timeout: \"4\"}}}");
         }
     }
 
@@ -138,20 +133,18 @@ public final class PoolerRules {
             "Give the pgbouncer container in the template a preStop hook that sleeps 5 s.",
             "https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-termination",
             "PoolerLossScenario",
-            PoolerRules::poolerWithoutPreStop);
+            Rule.forKind(OperatorKind.CNPG_POOLER, PoolerRules::poolerWithoutPreStop));
 
-    private static void poolerWithoutPreStop(Manifests manifests, Findings findings) {
-        for (var pooler : manifests.ofKind(OperatorKind.CNPG_POOLER)) {
-            var waits = PodTemplates.containers(pooler).stream()
-                    .anyMatch(container -> container.has("lifecycle", "preStop"));
-            if (!waits) {
-                findings.at(
-                        pooler.atOrSelf("spec", "template"),
-                        KubeObjects.id(pooler),
-                        "PgBouncer stops listening while the Service still routes to it",
-                        "spec: {template: {spec: {containers: [{name: pgbouncer, lifecycle: {preStop: {sleep:"
-                                + " {seconds: 5}}}}]}}}");
-            }
+    private static void poolerWithoutPreStop(Yaml pooler, Manifests manifests, Findings findings) {
+        var waits = PodTemplates.containers(pooler).stream()
+                .anyMatch(container -> container.has("lifecycle", "preStop"));
+        if (!waits) {
+            findings.at(
+                    pooler.atOrSelf("spec", "template"),
+                    KubeObjects.id(pooler),
+                    "PgBouncer stops listening while the Service still routes to it",
+                    "spec: {template: {spec: {containers: [{name: pgbouncer, lifecycle: {preStop: {sleep:"
+                            + " {seconds: 5}}}}]}}}");
         }
     }
 
@@ -163,27 +156,25 @@ public final class PoolerRules {
             "Connect listeners to the -rw Service directly, or to a Pooler with poolMode: session.",
             "https://www.pgbouncer.org/features.html",
             "OpalServerLossScenario",
-            PoolerRules::listensThroughPooler);
+            Rule.forEach(OpalServers::of, PoolerRules::listensThroughPooler));
 
     private static final Pattern HOST = Pattern.compile("postgres\\w*://(?:[^/]*@)?([\\w-]+)");
 
-    private static void listensThroughPooler(Manifests manifests, Findings findings) {
-        for (var servers : OpalServers.of(manifests)) {
-            servers.backbone()
-                    .ifPresent(backbone -> HOST.matcher(backbone.textAt().orElse(""))
-                            .results()
-                            .flatMap(host -> manifests
-                                    .named(
-                                            Manifests.type(OperatorKind.CNPG_POOLER),
-                                            host.group(1),
-                                            KubeObjects.namespace(servers.pods().object()))
-                                    .stream())
-                            .filter(pooler -> pooler.is("transaction", "spec", "pgbouncer", "poolMode"))
-                            .forEach(pooler -> findings.at(
-                                    backbone,
-                                    servers.id(),
-                                    "the servers listen through " + KubeObjects.id(pooler)
-                                            + ", whose poolMode is transaction")));
-        }
+    private static void listensThroughPooler(OpalServers servers, Manifests manifests, Findings findings) {
+        servers.backbone()
+                .ifPresent(backbone -> HOST.matcher(backbone.textAt().orElse(""))
+                        .results()
+                        .flatMap(host -> manifests
+                                .named(
+                                        Manifests.type(OperatorKind.CNPG_POOLER),
+                                        host.group(1),
+                                        KubeObjects.namespace(servers.pods().object()))
+                                .stream())
+                        .filter(pooler -> pooler.is("transaction", "spec", "pgbouncer", "poolMode"))
+                        .forEach(pooler -> findings.at(
+                                backbone,
+                                servers.id(),
+                                "the servers listen through " + KubeObjects.id(pooler)
+                                        + ", whose poolMode is transaction")));
     }
 }

@@ -80,7 +80,7 @@ public final class StandbyRules {
             "Set the number of confirming standbys under postgresql.synchronous. The operator maintains the names.",
             PostgresCluster.DOCS + "replication/#synchronous-replication",
             "PostgresStandbyLossScenario",
-            StandbyRules::manualStandbyNames);
+            Rule.forEach(PostgresCluster::of, StandbyRules::manualStandbyNames));
 
     private static final Pattern STANDBY_LIST =
             Pattern.compile("(?i)(?:(?:any|first)\\s+)?(\\d{1,4})\\s*\\(([^)]*)\\)");
@@ -88,23 +88,21 @@ public final class StandbyRules {
             "spec: {postgresql: {parameters: {synchronous_standby_names: null}, synchronous: {method: any, number:"
                     + " 1}}}";
 
-    private static void manualStandbyNames(Manifests manifests, Findings findings) {
-        for (var cluster : PostgresCluster.of(manifests)) {
-            Stream.of(
-                            cluster.spec().at("postgresql", "parameters", "synchronous_standby_names"),
-                            cluster.spec().at("postgresql", "synchronous_standby_names"))
-                    .flatMap(Optional::stream)
-                    .forEach(names -> findings.at(
-                            names,
-                            cluster.id(),
-                            "CloudNativePG rejects synchronous_standby_names"
-                                    + explainStandbyNames(
-                                            cluster, names.textAt().orElse("")),
-                            Optional.of(SYNCHRONOUS_PATCH)
-                                    .filter(patch -> cluster.instances() > 2
-                                            && cluster.parameter("synchronous_standby_names")
-                                                    .isPresent())));
-        }
+    private static void manualStandbyNames(PostgresCluster cluster, Manifests manifests, Findings findings) {
+        Stream.of(
+                        cluster.spec().at("postgresql", "parameters", "synchronous_standby_names"),
+                        cluster.spec().at("postgresql", "synchronous_standby_names"))
+                .flatMap(Optional::stream)
+                .forEach(names -> findings.at(
+                        names,
+                        cluster.id(),
+                        "CloudNativePG rejects synchronous_standby_names"
+                                + explainStandbyNames(
+                                        cluster, names.textAt().orElse("")),
+                        Optional.of(SYNCHRONOUS_PATCH)
+                                .filter(patch -> cluster.instances() > 2
+                                        && cluster.parameter("synchronous_standby_names")
+                                                .isPresent())));
     }
 
     /** How PostgreSQL would interpret the value. */
@@ -135,35 +133,33 @@ public final class StandbyRules {
                     + " method: any and number: 1.",
             PostgresCluster.DOCS + "replication/#synchronous-replication",
             "PostgresPrimaryLossScenario",
-            StandbyRules::asynchronousCommits);
+            Rule.forEach(PostgresCluster::of, StandbyRules::asynchronousCommits));
 
     private static final Set<String> LOCAL_COMMIT = Set.of("off", "local", "false", "no", "0");
 
-    private static void asynchronousCommits(Manifests manifests, Findings findings) {
-        for (var cluster : PostgresCluster.of(manifests)) {
-            if (cluster.instances() > 1 && cluster.takesWrites()) {
-                var none = cluster.synchronous().isEmpty() && cluster.seconds(0, "maxSyncReplicas") == 0;
-                var commit = cluster.parameter("synchronous_commit").filter(LOCAL_COMMIT::contains);
-                if (none) {
-                    findings.at(
-                            cluster.place("postgresql"),
-                            cluster.id(),
-                            "replication is asynchronous",
-                            Optional.of(
-                                            "spec: {postgresql: {synchronous: {method: any, number: 1, failoverQuorum: true}"
-                                                    + (cluster.parameter("wal_receiver_timeout")
-                                                                    .isEmpty()
-                                                            ? ", parameters: {wal_receiver_timeout: 60s}"
-                                                            : "")
-                                                    + "}}")
-                                    .filter(patch -> cluster.canAffordConfirmation(manifests)));
-                } else if (commit.isPresent()) {
-                    findings.at(
-                            cluster.place("postgresql", "parameters", "synchronous_commit"),
-                            cluster.id(),
-                            "synchronous_commit is " + commit.get() + ", so commits do not wait for a standby",
-                            "spec: {postgresql: {parameters: {synchronous_commit: \"on\"}}}");
-                }
+    private static void asynchronousCommits(PostgresCluster cluster, Manifests manifests, Findings findings) {
+        if (cluster.instances() > 1 && cluster.takesWrites()) {
+            var none = cluster.synchronous().isEmpty() && cluster.seconds(0, "maxSyncReplicas") == 0;
+            var commit = cluster.parameter("synchronous_commit").filter(LOCAL_COMMIT::contains);
+            if (none) {
+                findings.at(
+                        cluster.place("postgresql"),
+                        cluster.id(),
+                        "replication is asynchronous",
+                        Optional.of(
+                                        "spec: {postgresql: {synchronous: {method: any, number: 1, failoverQuorum: true}"
+                                                + (cluster.parameter("wal_receiver_timeout")
+                                                                .isEmpty()
+                                                        ? ", parameters: {wal_receiver_timeout: 60s}"
+                                                        : "")
+                                                + "}}")
+                                .filter(patch -> cluster.canAffordConfirmation(manifests)));
+            } else if (commit.isPresent()) {
+                findings.at(
+                        cluster.place("postgresql", "parameters", "synchronous_commit"),
+                        cluster.id(),
+                        "synchronous_commit is " + commit.get() + ", so commits do not wait for a standby",
+                        "spec: {postgresql: {parameters: {synchronous_commit: \"on\"}}}");
             }
         }
     }
@@ -178,23 +174,21 @@ public final class StandbyRules {
                     + " that has every confirmed write.",
             PostgresCluster.DOCS + "failover/#failover-quorum-quorum-based-failover",
             "ZoneOutageScenario",
-            StandbyRules::laggingStandbyPromoted);
+            Rule.forEach(PostgresCluster::of, StandbyRules::laggingStandbyPromoted));
 
-    private static void laggingStandbyPromoted(Manifests manifests, Findings findings) {
-        for (var cluster : PostgresCluster.of(manifests)) {
-            var confirming = cluster.confirming();
-            var asks = cluster.spec()
-                    .at("postgresql", "synchronous", "failoverQuorum")
-                    .or(() -> cluster.object().at("metadata", "annotations", "alpha.cnpg.io/failoverQuorum"))
-                    .filter(Yaml::isTrue);
-            if (confirming > 0 && confirming < cluster.instances() - 1 && asks.isEmpty()) {
-                findings.at(
-                        cluster.place("postgresql", "synchronous"),
-                        cluster.id(),
-                        "only " + confirming + " of " + (cluster.instances() - 1)
-                                + " standbys must have the latest commits, but any standby can be promoted",
-                        "spec: {postgresql: {synchronous: {failoverQuorum: true}}}");
-            }
+    private static void laggingStandbyPromoted(PostgresCluster cluster, Manifests manifests, Findings findings) {
+        var confirming = cluster.confirming();
+        var asks = cluster.spec()
+                .at("postgresql", "synchronous", "failoverQuorum")
+                .or(() -> cluster.object().at("metadata", "annotations", "alpha.cnpg.io/failoverQuorum"))
+                .filter(Yaml::isTrue);
+        if (confirming > 0 && confirming < cluster.instances() - 1 && asks.isEmpty()) {
+            findings.at(
+                    cluster.place("postgresql", "synchronous"),
+                    cluster.id(),
+                    "only " + confirming + " of " + (cluster.instances() - 1)
+                            + " standbys must have the latest commits, but any standby can be promoted",
+                    "spec: {postgresql: {synchronous: {failoverQuorum: true}}}");
         }
     }
 
@@ -206,24 +200,22 @@ public final class StandbyRules {
             "Spread the instances over more zones, or require as many confirmations as one zone can hold instances.",
             PostgresCluster.DOCS + "failover/#failover-quorum-quorum-based-failover",
             "ZoneOutageScenario",
-            StandbyRules::synchronousStandbysInOneZone);
+            Rule.forEach(PostgresCluster::of, StandbyRules::synchronousStandbysInOneZone));
 
-    private static void synchronousStandbysInOneZone(Manifests manifests, Findings findings) {
-        for (var cluster : PostgresCluster.of(manifests)) {
-            var confirming = cluster.confirming();
-            cluster.pods(manifests).stream()
-                    .mapToInt(made -> made.maxPodsPerZone(manifests.topology()))
-                    // Another rule reports a zone that holds half of the instances.
-                    .filter(lost -> confirming > 0 && lost > confirming && 2 * lost < cluster.instances())
-                    .findFirst()
-                    .ifPresent(lost -> findings.at(
-                            cluster.place("postgresql", "synchronous", "number"),
-                            cluster.id(),
-                            "one zone can hold " + lost + " of " + cluster.instances()
-                                    + " instances, and only the primary and " + confirming
-                                    + " more must have the latest commits",
-                            "spec: {postgresql: {synchronous: {number: " + lost + "}}}"));
-        }
+    private static void synchronousStandbysInOneZone(PostgresCluster cluster, Manifests manifests, Findings findings) {
+        var confirming = cluster.confirming();
+        cluster.pods(manifests).stream()
+                .mapToInt(made -> made.maxPodsPerZone(manifests.topology()))
+                // Another rule reports a zone that holds half of the instances.
+                .filter(lost -> confirming > 0 && lost > confirming && 2 * lost < cluster.instances())
+                .findFirst()
+                .ifPresent(lost -> findings.at(
+                        cluster.place("postgresql", "synchronous", "number"),
+                        cluster.id(),
+                        "one zone can hold " + lost + " of " + cluster.instances()
+                                + " instances, and only the primary and " + confirming
+                                + " more must have the latest commits",
+                        "spec: {postgresql: {synchronous: {number: " + lost + "}}}"));
     }
 
     /** Replication slots without max_slot_wal_keep_size in a CloudNativePG cluster. */
@@ -235,7 +227,7 @@ public final class StandbyRules {
                     + " further behind must be cloned again.",
             PostgresCluster.DOCS + "replication/#capping-the-wal-size-retained-for-replication-slots",
             "DiskFullScenario",
-            StandbyRules::unlimitedSlotWal);
+            Rule.forEach(PostgresCluster::of, StandbyRules::unlimitedSlotWal));
 
     /** A quarter of the volume that holds the WAL. */
     private static Optional<String> slotWalLimit(PostgresCluster cluster) {
@@ -247,19 +239,17 @@ public final class StandbyRules {
                 .map(size -> Integer.parseInt(size.replace("Gi", "")) * 256 + "MB");
     }
 
-    private static void unlimitedSlotWal(Manifests manifests, Findings findings) {
-        for (var cluster : PostgresCluster.of(manifests)) {
-            var slots = !cluster.spec().isFalse("replicationSlots", "highAvailability", "enabled");
-            var limit = cluster.parameter("max_slot_wal_keep_size").orElse("-1");
-            if (cluster.instances() > 1 && slots && limit.equals("-1")) {
-                findings.at(
-                        cluster.place("postgresql", "parameters", "max_slot_wal_keep_size"),
-                        cluster.id(),
-                        "the primary keeps unlimited WAL for a standby that is down",
-                        slotWalLimit(cluster)
-                                .map(size ->
-                                        "spec: {postgresql: {parameters: {max_slot_wal_keep_size: " + size + "}}}"));
-            }
+    private static void unlimitedSlotWal(PostgresCluster cluster, Manifests manifests, Findings findings) {
+        var slots = !cluster.spec().isFalse("replicationSlots", "highAvailability", "enabled");
+        var limit = cluster.parameter("max_slot_wal_keep_size").orElse("-1");
+        if (cluster.instances() > 1 && slots && limit.equals("-1")) {
+            findings.at(
+                    cluster.place("postgresql", "parameters", "max_slot_wal_keep_size"),
+                    cluster.id(),
+                    "the primary keeps unlimited WAL for a standby that is down",
+                    slotWalLimit(cluster)
+                            .map(size ->
+                                    "spec: {postgresql: {parameters: {max_slot_wal_keep_size: " + size + "}}}"));
         }
     }
 }

@@ -29,7 +29,7 @@ public final class CacheRules {
                     + " the pod is deleted.",
             "https://github.com/dragonflydb/dragonfly-operator/issues/302",
             "CachePrimaryLossScenario",
-            CacheRules::longCacheToleration);
+            Rule.forKind(OperatorKind.DRAGONFLY, CacheRules::longCacheToleration));
 
     private static final int FOR_EVER = Integer.MAX_VALUE;
 
@@ -46,25 +46,23 @@ public final class CacheRules {
             - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 5}
         """;
 
-    private static void longCacheToleration(Manifests manifests, Findings findings) {
-        for (var cache : manifests.ofKind(OperatorKind.DRAGONFLY)) {
-            var stays = TAINTS.stream()
-                    .mapToInt(taint -> tolerationSeconds(cache, taint))
-                    .max()
-                    .orElse(0);
-            if (cache.numberAt("spec", "replicas").orElse(1) > 1 && stays > PostgresCluster.PROMISED) {
-                findings.at(
-                        cache.atOrSelf("spec", "tolerations"),
-                        KubeObjects.id(cache),
-                        "the primary stays on a failed node "
-                                + (stays == FOR_EVER ? "until the node returns" : "for " + stays + " s")
-                                + ", and no replica takes over before that",
-                        Optional.of(TOLERATIONS_PATCH)
-                                // The patch replaces the whole list.
-                                .filter(patch -> cache.listAt("spec", "tolerations").stream()
-                                        .allMatch(toleration -> TAINTS.contains(
-                                                toleration.textAt("key").orElse("")))));
-            }
+    private static void longCacheToleration(Yaml cache, Manifests manifests, Findings findings) {
+        var stays = TAINTS.stream()
+                .mapToInt(taint -> tolerationSeconds(cache, taint))
+                .max()
+                .orElse(0);
+        if (cache.numberAt("spec", "replicas").orElse(1) > 1 && stays > PostgresCluster.PROMISED) {
+            findings.at(
+                    cache.atOrSelf("spec", "tolerations"),
+                    KubeObjects.id(cache),
+                    "the primary stays on a failed node "
+                            + (stays == FOR_EVER ? "until the node returns" : "for " + stays + " s")
+                            + ", and no replica takes over before that",
+                    Optional.of(TOLERATIONS_PATCH)
+                            // The patch replaces the whole list.
+                            .filter(patch -> cache.listAt("spec", "tolerations").stream()
+                                    .allMatch(toleration -> TAINTS.contains(
+                                            toleration.textAt("key").orElse("")))));
         }
     }
 
@@ -86,19 +84,17 @@ public final class CacheRules {
             "Run two instances, and let them leave a failed node within seconds. The operator makes one a replica of the other.",
             "https://www.dragonflydb.io/docs/managing-dragonfly/high-availability",
             "CachePrimaryLossScenario",
-            CacheRules::singleCache);
+            Rule.forKind(OperatorKind.DRAGONFLY, CacheRules::singleCache));
 
-    private static void singleCache(Manifests manifests, Findings findings) {
-        for (var cache : manifests.ofKind(OperatorKind.DRAGONFLY)) {
-            if (cache.numberAt("spec", "replicas").orElse(1) < 2) {
-                findings.at(
-                        cache.atOrSelf("spec", "replicas"),
-                        KubeObjects.id(cache),
-                        "there is one instance and no replica",
-                        Optional.of(TOLERATIONS_PATCH + "  replicas: 2\n")
-                                .filter(patch ->
-                                        cache.listAt("spec", "tolerations").isEmpty()));
-            }
+    private static void singleCache(Yaml cache, Manifests manifests, Findings findings) {
+        if (cache.numberAt("spec", "replicas").orElse(1) < 2) {
+            findings.at(
+                    cache.atOrSelf("spec", "replicas"),
+                    KubeObjects.id(cache),
+                    "there is one instance and no replica",
+                    Optional.of(TOLERATIONS_PATCH + "  replicas: 2\n")
+                            .filter(patch ->
+                                    cache.listAt("spec", "tolerations").isEmpty()));
         }
     }
 
@@ -109,7 +105,7 @@ public final class CacheRules {
             "If all instances restart, for example after a power failure, the cache starts empty. Sessions and locks are lost.",
             "Configure spec.snapshot with a cron schedule and a persistentVolumeClaimSpec or an S3 directory.",
             "https://www.dragonflydb.io/docs/managing-dragonfly/operator/snapshot-pvc",
-            CacheRules::cacheWithoutSnapshots);
+            Rule.forKind(OperatorKind.DRAGONFLY, CacheRules::cacheWithoutSnapshots));
 
     private static final String SNAPSHOT_PATCH = """
         spec:
@@ -118,11 +114,9 @@ public final class CacheRules {
             persistentVolumeClaimSpec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 2Gi}}}
         """;
 
-    private static void cacheWithoutSnapshots(Manifests manifests, Findings findings) {
-        for (var cache : manifests.ofKind(OperatorKind.DRAGONFLY)) {
-            if (!cache.has("spec", "snapshot")) {
-                findings.at(cache, KubeObjects.id(cache), "no snapshots are configured", SNAPSHOT_PATCH);
-            }
+    private static void cacheWithoutSnapshots(Yaml cache, Manifests manifests, Findings findings) {
+        if (!cache.has("spec", "snapshot")) {
+            findings.at(cache, KubeObjects.id(cache), "no snapshots are configured", SNAPSHOT_PATCH);
         }
     }
 

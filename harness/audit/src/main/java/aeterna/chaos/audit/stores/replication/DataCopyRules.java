@@ -58,20 +58,18 @@ public final class DataCopyRules {
             "Each write is replicated twice. Commits take longer, with little gain in durability.",
             "Use a StorageClass with one replica, local if possible. The database keeps the other copies.",
             PostgresCluster.DOCS + "storage/",
-            DataCopyRules::replicatedTwice);
+            Rule.forEach(PostgresCluster::of, DataCopyRules::replicatedTwice));
 
-    private static void replicatedTwice(Manifests manifests, Findings findings) {
-        for (var cluster : PostgresCluster.of(manifests)) {
-            cluster.spec()
-                    .at("storage", "storageClass")
-                    .filter(name -> cluster.instances() > 1
-                            && replicates(manifests, name.textAt().orElse("")))
-                    .ifPresent(name -> findings.at(
-                            name,
-                            cluster.id(),
-                            "each of the " + cluster.instances() + " instances uses the replicated StorageClass "
-                                    + name.text()));
-        }
+    private static void replicatedTwice(PostgresCluster cluster, Manifests manifests, Findings findings) {
+        cluster.spec()
+                .at("storage", "storageClass")
+                .filter(name -> cluster.instances() > 1
+                        && replicates(manifests, name.textAt().orElse("")))
+                .ifPresent(name -> findings.at(
+                        name,
+                        cluster.id(),
+                        "each of the " + cluster.instances() + " instances uses the replicated StorageClass "
+                                + name.text()));
     }
 
     private static boolean replicates(Manifests manifests, String name) {
@@ -96,28 +94,26 @@ public final class DataCopyRules {
             "Set OPAL_BROADCAST_URI to a PostgreSQL, Redis or Kafka server that all OPAL servers can reach.",
             "https://docs.opal.ac/getting-started/running-opal/run-opal-server/broadcast-interface",
             "OpalServerLossScenario",
-            DataCopyRules::opalWithoutBroadcast);
+            Rule.forEach(OpalServers::of, DataCopyRules::opalWithoutBroadcast));
 
     /** The scheme may also come from a variable. */
     private static final Pattern BROADCAST_SCHEME =
             Pattern.compile("^(postgres|postgresql|redis|rediss|kafka)://|^\\$");
 
-    private static void opalWithoutBroadcast(Manifests manifests, Findings findings) {
-        for (var servers : OpalServers.of(manifests)) {
-            var backbone = servers.backbone();
-            if (servers.processes() > 1 && backbone.isEmpty() && !servers.takesMoreFromElsewhere()) {
-                findings.at(
-                        servers.pods().object(),
-                        servers.id(),
-                        servers.processes() + " servers run without OPAL_BROADCAST_URI");
-            } else if (backbone.flatMap(Yaml::textAt)
-                    .filter(uri -> !BROADCAST_SCHEME.matcher(uri).find())
-                    .isPresent()) {
-                findings.at(
-                        backbone.get(),
-                        servers.id(),
-                        "OPAL_BROADCAST_URI must start with postgres://, redis:// or kafka://");
-            }
+    private static void opalWithoutBroadcast(OpalServers servers, Manifests manifests, Findings findings) {
+        var backbone = servers.backbone();
+        if (servers.processes() > 1 && backbone.isEmpty() && !servers.takesMoreFromElsewhere()) {
+            findings.at(
+                    servers.pods().object(),
+                    servers.id(),
+                    servers.processes() + " servers run without OPAL_BROADCAST_URI");
+        } else if (backbone.flatMap(Yaml::textAt)
+                .filter(uri -> !BROADCAST_SCHEME.matcher(uri).find())
+                .isPresent()) {
+            findings.at(
+                    backbone.get(),
+                    servers.id(),
+                    "OPAL_BROADCAST_URI must start with postgres://, redis:// or kafka://");
         }
     }
 }

@@ -21,36 +21,34 @@ public final class QdrantRules {
             "Set cluster.enabled: true, and start every peer except the first with --bootstrap and the address of a running peer.",
             QdrantPeers.DEPLOYMENT,
             "QdrantPeerLossScenario",
-            QdrantRules::unclusteredQdrantReplicas);
+            Rule.forEach(QdrantPeers::of, QdrantRules::unclusteredQdrantReplicas));
 
-    private static void unclusteredQdrantReplicas(Manifests manifests, Findings findings) {
-        for (var qdrant : QdrantPeers.of(manifests)) {
-            if (qdrant.pods().replicas() > 1) {
-                var together = qdrant.setting("cluster", "enabled")
-                        .flatMap(Yaml::textAt)
-                        .filter(Containers::isOn)
-                        .isPresent();
-                if (!together) {
-                    findings.counting(qdrant.pods())
-                            .unless(qdrant.pods()
-                                    .config()
-                                    .doubt()
-                                    .filter(doubt ->
-                                            qdrant.setting("cluster", "enabled").isEmpty()))
-                            .at(
-                                    qdrant.setting("cluster", "enabled")
-                                            .orElse(qdrant.pods().object()),
-                                    qdrant.id(),
-                                    qdrant.pods().replicas() + " peers run without cluster.enabled: true");
-                } else if (!joins(qdrant)) {
-                    findings.counting(qdrant.pods())
-                            .unless(qdrant.pods().config().doubt())
-                            .at(
-                                    qdrant.pods().object(),
-                                    qdrant.id(),
-                                    "none of the " + qdrant.pods().replicas()
-                                            + " peers joins another one with --bootstrap");
-                }
+    private static void unclusteredQdrantReplicas(QdrantPeers qdrant, Manifests manifests, Findings findings) {
+        if (qdrant.pods().replicas() > 1) {
+            var together = qdrant.setting("cluster", "enabled")
+                    .flatMap(Yaml::textAt)
+                    .filter(Containers::isOn)
+                    .isPresent();
+            if (!together) {
+                findings.counting(qdrant.pods())
+                        .unless(qdrant.pods()
+                                .config()
+                                .doubt()
+                                .filter(doubt ->
+                                        qdrant.setting("cluster", "enabled").isEmpty()))
+                        .at(
+                                qdrant.setting("cluster", "enabled")
+                                        .orElse(qdrant.pods().object()),
+                                qdrant.id(),
+                                qdrant.pods().replicas() + " peers run without cluster.enabled: true");
+            } else if (!joins(qdrant)) {
+                findings.counting(qdrant.pods())
+                        .unless(qdrant.pods().config().doubt())
+                        .at(
+                                qdrant.pods().object(),
+                                qdrant.id(),
+                                "none of the " + qdrant.pods().replicas()
+                                        + " peers joins another one with --bootstrap");
             }
         }
     }
@@ -70,18 +68,16 @@ public final class QdrantRules {
             "Set storage.collection.write_consistency_factor to a majority of the replicas, such as 2 of 3.",
             "https://qdrant.tech/documentation/scaling/consistency-guarantees/",
             "QdrantPeerLossScenario",
-            QdrantRules::lowWriteConsistency);
+            Rule.forEach(QdrantPeers::of, QdrantRules::lowWriteConsistency));
 
-    private static void lowWriteConsistency(Manifests manifests, Findings findings) {
-        for (var qdrant : QdrantPeers.of(manifests)) {
-            var copies = qdrant.number(1, "storage", "collection", "replication_factor");
-            if (copies > 1 && qdrant.number(1, "storage", "collection", "write_consistency_factor") < 2) {
-                findings.at(
-                        qdrant.setting("storage", "collection", "write_consistency_factor")
-                                .orElse(qdrant.pods().object()),
-                        qdrant.id(),
-                        "a write is acknowledged when 1 of " + copies + " replicas has it");
-            }
+    private static void lowWriteConsistency(QdrantPeers qdrant, Manifests manifests, Findings findings) {
+        var copies = qdrant.number(1, "storage", "collection", "replication_factor");
+        if (copies > 1 && qdrant.number(1, "storage", "collection", "write_consistency_factor") < 2) {
+            findings.at(
+                    qdrant.setting("storage", "collection", "write_consistency_factor")
+                            .orElse(qdrant.pods().object()),
+                    qdrant.id(),
+                    "a write is acknowledged when 1 of " + copies + " replicas has it");
         }
     }
 
@@ -93,18 +89,16 @@ public final class QdrantRules {
             "Run three peers in three zones. Any two of them are a majority.",
             QdrantPeers.DEPLOYMENT,
             "QdrantQuorumLossScenario",
-            QdrantRules::noSpareVoter);
+            Rule.forEach(QdrantPeers::of, QdrantRules::noSpareVoter));
 
-    private static void noSpareVoter(Manifests manifests, Findings findings) {
-        for (var qdrant : QdrantPeers.of(manifests)) {
+    private static void noSpareVoter(QdrantPeers qdrant, Manifests manifests, Findings findings) {
 
-            if (qdrant.pods().voters() == 2 && qdrant.pods().quorum().isPresent()) {
-                findings.counting(qdrant.pods())
-                        .at(
-                                qdrant.pods().object().atOrSelf("spec", "replicas"),
-                                qdrant.id(),
-                                "a majority of two peers needs both");
-            }
+        if (qdrant.pods().voters() == 2 && qdrant.pods().quorum().isPresent()) {
+            findings.counting(qdrant.pods())
+                    .at(
+                            qdrant.pods().object().atOrSelf("spec", "replicas"),
+                            qdrant.id(),
+                            "a majority of two peers needs both");
         }
     }
 }

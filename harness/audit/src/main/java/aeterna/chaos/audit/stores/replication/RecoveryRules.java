@@ -2,6 +2,7 @@ package aeterna.chaos.audit.stores.replication;
 
 import aeterna.chaos.audit.Findings;
 import aeterna.chaos.audit.Manifests;
+import aeterna.chaos.audit.PodController;
 import aeterna.chaos.audit.Rule;
 import aeterna.chaos.audit.Severity;
 import aeterna.chaos.audit.stores.settings.PostgresCluster;
@@ -71,25 +72,23 @@ public final class RecoveryRules {
             "Run two replicas of the operator on different nodes, with --leader-elect and a PodDisruptionBudget.",
             PostgresCluster.DOCS + "installation_upgrade/#details-about-the-deployment",
             "PostgresPrimaryNodeLossScenario",
-            RecoveryRules::singleOperator);
+            Rule.forEach(Manifests::podControllers, RecoveryRules::singleOperator));
 
     private static final Pattern OPERATOR =
             Pattern.compile("(^|/)(cloudnative-pg/cloudnative-pg|dragonflydb/operator)([:@]|$)");
 
-    private static void singleOperator(Manifests manifests, Findings findings) {
-        for (var pods : manifests.podControllers()) {
-            pods.containers().stream()
-                    .flatMap(container -> container.textAt("image").stream())
-                    .filter(image -> pods.kind().equals("Deployment")
-                            && OPERATOR.matcher(image).find())
-                    .filter(image -> pods.replicas() < 2)
-                    .findFirst()
-                    .ifPresent(image -> findings.counting(pods)
-                            .at(
-                                    pods.object().atOrSelf("spec", "replicas"),
-                                    pods.id(),
-                                    "one pod performs all failovers"));
-        }
+    private static void singleOperator(PodController pods, Manifests manifests, Findings findings) {
+        pods.containers().stream()
+                .flatMap(container -> container.textAt("image").stream())
+                .filter(image -> pods.kind().equals("Deployment")
+                        && OPERATOR.matcher(image).find())
+                .filter(image -> pods.replicas() < 2)
+                .findFirst()
+                .ifPresent(image -> findings.counting(pods)
+                        .at(
+                                pods.object().atOrSelf("spec", "replicas"),
+                                pods.id(),
+                                "one pod performs all failovers"));
     }
 
     /** An image version with a known failover bug. */
@@ -100,7 +99,7 @@ public final class RecoveryRules {
             "Upgrade to the release that the finding names, or a later one.",
             "https://cloudnative-pg.io/docs/1.30/release_notes/v1.30/",
             "PostgresPrimaryHungScenario",
-            RecoveryRules::knownFailoverBugs);
+            Rule.forEach(Manifests::podControllers, RecoveryRules::knownFailoverBugs));
 
     private static final List<Bug> BUGS = List.of(
             new Bug(
@@ -114,16 +113,14 @@ public final class RecoveryRules {
                     "0.9.7",
                     "a server that loses its broadcast connection does not reconnect, but reports that it is healthy"));
 
-    private static void knownFailoverBugs(Manifests manifests, Findings findings) {
-        for (var pods : manifests.podControllers()) {
-            for (var container : pods.containers()) {
-                container
-                        .at("image")
-                        .ifPresent(image -> BUGS.stream()
-                                .filter(bug -> bug.isIn(image.textAt().orElse("")))
-                                .forEach(bug ->
-                                        findings.at(image, pods.id(), bug.what() + "; fixed in " + bug.fixed())));
-            }
+    private static void knownFailoverBugs(PodController pods, Manifests manifests, Findings findings) {
+        for (var container : pods.containers()) {
+            container
+                    .at("image")
+                    .ifPresent(image -> BUGS.stream()
+                            .filter(bug -> bug.isIn(image.textAt().orElse("")))
+                            .forEach(bug ->
+                                    findings.at(image, pods.id(), bug.what() + "; fixed in " + bug.fixed())));
         }
     }
 
