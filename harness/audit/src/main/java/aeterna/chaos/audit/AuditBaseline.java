@@ -5,11 +5,9 @@ import aeterna.chaos.yaml.Yaml;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -86,19 +84,14 @@ public final class AuditBaseline {
         for (var found : report.found()) {
             (unused.merge(entry(report, found), -1, Integer::sum) >= 0 ? baselined : changed).add(found);
         }
-        var left = new HashMap<BaselineEntry, Deque<BaselineEntry>>();
-        unused.forEach((entry, count) -> {
-            for (var i = 0; i < count; i++) {
-                left.computeIfAbsent(
-                                new BaselineEntry(entry.identity(), entry.severity(), ""), any -> new ArrayDeque<>())
-                        .add(entry);
-            }
-        });
+        var left = new HashMap<BaselineEntry, Integer>();
+        unused.forEach((entry, count) -> left.merge(
+                new BaselineEntry(entry.identity(), entry.severity(), ""), Math.max(0, count), Integer::sum));
         var fresh = new ArrayList<PlacedIssue>();
         for (var found : changed) {
             (take(left, entry(report, found)) ? baselined : fresh).add(found);
         }
-        var stale = left.values().stream().mapToInt(Deque::size).sum();
+        var stale = left.values().stream().mapToInt(Integer::intValue).sum();
         var note = stale == 0 || !report.problems().isEmpty()
                 ? Stream.<String>of()
                 : Stream.of(name + ": " + stale + (stale == 1 ? " entry matches" : " entries match")
@@ -118,10 +111,11 @@ public final class AuditBaseline {
     }
 
     /** Uses up an entry of the same identity and at least the same severity. */
-    private static boolean take(Map<BaselineEntry, Deque<BaselineEntry>> left, BaselineEntry wanted) {
+    private static boolean take(Map<BaselineEntry, Integer> left, BaselineEntry wanted) {
         for (var severity : List.of(Severity.INFO, Severity.WARNING, Severity.ERROR)) {
-            var entries = left.get(new BaselineEntry(wanted.identity(), severity, ""));
-            if (severity.compareTo(wanted.severity()) <= 0 && entries != null && entries.poll() != null) {
+            var entry = new BaselineEntry(wanted.identity(), severity, "");
+            if (severity.compareTo(wanted.severity()) <= 0 && left.getOrDefault(entry, 0) > 0) {
+                left.merge(entry, -1, Integer::sum);
                 return true;
             }
         }

@@ -43,18 +43,12 @@ public record AuditInput(
         environments = List.copyOf(environments);
     }
 
-    /** This input, with further entries that were not examined. */
-    public AuditInput skipping(List<String> further) {
-        var all = Stream.concat(skipped.stream(), further.stream()).toList();
+    /** This input, with further entries that were not examined, and further ones that could not be read. */
+    public AuditInput withGaps(List<String> notExamined, List<Problem> notRead) {
+        var gaps = Stream.concat(skipped.stream(), notExamined.stream()).toList();
+        var errors = Stream.concat(problems.stream(), notRead.stream()).toList();
         return new AuditInput(
-                texts, objects, settings, chartValues, all, problems, allowances, commands, rendered, environments);
-    }
-
-    /** This input, with further entries that could not be read. */
-    public AuditInput failing(List<Problem> further) {
-        var all = Stream.concat(problems.stream(), further.stream()).toList();
-        return new AuditInput(
-                texts, objects, settings, chartValues, skipped, all, allowances, commands, rendered, environments);
+                texts, objects, settings, chartValues, gaps, errors, allowances, commands, rendered, environments);
     }
 
     /** An input of objects that are already parsed and complete. */

@@ -78,26 +78,20 @@ final class ChartValues {
                 .flatMap(key -> block.at(key).map(value -> value.under("spec", "template", "spec", key)).stream())
                 .reduce(workload, Yaml::patched));
         enabled(block, "pdb", "podDisruptionBudget")
-                .forEach(budget -> made.add(with(
-                        budget.parseGenerated("""
+                .forEach(budget -> made.add(generated(budget, """
                             apiVersion: policy/v1
                             kind: PodDisruptionBudget
                             metadata: {name: "%s"}
                             spec: {unhealthyPodEvictionPolicy: AlwaysAllow, selector: {matchLabels: {app.kubernetes.io/name: "%1$s"}}}
-                            """.formatted(name)).get(0), budget, "minAvailable", "maxUnavailable")));
+                            """.formatted(name), "minAvailable", "maxUnavailable")));
         enabled(block, "autoscaling")
-                .forEach(autoscaling -> made.add(with(
-                        autoscaling
-                                .parseGenerated("""
+                .forEach(autoscaling -> made.add(generated(
+                        autoscaling, """
                                     apiVersion: autoscaling/v2
                                     kind: HorizontalPodAutoscaler
                                     metadata: {name: "%s"}
                                     spec: {scaleTargetRef: {apiVersion: apps/v1, kind: %s, name: "%1$s"}}
-                                    """.formatted(name, KubeObjects.kind(workload)))
-                                .get(0),
-                        autoscaling,
-                        "minReplicas",
-                        "maxReplicas")));
+                                    """.formatted(name, KubeObjects.kind(workload)), "minReplicas", "maxReplicas")));
         return made;
     }
 
@@ -106,10 +100,10 @@ final class ChartValues {
         return Stream.of(names).flatMap(name -> block.at(name).stream()).filter(there -> !there.isFalse("enabled"));
     }
 
-    /** Copies the settings of a values block into the object's fields of the same names. */
-    private static Yaml with(Yaml object, Yaml block, String... settings) {
+    /** An object at the position of a values block, with the block's settings in the spec's fields of the same names. */
+    static Yaml generated(Yaml block, String object, String... settings) {
         return Stream.of(settings)
                 .flatMap(setting -> block.at(setting).map(value -> value.under("spec", setting)).stream())
-                .reduce(object, Yaml::patched);
+                .reduce(block.parseGenerated(object).get(0), Yaml::patched);
     }
 }

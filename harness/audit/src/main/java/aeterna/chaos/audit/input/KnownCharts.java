@@ -67,8 +67,6 @@ final class KnownCharts {
                       readinessProbe: {exec: {command: [/usr/local/bin/healthcheck.sh]}, periodSeconds: 5}
             """);
 
-    private final List<Yaml> made = new ArrayList<>();
-
     private KnownCharts() {}
 
     /** Adds the known pod settings to a workload, and leaves other objects unchanged. */
@@ -81,22 +79,22 @@ final class KnownCharts {
 
     /** The objects that these charts create in addition to their workloads. */
     static List<Yaml> others(Yaml values) {
-        var known = new KnownCharts();
-        known.addDatabase(values);
-        values.at("opal", "pdb").ifPresent(budget -> known.add(budget, "minAvailable", """
+        var made = new ArrayList<Yaml>();
+        addDatabase(values, made);
+        values.at("opal", "pdb").ifPresent(budget -> made.add(ChartValues.generated(budget, """
             apiVersion: policy/v1
             kind: PodDisruptionBudget
             metadata: {name: opal-server}
             spec: {selector: {matchLabels: {app.kubernetes.io/name: aeterna-opal-server}}}
-            """));
-        values.at("dragonfly", "replicaCount").ifPresent(cache -> known.made.addAll(cache.parseGenerated("""
+            """, "minAvailable")));
+        values.at("dragonfly", "replicaCount").ifPresent(cache -> made.addAll(cache.parseGenerated("""
             apiVersion: v1
             kind: Service
             metadata: {name: dragonfly}
             spec: {selector: {app.kubernetes.io/name: dragonfly}, ports: [{port: 6379, targetPort: dragonfly}]}
             """)));
         values.at("aeterna", "replicaCount").ifPresent(api -> {
-            known.made.addAll(api.parseGenerated("""
+            made.addAll(api.parseGenerated("""
                 apiVersion: batch/v1
                 kind: Job
                 metadata: {name: aeterna-migration}
@@ -106,21 +104,21 @@ final class KnownCharts {
                     metadata: {labels: {app.kubernetes.io/name: aeterna, app.kubernetes.io/component: migration}}
                     spec: {restartPolicy: OnFailure, containers: [{name: migration}]}
                 """));
+            var least = values.numberAt("autoscaling", "minReplicas").orElse(1);
             values.at("autoscaling")
-                    .ifPresent(autoscaling -> known.add(autoscaling, "maxReplicas", """
-                        apiVersion: autoscaling/v2
-                        kind: HorizontalPodAutoscaler
-                        metadata: {name: aeterna}
-                        spec:
-                          minReplicas: %s
-                          scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: aeterna}
-                        """.formatted(
-                                    autoscaling.numberAt("minReplicas").orElse(1))));
+                    .ifPresent(block -> made.add(ChartValues.generated(block, """
+                apiVersion: autoscaling/v2
+                kind: HorizontalPodAutoscaler
+                metadata: {name: aeterna}
+                spec:
+                  minReplicas: %s
+                  scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: aeterna}
+                """.formatted(least), "maxReplicas")));
         });
-        return known.made;
+        return made;
     }
 
-    private void addDatabase(Yaml values) {
+    private static void addDatabase(Yaml values, List<Yaml> made) {
         values.at("postgresql", "cloudnativepg")
                 .filter(database -> database.isMapping() && !database.isFalse("enabled"))
                 .ifPresent(database -> {
@@ -133,20 +131,12 @@ final class KnownCharts {
                             .get(0)
                             .patched(database.under("spec"))
                             .patched(Yaml.parse("values", "{spec: {enabled: null}}")));
-                    database.at("backup").ifPresent(backup -> add(backup, "schedule", """
+                    database.at("backup").ifPresent(backup -> made.add(ChartValues.generated(backup, """
                         apiVersion: postgresql.cnpg.io/v1
                         kind: ScheduledBackup
                         metadata: {name: aeterna-postgres}
                         spec: {cluster: {name: aeterna-postgres}}
-                        """));
+                        """, "schedule")));
                 });
-    }
-
-    /** An object with the one setting of its block that matters. */
-    private void add(Yaml block, String setting, String object) {
-        var frame = block.parseGenerated(object).get(0);
-        made.add(block.at(setting)
-                .map(value -> frame.patched(value.under("spec", setting)))
-                .orElse(frame));
     }
 }

@@ -18,7 +18,6 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -84,8 +83,8 @@ public record LiveNamespace(Programs programs, String context, String namespace)
         var answer = get(
                 Stream.concat(Stream.of("get", kinds, "--output=json"), where).toList());
         var texts = items(answer.out())
-                .filter(item -> StreamSupport.stream(
-                                item.path("metadata").path("ownerReferences").spliterator(), false)
+                .filter(item -> item.at("/metadata/ownerReferences")
+                        .valueStream()
                         .noneMatch(owner -> OWNERS.contains(owner.path("kind").asString(""))))
                 .map(item -> new InputText(
                         item.path("kind").asString("") + "/"
@@ -103,12 +102,10 @@ public record LiveNamespace(Programs programs, String context, String namespace)
                 .filter(line -> !line.isBlank())
                 .map(line -> "not read: " + SERVER.matcher(line).replaceFirst(""))
                 .collect(Collectors.partitioningBy(ESSENTIAL.asPredicate()));
-        return InputReader.read(texts)
-                .skipping(errors.get(false))
-                .failing(errors.get(true).stream()
-                        .map(line ->
-                                new Problem(line, "Use credentials that have the ClusterRole view in the namespace."))
-                        .toList());
+        var problems = errors.get(true).stream()
+                .map(line -> new Problem(line, "Use credentials that have the ClusterRole view in the namespace."))
+                .toList();
+        return InputReader.read(texts).withGaps(errors.get(false), problems);
     }
 
     /** The cluster's nodes and zones; empty if the user may not list nodes. */
@@ -144,8 +141,7 @@ public record LiveNamespace(Programs programs, String context, String namespace)
 
     private static Stream<JsonNode> items(String answer) {
         try {
-            return StreamSupport.stream(
-                    JsonMapper.shared().readTree(answer).path("items").spliterator(), false);
+            return JsonMapper.shared().readTree(answer).path("items").valueStream();
         } catch (JacksonException malformed) {
             throw new Problem("kubectl printed invalid JSON", "Check which kubectl is on the PATH.", malformed);
         }

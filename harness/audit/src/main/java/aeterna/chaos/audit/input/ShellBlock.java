@@ -4,7 +4,6 @@ import aeterna.chaos.audit.Command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Reads the kubectl commands in a shell block of a Markdown file. */
 final class ShellBlock {
@@ -36,7 +35,7 @@ final class ShellBlock {
                 if (command.startsWith("kubectl ")) {
                     commands.add(Command.of(
                             block.place(name, first),
-                            Stream.of(BLANKS.split(command.strip(), -1)).toList(),
+                            List.of(BLANKS.split(command.strip(), -1)),
                             said.toString().strip()));
                 }
             }

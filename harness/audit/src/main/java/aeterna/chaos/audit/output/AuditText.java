@@ -4,7 +4,6 @@ import aeterna.chaos.audit.About;
 import aeterna.chaos.audit.AuditReport;
 import aeterna.chaos.audit.PlacedIssue;
 import aeterna.chaos.audit.Severity;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,10 +61,8 @@ public record AuditText(int columns, boolean colours) {
 
     /** A rule whose findings differ in severity has one group for each. */
     static Map<About, List<PlacedIssue>> byRule(List<PlacedIssue> findings) {
-        var byRule = new LinkedHashMap<About, List<PlacedIssue>>();
-        findings.forEach(found ->
-                byRule.computeIfAbsent(found.about(), any -> new ArrayList<>()).add(found));
-        return byRule;
+        return findings.stream()
+                .collect(Collectors.groupingBy(PlacedIssue::about, LinkedHashMap::new, Collectors.toList()));
     }
 
     /** The command that shows a rule's impact on a running cluster. */

@@ -117,8 +117,10 @@ final class AuditSource {
         return live.topology()
                 .map(nodes -> new Subject(there, nodes, false))
                 .orElseGet(() -> new Subject(
-                        there.skipping(List.of("not read: nodes; the audit assumes " + TestbedDefaults.TOPOLOGY
-                                + " unless you specify --topology")),
+                        there.withGaps(
+                                List.of("not read: nodes; the audit assumes " + TestbedDefaults.TOPOLOGY
+                                        + " unless you specify --topology"),
+                                List.of()),
                         topology(TestbedDefaults.TOPOLOGY),
                         true));
     }
